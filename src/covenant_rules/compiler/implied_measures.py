@@ -53,7 +53,7 @@ def measure_for(name: str, quantity: Quantity) -> model.Measure:
         return model.Measure(name, quantity.unit, names=quantity.names)
     unit = quantity.unit
     low = quantity.low
-    if unit is Unit.ANY:
+    if unit is Unit.ANY:  # the rule takes any unit, but a measure must have one
         unit = Unit.NUMBER
         low = low or Fraction(0)
     return model.Measure(
@@ -85,11 +85,12 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
                 if _is_new_figure(name, own_id, [*declared, *added]):
                     title = Text.same("{} ({})").filled(criterion.title, name)
                     added[name] = evolve(measure_for(name, quantity), title=title)
+    # A name that is a criterion's id is not taken for a new figure; loading then reports it.
     names_a_criterion = not added.keys().isdisjoint(criteria)
     if not added or names_a_criterion:
         return covenant
     words_in_use = set(_words([evolve(covenant, measures=None), *declared.values()]))
-    if not declared.keys() <= words_in_use:
+    if not declared.keys() <= words_in_use:  # some declared measure is read by nothing
         return covenant
     return evolve(covenant, measures={**declared, **added})
 
@@ -163,6 +164,7 @@ def _setting_quantity(
     registry: Registry,
 ) -> Quantity | None:
     """Return the values that a *setting* may take, or None where only loading can tell them."""
+    # Find the rule. A ready criterion or an indicator names none, and is answered in its own way.
     if isinstance(leaf, model.Line):  # its rule stands under `award`, `bonus`, `penalty` or `veto`
         rule_name = next(filter(None, (getattr(leaf, effect) for effect in Effect)), None)
     elif isinstance(leaf.use, str):
@@ -207,7 +209,8 @@ def _narrowed_to_source(
     shared = None if result is None else intersect_quantities(allowed, result)
     if shared is None or shared.low is None or shared.decimals is None:
         return shared
-    # The least divisor is a millionth, which a measure of whole numbers cannot have as its limit.
+    # Round the lower limit up to the figure's decimals. A setting that a rule divides by starts at a millionth,
+    # which a measure of whole numbers cannot have as its limit.
     return evolve(shared, low=round_exact(shared.low, shared.decimals, RoundingMode.CEILING))
 
 

@@ -103,6 +103,7 @@ class Declarer:
         earlier = set(self.measures)
         # This copy of the declarer shares its measures, and so adds to them.
         criterion = evolve(self, default_names=names).criterion(criterion)
+        # The new measures take the criterion's title; several of them are told apart by their names.
         added = [name for name in self.measures if name not in earlier]
         for name in added:
             title = criterion.title
@@ -120,6 +121,7 @@ class Declarer:
         if criterion.indicator is not None:
             self._declare(criterion.indicator.figure, Quantity(Unit.ANY, decimals=None))
         rule_without_edition = str(criterion.rule).partition("@")[0]
+        # Without settings, a yes earns all the points and a no earns none.
         if rule_without_edition == YES_NO and not criterion.with_:
             criterion = self._with_all_or_none(criterion)
         return self._with_sources(criterion, criterion.rule)
@@ -170,6 +172,7 @@ class Declarer:
         # A rule that takes any figures has no parameters of its own to fill.
         parameters = [] if rule.takes_every_evidence else [figure.name for figure in rule.evidence]
         sources: dict[str, Any] = dict.fromkeys(parameters)  # in the order of the rule
+        # A parameter that `from_` leaves out reads the measure chosen for it, or else one of its own name.
         for parameter in parameters:
             if parameter not in (leaf.from_ or {}):
                 sources[parameter] = self.default_names.setdefault(parameter, parameter)

@@ -31,7 +31,11 @@ Share = tuple[Fraction, str, Span]  # a per cent, whose it is, and where it stan
 
 
 def highest_threshold(covenant: Covenant, key: str, unit: Registration | None = None) -> Fraction:
-    """Return the highest threshold of the figure *key*, with the targets of *unit*; a line without one counts 100."""
+    """Return the highest number that the covenant compares the figure *key* with, which shows its expected scale.
+
+    Beside a target of 0.8 %, a report of 0.5 is plausible; beside one of 90 % it is not. The targets that *unit*
+    registered count too. Where a line shows no such number, the usual scale of 100 is assumed.
+    """
     registered: Targets = {}
     if unit is not None:
         covenant = shared_covenant(covenant, unit)
@@ -89,12 +93,15 @@ def fraction_scale_warnings(
         threshold: the highest that the covenant compares it with; a value near that is as meant.
     """
     others = sorted(set(large)) if small else []
+    # Find the least usual value, and the range in which a hundred times a fraction would be plausible.
     if others:
         usual = others[0]
         least_plausible, most_plausible = others[0] / 2, 2 * others[-1]
     else:
         usual = min(WHOLE, threshold)
         least_plausible, most_plausible = WHOLE / 2, WHOLE
+
+    # A value is suspect if it is far below the usual, and the greatest suspect times 100 fits that range.
     suspects = [(value, unit, span) for value, unit, span in small if value * FAR < usual]
     if not suspects:
         return

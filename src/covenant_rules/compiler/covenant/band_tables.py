@@ -74,14 +74,14 @@ def compile_table(
     table = Table(tuple(columns), tuple(row for row, _ in rows), otherwise)
     with problems.collecting_errors(path, key=True):
         result = coverage(table, columns, in_order=is_decision_table)
-        for position in result.idle:
+        for position in result.idle:  # the rows that no value of the figures reaches
             _, row_path = rows[position]
             problems.add(UNREACHABLE_ROW, row_path, key=True)
         if result.uncovered and otherwise is None:
             problems.add(UNCOVERED_VALUES, path, key=True, value=ranges_text(result.gaps, columns))
         if is_decision_table:  # its rows may overlap, since the first one wins
             _warn_of_contradiction(rows, result.doubled, columns, problems)
-        elif result.doubled:
+        elif result.doubled:  # some value lies in two bands, and nothing says which of them counts
             values = result.doubled[0]
             first, *_, last = (row_path for row, row_path in rows if row.holds(values))
             related = (problems.places.of(first, key=True),)
@@ -119,7 +119,11 @@ def _warn_of_contradiction(
 def _cell(
     value: Plain, path: PathKey, problems: Problems, gives: Quantity | None
 ) -> Fraction | None:
-    """Return what a row gives: a number, or a level, an answer or a day in words."""
+    """Return what one row of a table gives, as a number; None with the problem added.
+
+    That is usually points. But the table of a computed figure *gives* values of that figure, and these may be written
+    in words: a level, yes or no, or a day.
+    """
     if gives is None or gives.unit not in UNITS_IN_WORDS or isinstance(value, dict | list):
         before = len(problems.found)
         number = problems.number(value, path)
@@ -148,12 +152,12 @@ def _read_bands(
         entry_path = (*path, key)
         if key == OTHERWISE:
             otherwise = _cell(entry, entry_path, problems, gives)
-        elif further_columns:
+        elif further_columns:  # the entry is itself a table, over the remaining columns
             band = _band(key, entry_path, quantity, problems)
             inner_rows, inner_otherwise = _read_bands(
                 entry, entry_path, dict(further_columns), problems, gives
             )
-            if inner_otherwise is not None:
+            if inner_otherwise is not None:  # a table has one `otherwise`, at its top level
                 problems.add(NESTED_OTHERWISE, (*entry_path, OTHERWISE), key=True)
             if band is not None:
                 rows += [(evolve(row, bands=(band, *row.bands)), at) for row, at in inner_rows]
@@ -167,7 +171,11 @@ def _read_bands(
 def _read_decision_table(
     value: Plain, path: PathKey, columns: Columns, problems: Problems, gives: Quantity | None
 ) -> Written:
-    """Return the rows of a decision table, and its `otherwise`, which only the last row may be."""
+    """Return the rows of a decision table, and its `otherwise`, which only the last row may be.
+
+    A row is written as `{when: {late: 0}, points: 10}`. The table of a computed figure, which *gives* values of that
+    figure, has `value` in place of `points`.
+    """
     result_key = "points" if gives is None else "value"
     malformed = MALFORMED_ROW if gives is None else MALFORMED_VALUE_ROW
     rows: Rows = []
@@ -212,8 +220,9 @@ def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> B
     def read_limit(limit: str) -> Fraction:
         number = quantity.read(limit)
         problems.warn_of_thousands(limit, number, quantity, path, key=True)
-        if undone("computed-number-is-its-fraction"):
+        if undone("computed-number-is-its-fraction"):  # old records took the limit as written
             return number
+        # A limit such as 66.6666666666667 from a spreadsheet is taken for the value that it stands for.
         return fit_to_quantity(number, quantity)
 
     with problems.collecting_errors(path, key=True):

@@ -41,6 +41,7 @@ def aggregate_of_measure(
     if Role.BLOC in roles:  # the measure is itself computed from an aggregate
         scope.problems.add(COMPARED_TWICE, path, measure=scope.computed[name].title)
         return None
+    # Work out which values the aggregate can take. A maximum or minimum keeps those of the measure.
     quantity = measure.quantity
     if aggregate == "sum":  # of any number of units: only its sign is known
         low = quantity.low
@@ -49,7 +50,7 @@ def aggregate_of_measure(
             low if low is not None and low >= 0 else None,
             high if high is not None and high <= 0 else None,
         )
-    if aggregate in ("mean", "median"):
+    if aggregate in ("mean", "median"):  # it may fall between the values that units report
         quantity = evolve(quantity, decimals=None, step=None)
     if aggregate.startswith("rank"):
         quantity = Quantity(Unit.NUMBER, low=1)
@@ -96,14 +97,17 @@ def leader_setting(
     """Return a setting that the bloc gives to the rule which compares a unit's *actual* result with the leader's.
 
     `best_rate` is the highest result in per cent of its *target*, among the units with a target above 0.
-    `best_result` is the highest result among the other units.
+    `best_result` is the highest result among the units without such a target, for which no rate can be computed.
     """
     if not isinstance(target, Node):  # the faulty target has its error already
         return None
-    if scope.is_in_slot and setting != LEADER_SETTINGS[0]:  # the first setting was refused already
+    # A slot cannot compare units. The first setting gets that error below, and it need not be repeated.
+    if scope.is_in_slot and setting != LEADER_SETTINGS[0]:
         return None
     if scope.indicator is not None:  # a unit without work must not lead
         actual = worst_if_no_work(actual, scope.indicator.better)
+
+    # Build each unit's own figure. A unit of the other kind counts as 0 in it.
     has_target = tree.apply(Op.MORE, target, tree.ZERO)
     if setting == "best_rate":
         rate = tree.multiply(tree.constant(100), tree.ratio(actual.clamped, target, tree.ZERO))
@@ -115,6 +119,8 @@ def leader_setting(
             return tree.ZERO
         limits = range_of(node)
         quantity = actual.quantity.within(limits.low, limits.high)
+
+    # The setting is the maximum of that figure over the bloc.
     figure = Source(node, quantity, is_capped=True, making=Making(setting, ()))
     title = word(f"ready.{setting}").filled(_title_of(actual, scope))
     best = aggregate_of_figure("maximum", figure, path, scope, title)

@@ -39,15 +39,20 @@ def pattern_of(shape: shapes.Filling) -> Pattern:
     """Split a written filling into its pattern's key, its title and its numbers."""
     numbers: dict[PathKey, str] = {}
     title = shape.title
-    # The name of a ready criterion stands for its title.
+    # A title that only repeats the name under `use`, or the word "indicator", is not the unit's own.
     if title is None or title.vi == (shape.use or "indicator"):
         return Pattern(_key(shape, (), numbers), None, numbers)
+    # The key notes that there is a title, but not which, so that units with different titles can share it.
     untitled = _key(evolve(shape, title=None), (), numbers)
     return Pattern(("titled", untitled), title, numbers)
 
 
 def _key(value: Any, path: PathKey, numbers: dict[PathKey, str]) -> Hashable:
-    """Return *value* as nested tuples without its numbers, and add those to *numbers*."""
+    """Return a hashable copy of *value* in which the numbers of settings are left out, and add those to *numbers*.
+
+    So `{with: {target: 90%}}` and `{with: {target: 85%}}` get the same key. A number elsewhere, as in a table, stays
+    in the key, since fillings that differ in it cannot share a formula.
+    """
     if isinstance(value, Scalar):
         number = NUMBER.fullmatch(value.text)
         is_setting = path[-2:-1] == ("with",)  # it stands directly under a `with`
@@ -55,6 +60,8 @@ def _key(value: Any, path: PathKey, numbers: dict[PathKey, str]) -> Hashable:
             return value
         numbers[path] = value.text
         return number.groups()  # its sign and its unit
+
+    # Take a container apart into its parts, each under the key or index by which a file writes it.
     parts: list[tuple[str | int, Any]]
     if isinstance(value, dict):
         parts = list(value.items())

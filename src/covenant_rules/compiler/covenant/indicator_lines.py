@@ -43,8 +43,9 @@ def with_bonus_rule(
 ) -> Ready:
     """Return *ready* with the right rule for a bonus that counts the excess in per cent of the target.
 
-    That is so if its rule says so, or if `per: 1%` is set for a figure that is no rate. The second edition of that
-    rule is taken, since it allows a target of 0.
+    A bonus counts in that way if it names the relative rule, or if its step is a percentage (`per: 1%`) although the
+    figure is an amount, such as revenue. It then gets the second edition of that rule, which allows a target of 0.
+    Any other bonus is left as it is.
     """
     bonus = ready.optional.get(EACH, {})
     is_relative = bonus.get("bonus") == RELATIVE_EXCESS_RULE
@@ -57,7 +58,8 @@ def with_bonus_rule(
     if core is not None and RELATIVE_FROM_ZERO in core.editions:
         optional[EACH] = {**bonus, "bonus": RELATIVE_FROM_ZERO}
     elif (_text(settings.get(TARGET)) or str(ready.defaults.get(TARGET))) == "0":
-        # A record of 0.6.0 holds only the first edition, and gave such a ceiling no line of bonus.
+        # The second edition is missing when a record of 0.6.0 is replayed. That release gave no bonus
+        # where the target, written or by default, was 0.
         del optional[EACH]
     return evolve(ready, optional=FrozenDict(optional))
 
@@ -65,18 +67,24 @@ def with_bonus_rule(
 def with_one_award(
     filling: shapes.Filling, indicator: Indicator, slot: str, path: PathKey, scope: LineScope
 ) -> shapes.Filling:
-    """Return *filling* without the other scoring lines that would share the points of a *slot* with its indicator."""
+    """Return *filling* with the indicator's line as its only scoring line; bonuses, penalties and vetoes stay.
+
+    A ready criterion may divide its points among several scoring lines. But a *slot* with one rule for all units
+    gives all its points for the indicator.
+    """
     lines = filling.lines or ()
+    # When an old record is replayed, the other scoring lines stay, as they did then.
     if sum(line.award is not None for line in lines) == 1 or undone("slot-scores-one-indicator"):
         return filling
-    # Lines keep their ids and measures stay known, so that targets and reports still load.
     kept: list[shapes.Line] = []
     for number, line in enumerate(lines):
         if number == indicator.line or line.award is None:
             # Diagnostics about its settings point to the unit's `with`.
             scope.problems.places.aliases[*path, "lines", len(kept), "with"] = (*path, "with")
+            # The line keeps the id of its former position, so that targets for it still load.
             kept.append(evolve(line, id=line.id or f"{slot}/{number + 1}"))
         else:
+            # The line is dropped, but its measures stay known, so that reports of them still load.
             for name in measures_in(list((line.from_ or {}).values())):
                 if scope.knows(name):
                     scope.source(name, path)  # this adds a sector's measure to the covenant

@@ -43,6 +43,7 @@ def jury_source(method: str, marks: Sequence[Source], jurors: Container[str]) ->
         pairs = zip(present, nodes, strict=True)
         return [tree.when(is_present, node, stand_in) for is_present, node in pairs]
 
+    # An absent juror gets a mark that cannot be chosen over another: the highest for `least`, and so on.
     if method == "least":
         value = tree.minimum(*with_absent_as(high))
     elif method == "greatest":
@@ -57,6 +58,7 @@ def jury_source(method: str, marks: Sequence[Source], jurors: Container[str]) ->
     value = tree.minimum(tree.maximum(value, low), high)
     value = tree.when(tree.any_of(*present), value, low)
 
+    # A mean may have any decimals; a single chosen mark has those of the marks.
     first = marks[0].quantity
     picks_one_mark = method in ("least", "greatest")
     have_same_decimals = len({mark.quantity.decimals for mark in marks}) == 1
@@ -86,8 +88,10 @@ def _is_kept(method: str, place: int, count: Node) -> Node:
 
     if method == "median":
         return count_between(2 * place, 2 * place + 2)
+    # An inner mark is not the first, and has another after it. ZERO is the condition that never holds.
     is_inner = tree.at_least(count, tree.constant(place + 2)) if place else ZERO
-    return tree.any_of(is_inner, count_between(place + 1, FEWEST_TO_TRIM - 1))
+    is_in_untrimmed_jury = count_between(place + 1, FEWEST_TO_TRIM - 1)
+    return tree.any_of(is_inner, is_in_untrimmed_jury)
 
 
 def _sorted(values: Sequence[Node]) -> list[Node]:

@@ -68,13 +68,17 @@ class _KeptLine:
     def placed(
         self, of: shapes.Criterion | Criterion, title: Text, target: Scalar | None, scope: LineScope
     ) -> Line | None:
-        """Return the line with the id and points of the criterion or slot *of*; None if *target* is no valid number."""
+        """Return a copy of the cached line for the criterion or slot *of*, with its id, its points and its *target*.
+
+        None means that *target* is no valid number. Problems are added to *scope*.
+        """
         line = self.line
         line_id = line.id.replace(_ANY_ID, of.id)
         bound = dict(line.bound)
         del bound[POINTS_SETTING]  # it does not count among the fixed settings, and is added below
         for name, node in line.bound.items():
             if name in self.targets and target is not None and target.text != REGISTERED:
+                # This use writes a number as its target, which replaces the cached one.
                 assert isinstance(node, Constant | Symbol)
                 setting = Setting(line.rule, name, line.bound)
                 number = scope.number(target.text, node.quantity, (), setting, line.sources)
@@ -86,6 +90,8 @@ class _KeptLine:
                 assert isinstance(node, Constant | Symbol)
                 bound[name] = switch_symbol(Role.TARGET, line_id, name, quantity=node.quantity)
         fixed = {name: node.value for name, node in bound.items() if isinstance(node, Constant)}
+
+        # A line without points of its own has the criterion's. New numbers need a new formula and a new proof.
         points = of.points if self.written.points is None else line.points
         bound[POINTS_SETTING] = Constant(points)
         formula = line_formula(line.rule, line.sources, bound, line.work)
@@ -125,11 +131,12 @@ class _KeptLines:
         """Say whether these lines fit the covenant of *scope*: it must not define any of their figures itself."""
         for name in self.scope.used:
             measure = self.scope.measures.get(name)
-            if scope.measures.get(name, measure) is not measure:
+            if scope.measures.get(name, measure) is not measure:  # it declares this id anew
                 return False
             if name in scope.computed or name in scope.jurors or name in scope.failed:
                 return False
-        # The title of a computed figure may state the scale in which settings are typed.
+        # Nor may it compute the same figure under a title of its own. That title may state a scale, such as
+        # millions, and so change how a typed setting is read.
         computed = [figure.source for figure in scope.computed.values()]
         return not computed or not any(source in computed for source in self._sources())
 
@@ -181,6 +188,7 @@ def kept_lines(
     None means that *shape* must be compiled by itself, and that nothing was added to *scope*.
     """
     ready = _ready_named(shape, scope)
+    # Negative points need an error from the ordinary compiler, and an old record may be compiled otherwise.
     if ready is None or of.points.numerator < 0 or is_replay():
         return None
     slot_rule = of.slot.with_ if isinstance(of, Criterion) and of.slot else None
@@ -189,11 +197,13 @@ def kept_lines(
     settings = {name: value for name, value in written.items() if isinstance(value, Scalar)}
     if len(settings) < len(written):  # a table or a figure among the settings
         return None
+
+    # The target's number is left out of the key, so that uses with different targets share one entry.
     target_key = _key_of_target(settings, ready, slot_rule)
     cache_key = _cache_key(use, ready, {**settings, target_key: None})
     cache = _ways(ready)
     way = cache.get(cache_key)
-    # Another registry may hold other sectors under the same names.
+    # Compile if there is no entry, or if it was made with a registry that has other sectors under these names.
     if way is None or any(
         scope.registry.sector(name) is not sector for name, sector in way.sectors.items()
     ):
@@ -255,7 +265,11 @@ def _cache_key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -
 
 
 def _compile(use: _Use, ready: Ready, target_key: str) -> _Way | None:
-    """Compile *use* in an empty scope, for the cache; None if that finds a problem that another target may not have."""
+    """Compile the lines of *use* in an empty scope, and return them as an entry for the cache.
+
+    An entry without lines remembers that they cannot be reused. None means that compiling found a problem; this is
+    not remembered, since another target may not have it.
+    """
     scope = LineScope(
         use.scope.registry,
         Problems(Places("", ())),
@@ -277,10 +291,13 @@ def _compile(use: _Use, ready: Ready, target_key: str) -> _Way | None:
     if scope.problems.found or fitted_ready is None:
         return None
 
+    # The entry is valid only as long as the sectors of its measures and rules stay the same.
     names = {"core", *scope.used, *scope.rules_and_profiles}
     sector_ids = {name.partition(".")[0] for name in names}
     sectors = {sector: scope.registry.sector(sector) for sector in sector_ids}
     not_cacheable = _Way(None, sectors)
+
+    # Note which settings of each line hold the target, so that a later use can put its own there.
     target = settings.get(target_key)
     lines = []
     for line, written in zip(items, shape.lines or (), strict=True):
@@ -288,7 +305,9 @@ def _compile(use: _Use, ready: Ready, target_key: str) -> _Way | None:
             return not_cacheable
         takers = frozenset(name for name, value in (written.with_ or {}).items() if value is target)
         lines.append(_KeptLine(line, written, takers))
-    # Each use of the target left an alias. One in a table, a cap or a figure could not be replaced later.
+
+    # Each place that got the target left an alias. If there are more of them than those settings, the target is
+    # also in a table, a cap or a figure, where it could not be replaced.
     aliases = list(scope.problems.places.aliases.values())
     target_uses = aliases.count((*_ANY_PATH, "with", target_key))
     if scope.computed or target_uses != sum(len(line.targets) for line in lines):

@@ -34,6 +34,7 @@ def copy_criterion(
         copy = evolve(copy, use=None, indicator=None)
     for old in new_names.keys() - renamer.replaced:
         problems.add(UNKNOWN_MEASURE, (*path, "from", old), key=True, measure=old)
+    # Each key that *shape* writes replaces the copy's, except `like` and `from`, which were applied above.
     own_values = {
         attribute.name: value
         for attribute in fields(shapes.Criterion)
@@ -100,6 +101,7 @@ class _Renamer:
         return value if is_evidence else self._source(value)
 
     def _source(self, value: Plain) -> Plain:
+        """Return a source, such as `late` or `{mean: [a, b]}`, with each measure in it renamed."""
         if isinstance(value, Scalar):
             self.replaced.update({value.text} & self.new_names.keys())
             return Scalar(self.new_names.get(value.text, value.text))

@@ -73,15 +73,19 @@ def _check_table(table: Table, line: Line, path: PathKey, problems: Problems) ->
     if not set(table.columns) <= set(line.sources):  # a column is none of the line's figures
         return
     columns = {name: line.sources[name].quantity for name in table.columns}
+    # For each column, the values to try: those at and beside the limits of its bands.
     axes = [
         _sample_values(
             quantity, [limit for row in table.rows for limit in row.bands[column].limits]
         )
         for column, quantity in enumerate(columns.values())
     ]
+    # Only a table of one column has a single order in which its points should go.
     if len(axes) == 1 and (pair := _find_pair_out_of_order(table, axes[0])):
         at = problems.places.part((*path, "with"), "table", "levels", "rows")
         _warn_of_pair(TABLE_OUT_OF_ORDER, pair, at, line, table.columns[0], problems)
+
+    # Without `otherwise`, a gap is an error already. With it, a gap between bands is easily overlooked.
     kinds = (setting.table.shape for setting in line.rule.settings if setting.table is not None)
     has_bands = next(kinds, None) in (Shape.BANDS, Shape.GRID)
     if has_bands and table.otherwise is not None:
@@ -141,15 +145,17 @@ def _find_reversed_pair(line: Line) -> _Pair | None:
     expected = Direction.RISING if should_rise else Direction.FALLING
     if direction(formula, figure.name) in (Direction.STEADY, expected):  # proved, so no search
         return None
-    if source.quantity.low is None or source.quantity.high is None:
+    if source.quantity.low is None or source.quantity.high is None:  # no ends to sample between
         return None
+
+    # Search for an example, among samples that are thinned out evenly but include the last.
     values = _sample_values(source.quantity, _limits_in(formula))
     stride = math.ceil(len(values) / MAX_SAMPLES)
     values = [*values[::stride], values[-1]]
     # All other figures are tried at their lowest, and then at their highest.
     for end in ("low", "high"):
         others = {symbol.name: getattr(symbol.quantity, end) for symbol in symbols(formula)}
-        if None in others.values():
+        if None in others.values():  # some figure has no such limit
             continue
         for lower, higher in pairwise(values):
             at_lower = evaluate([formula], {**others, figure.name: lower})[0]
@@ -197,7 +203,7 @@ def _find_pair_out_of_order(table: Table, values: Sequence[Fraction]) -> _Pair |
     falling = [(left, right) for left, right in pairwise(samples) if left.points > right.points]
     if not rising or not falling:
         return None
-    if len(rising) != len(falling):
+    if len(rising) != len(falling):  # the rarer direction is the one against the trend
         return min(rising, falling, key=len)[0]
     # With as many steps up as down, the two ends tell which way the table goes.
     if samples[0].points < samples[-1].points:

@@ -33,6 +33,7 @@ def as_indicator(entry: Any, rule: SlotRule, registry: Registry) -> Any:
     """
     for sector in registry.sectors.values():
         for ready in sector.ready.values():
+            # The entry does not name the ready criterion that it was made from, so that is found by title.
             title = {"vi": ready.title.vi, "en": ready.title.en}
             if ready.kind is not Kind.CRITERION or entry.get("title") != title:
                 continue
@@ -44,6 +45,8 @@ def as_indicator(entry: Any, rule: SlotRule, registry: Registry) -> Any:
             for variant in (ready, standard):
                 if _first_sources(variant.definition) != _first_sources(entry):
                     continue
+                # Read the entry's value wherever the definition has a placeholder, such as `$target`.
+                # Keep only the settings that the slot leaves to units, since its rule fixes the others.
                 allowed = left_to_units(rule, ready)
                 settings = {
                     common_setting_name(ready, name): value
@@ -58,7 +61,11 @@ def as_indicator(entry: Any, rule: SlotRule, registry: Registry) -> Any:
 
 
 def _as_own_indicator(entry: Any, rule: SlotRule) -> Any:
-    """Return an entry whose one `rule` compares a figure with a target as an `indicator`; any other is unchanged."""
+    """Rewrite an entry that compares a figure with a target into the form `{indicator: …, with: {target: …}}`.
+
+    The entry's own rule and other settings are dropped, since the slot's *rule* decides the points. An entry that
+    makes no such comparison is returned unchanged.
+    """
     line = {key: entry[key] for key in ("with", "from") if key in entry}
     indicator = Indicator.of_line({"award": entry.get("rule"), **line})
     if indicator is None or TARGET not in indicator.defaults:

@@ -89,6 +89,7 @@ def _check_against_standard(
     path = problems.places.nodes[criterion.id]
     points_path = (*path, "points")
     standard = criterion.points
+    # The most that the scoring lines alone earn, and the least that is left after penalties too.
     most, least = ranges[parts.award].high, ranges[parts.points].low
     if most is not None and most < standard:
         problems.add(
@@ -103,7 +104,8 @@ def _check_against_standard(
     if not may_exceed and not may_be_negative:
         return
 
-    # Both are proved again for a usual unit, without waivers and missing figures.
+    # Perhaps only a waiver or a missing figure leads to the excess or the loss. So the range is proved again,
+    # with the switches fixed as they are for a usual unit.
     roles = {symbol.name: split_variable_name(symbol.name)[0] for symbol in symbols(parts.points)}
     usual = {
         name: Interval.of(USUAL_SWITCHES[role], USUAL_SWITCHES[role])
@@ -117,6 +119,7 @@ def _check_against_standard(
         if high is not None and high > standard:
             values = {"points": ANY.text(standard), **_limit_for_message("high", high)}
             problems.add(MAY_EXCEED_STANDARD, points_path, node=criterion.id, **values)
+    # Going below 0 is intended in a criterion that can only deduct, or that states its own floor.
     only_deducts = standard <= 0 or most == 0
     if may_be_negative and not only_deducts and criterion.limits.floor is None:
         low = tight_range(parts.points, usual).low
@@ -212,7 +215,8 @@ def _check_limits(
         if step.limited is None:  # this step is no cap
             continue
         kind, cap = CAPS[step.kind], caps[step.kind]
-        reachable = range_of(step.limited, switches)
+        reachable = range_of(step.limited, switches)  # the points just before this cap
+        # A lower limit is compared with the least of them, and an upper limit with the most.
         end = reachable.low if kind.lowest else reachable.high
         if end is None or (step.kind == "floor" and cap == 0):
             continue
@@ -241,6 +245,7 @@ def _uncapped(item: Item, formula: Whole) -> Node:
             for member in item.members
         ]
         return combine_lines(values, item.members, item.combine, lambda _: ONE)  # all are in force
+    # Each step of a line holds the points after it, so the step before the cap has the uncapped ones.
     steps = formula.steps["line", item.id]
     cap_index = [step.kind for step in steps].index("cap")
     return steps[cap_index - 1].points
@@ -254,7 +259,7 @@ def check_ties_under_ceilings(covenant: Covenant, problems: Problems) -> None:
     # The contents in which units may still differ when the earlier tie-breakers have not decided.
     may_differ = {content.id for content in covenant.contents if content.points}
     for number, breaker in enumerate(covenant.ranking.tie_breakers):
-        if breaker.what == "points":
+        if breaker.what == "points":  # units that are still tied after it are equal in that part
             may_differ -= {breaker.node}
         for node, cap in ceilings_over(covenant, breaker):
             if node is covenant and not may_differ:

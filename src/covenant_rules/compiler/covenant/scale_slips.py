@@ -35,13 +35,14 @@ def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
         if key in seen:
             continue
         seen.add(key)
+        # Figures are compared by their ratios, so only valid ones above 0 take part.
         figures = [
             (report.values[key], report.unit)
             for report in reports
             if report.values.get(key, 0) > 0 and key not in report.invalid
         ]
         figures.sort(key=_by_size)
-        if len(figures) <= FEWEST_OTHERS:
+        if len(figures) <= FEWEST_OTHERS:  # too few to tell which one stands apart
             continue
         median, median_unit = figures[len(figures) // 2]
         values = [value for value, _ in figures]
@@ -87,9 +88,12 @@ def _is_slip(value: Fraction, others: Sequence[Fraction], quantity: Quantity) ->
     median = others[len(others) // 2]
     from_nearest = max(value / others[-1], others[0] / value)
     from_median = max(value / median, median / value)
+    # A slip must be far from all others, and the more so the more they differ among themselves.
     if from_nearest < max(BEYOND_NEAREST, spread * spread) or from_median < BEYOND_MIDDLE:
         return False
     if quantity.unit is Unit.COUNT and value % 100:
-        return from_median > NEARER_A_THOUSAND  # one case beside sixty is no slip
+        # Counts vary widely: one case beside sixty is no slip. So a count that is not in whole hundreds
+        # is suspected only if it is about a thousand times off.
+        return from_median > NEARER_A_THOUSAND
     # A value that seems too small is a slip only if a hundred times as much could be reported.
     return value > median or quantity.range.contains(value * 100)

@@ -40,18 +40,23 @@ def read_setting(
 
     *rounded_as* finds the quantity that a computed number is fitted to. That takes time, and few numbers need it.
     """
+    # The first case is a plain number, such as `82.5`.
     if _USUAL.fullmatch(text) or _is_plain(text, quantity):
         number = problems.amount(text, quantity, path)
+        # Old records took only some long decimals for the fractions that they stand for.
         if number is not None and undone("computed-number-is-its-fraction"):
             return _former_quotient(number, quantity)
         is_short = len(text) <= RELIABLE_FLOAT_DIGITS and _USUAL.fullmatch(text)
         if number is None or rounded_as is None or is_short:  # a short number is not computed
             return number
-        # Fitting *number* again would round twice, and the figure is rounded once.
+        # A long number may come from a spreadsheet's formula. It is rounded as a reported figure would be,
+        # so that the two compare equal. The text is read anew, since rounding *number* would round twice.
         like_figure = fit_to_quantity(
             quantity.read(unambiguous_decimal_text(text, quantity)), rounded_as()
         )
         return like_figure if quantity.range.contains(like_figure) else number
+
+    # The second case is a number as people type it, such as `4,5 tỷ`.
     with problems.collecting_errors(path):
         number = read_typed(text)
         problems.warn_of_thousands(text, number, quantity, path)

@@ -83,6 +83,7 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
     """
     is_amount = name in (TARGET, "per")
     quantity = ANY if is_amount else STATED_POINTS
+    # Only an amount may end in a unit of measure. Any other text is read whole.
     digits, unit = split_amount(text)
     if not is_amount or not is_unit_of_measure(unit):
         digits = text
@@ -93,14 +94,15 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
     number = read_setting(
         digits, quantity, path, problems, partial(parse_typed_number, quantity=quantity)
     )
-    if number is not None and name != TARGET and number <= 0:
+    if number is not None and name != TARGET and number <= 0:  # only a target may be 0 or less
         problems.add(NOT_ABOVE_ZERO, path, setting=name)
         return None
     has_warning = len(problems.found) > problems_before
+    # Old records dropped a number that got a warning, such as 1.000, which might mean a thousand.
     if number is None or (has_warning and undone("slot-keeps-doubted-number")):
         return None
-    # An endless decimal that was not typed as a fraction stays a decimal: a fraction could take no unit,
-    # and each figure finds the quotient again.
+    # Reading may have turned 66.6666666666667 into 200/3. That is written as a decimal again, since a fraction
+    # could take no unit of measure. It becomes 200/3 once more when it is read for a unit's figure.
     if "/" not in digits and decimal_places(number) is None:
         number = round_to_float_precision(number)
     if has_percent_sign(text):
@@ -145,6 +147,8 @@ def settings_under(
     before = len(problems.found)
     fixed = with_default_settings(rule)
     allowed = left_to_units(rule, ready)
+
+    # Check what the unit wrote.
     settings = dict(written)
     for key, value in written.items():
         name = common_setting_name(ready, key)
@@ -155,11 +159,13 @@ def settings_under(
             )
         elif name == TARGET and isinstance(value, Scalar) and value.is_null:
             settings[key] = Scalar(REGISTERED)  # it is still awaited
+
+    # Add the slot's settings that the unit did not write.
     written_names = {common_setting_name(ready, key) for key in written}
     for name, text in fixed.items():
         if name in written_names:
             continue
-        # These choose the lines, so they cannot wait as a target can.
+        # A unit may register its target later. But a choice or the bonus's cap is needed now, to build the lines.
         if text == REGISTERED and name in (*CHOICES, "most"):
             problems.add(MISSING_SETTING, path, key=True, setting=name)
         settings[name] = Scalar(text)
@@ -180,7 +186,10 @@ def _is_same(text: str, fixed: str) -> bool:
 def warn_of_unequal_slots(
     covenant: Covenant, units: Sequence[Registration], problems: Problems
 ) -> None:
-    """Warn of each slot that has one `wording` but no rule, where units have registered different rules."""
+    """Warn of each slot whose `wording` states one way of scoring, although units have registered different ones.
+
+    That can happen only in a slot without a rule under `with`, where each unit brings its own.
+    """
     for criterion in covenant.criteria:
         if criterion.slot is None or criterion.slot.with_ is not None or not criterion.wording:
             continue

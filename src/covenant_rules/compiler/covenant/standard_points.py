@@ -112,6 +112,7 @@ def _bonus_of_criterion(criterion: Criterion) -> Fraction:
     """Return the largest bonus that a criterion states; one without a stated limit counts as 0."""
     if criterion.limits.bonus is not None:
         return criterion.limits.bonus
+    # A slot has no lines, but its rule may cap the bonus.
     if criterion.slot and criterion.slot.with_:
         try:
             return ANY.read(criterion.slot.with_.get(_MOST, "0"))

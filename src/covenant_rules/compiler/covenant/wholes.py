@@ -26,7 +26,7 @@ def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> 
     problems = scope.problems
     for part, shape in measures.items():
         quantity = _quantity_of(part, scope)
-        if shape.part_of is None or quantity is None:
+        if shape.part_of is None or quantity is None:  # a faulty measure has its error already
             continue
         path = ("measures", part, "part_of")
         wholes = []

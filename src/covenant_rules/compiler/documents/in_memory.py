@@ -160,7 +160,7 @@ class _Events:
             for inner in value:
                 self.add(inner, depth + 1)
             self.events.append(yaml.SequenceEndEvent())
-        elif self._default is not None:
+        elif self._default is not None:  # the caller turns other objects into plain values
             self.add(self._default(value), depth)
         else:
             raise TypeError(f"no covenant can hold {type(value).__name__}: {value!r}"[:200])

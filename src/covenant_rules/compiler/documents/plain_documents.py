@@ -65,6 +65,7 @@ def plain_document(
 def _spelling(value: Any) -> tuple[str, Scalar]:
     """Return how YAML writes a single *value*, and what is read from that."""
     text = scalar_text(value)
+    # A text that looks like null, or that YAML may escape, is left to the full writer.
     if text in ("", "~", "null") or not text.isprintable() or max(text) > _LAST_PLAIN_CHARACTER:
         raise _UnusualError
     if _BARE.fullmatch(text):
@@ -112,6 +113,7 @@ class _Writer:
                 raise _UnusualError
             spelt = self._key_spellings[key]
             key_path = (*path, key)
+            # The key's place: the line that is written next, the column after *start*, and its length.
             self.keys[key_path] = (len(self.lines) + 1, len(start) + 1, len(spelt))
             if not parsed:  # the place of a mapping is that of its first key
                 self.values[path] = self.keys[key_path]
@@ -120,6 +122,7 @@ class _Writer:
                 parsed[key] = self.mapping(value, key_path, indent + " " * _INDENT)
             elif type(value) is list:
                 self.lines.append(f"{start}{spelt}:")
+                # PyYAML does not indent the dashes of a list under its key.
                 parsed[key] = self._list(value, key_path, indent)
             else:
                 parsed[key] = self._single(value, key_path, f"{start}{spelt}: ")

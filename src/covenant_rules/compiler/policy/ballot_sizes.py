@@ -21,6 +21,7 @@ def check_ballot_sizes(policy: Policy, bloc: Bloc, problems: Problems) -> None:
     if not policy.ballots or not bloc.registrations:
         return
     units = _size_at_year_end(bloc)
+    # Collect each size that the bloc had before, other than today's.
     former_sizes = {*_sizes_at_year_start(bloc), *_sizes_of_last_year(bloc)} - {units}
     former_sizes.update(_sizes_before_one_change(bloc, units))
     for number, ballot in enumerate(policy.ballots):

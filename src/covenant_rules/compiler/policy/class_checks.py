@@ -41,11 +41,12 @@ def check_classes(context: Context) -> None:
     table = Table(("points",), tuple(Row((rule.points,), Fraction(0)) for rule in classes))
     covered = coverage(table, {"points": ANY}, in_order=True)
     reached_otherwise = {policy.vetoed, *map(policy.below, classes)}  # by a veto, or by moving down
-    for number in covered.idle:
+    for number in covered.idle:  # the classes whose points are all taken by those above
         if classes[number].id not in reached_otherwise:
             problems.add(UNREACHABLE_CLASS, ("classes", number, "points"), name=classes[number].id)
     _check_uncovered_points(classes, limits, covered, problems)
     _check_overlaps(classes, problems)
+    # The best class may end at a limit, such as 100, that a unit can pass with a bonus.
     top = top_of_classes(policy)
     if top is not None and can_exceed(context.bloc, top.limit):
         problems.add(ABOVE_EVERY_CLASS, top.path, points=top.limit)
@@ -68,6 +69,8 @@ def _check_uncovered_points(
     uncovered = next((points for (points,) in covered.uncovered if needed.holds(points)), None)
     if uncovered is None:
         return
+    # Widen that one sample to the nearest limits on both sides: 69.5 lies in the gap between 69 and 70.
+    # An end belongs to the gap only if it is the sample itself.
     low = max((limit for limit in limits if limit <= uncovered), default=None)
     high = min(limit for limit in limits if limit >= uncovered)
     gap = Band(low, high, low == uncovered, high == uncovered)
@@ -82,6 +85,7 @@ def _check_overlaps(classes: Sequence[ClassRule], problems: Problems) -> None:
         for above in classes[:number]:
             if rule.points.high is None or above.points.low is None:
                 continue
+            # If two bands share any points, then a value at or beside their limits is among them.
             samples = ANY.probes([*rule.points.limits, *above.points.limits])
             shared = [
                 value for value in samples if rule.points.holds(value) and above.points.holds(value)

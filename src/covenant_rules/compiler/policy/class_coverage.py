@@ -55,18 +55,21 @@ def find_gaps(policy: Policy, ranked: int) -> Iterator[Gap]:
     }
     classes_with_gap: set[str] = set()
     tries_left = MOST_TRIED
-    for number, rule in reversed([*enumerate(policy.classes)]):
+    for number, rule in reversed([*enumerate(policy.classes)]):  # the lowest class first
+        # To get no class, a unit must miss this one and each one that it falls into from there.
         chain = _fallback_chain(policy, rule)
         if not classes_with_gap.isdisjoint(link.id for link in chain):
-            continue
+            continue  # the gap was named at a lower class already
         requirements = [conditions_by_class[link.id] for link in chain]
         chain_conditions = [condition for required in requirements for condition in required]
+
+        # The unit must have this class's points, but neither those of a higher class nor a veto.
         has_points = Measured("points", rule.points)
         in_higher_class = [Measured("points", higher.points) for higher in policy.classes[:number]]
         excluded = (*in_higher_class, *vetoes)
         samples = _sample_values([has_points, *excluded, *chain_conditions], policy, ranked)
         tries = prod(map(len, samples.values()))
-        if not chain_conditions or tries > tries_left:
+        if not chain_conditions or tries > tries_left:  # nothing to miss, or too much to try
             continue
         tries_left -= tries
         unit = _simplest_unit_missing_all(requirements, has_points, AnyOf(excluded), samples)
@@ -81,9 +84,11 @@ def _simplest_unit_missing_all(
     excluded: Condition,
     samples: Mapping[Variable, Sequence[Fraction]],
 ) -> tuple[Condition, ...] | None:
-    """Describe a unit that *has_points*, is not *excluded*, and misses a condition in each of the *requirements*.
+    """Find a made-up unit that gets no class, and return conditions that describe it; None if there is none.
 
-    Of all combinations of *samples*, it is the one whose missed conditions have the fewest variables; None if none is.
+    Each combination of *samples* is one unit. It must meet *has_points*, must not meet *excluded*, and must miss
+    a condition of each class in *requirements*. Of those units, the one with the shortest description is taken,
+    since the warning prints it.
     """
     simplest = None
     fewest_variables = 0
@@ -97,6 +102,7 @@ def _simplest_unit_missing_all(
         ]
         if not all(missed_by_class):  # it meets all conditions of some class
             continue
+        # The description names the unit's points, and only the values on which it fails.
         missed = (condition for conditions in missed_by_class for condition in conditions)
         variables = dict.fromkeys(
             _variable_of(part) for condition in missed for part in _simple_parts(condition)
@@ -180,6 +186,9 @@ def _sample_values(
             limits = limits_by_variable.setdefault(_variable_of(part), [])
             if isinstance(part, Measured):
                 limits.extend(part.band.limits)
+
+    # A number is tried at and beside its limits, within the values that it can have. A fact is tried as
+    # no and yes, except for a veto line: vetoed units are not looked at.
     samples: dict[Variable, Sequence[Fraction]] = {}
     for variable, limits in limits_by_variable.items():
         match variable:

@@ -93,10 +93,10 @@ class Context:
             return
         noun = _NOUN_BY_SORT.get(sort, sort)
         is_workbook = bool(self.problems.places.cells)
-        if is_workbook:
+        if is_workbook:  # it calls things by their titles, so the error lists those
             titles = self._titles(noun)
             known = [titles.get(other, other) for other in known]
-        is_key = path[-1] == name
+        is_key = path[-1] == name  # the name is written as a key, so the error points at that
         what = word(f"files.what_{noun}")
         self.problems.unknown(
             UNKNOWN_NAME, path, key=is_key, name=name, names=list(known), what=what

@@ -86,6 +86,7 @@ class _Reader:
             number = read_limit(text)
         except NumberError:  # words or a date
             return quantity.read(text)
+        # Only levels have names that may look like numbers. Old records took every number for a position.
         if quantity.unit is not Unit.LEVEL or undone("levels-by-name"):
             return number
         try:
@@ -102,7 +103,12 @@ class _Reader:
     def _check_position(
         self, quantity: Quantity, path: PathKey, text: str, position: Fraction
     ) -> None:
-        """Warn of a position that is the number in another level's name, as 2 is in `mức 2` (level 2)."""
+        """Warn of a number that counts as a level's position, although it seems to mean another level's name.
+
+        With the levels `mức 1`, `mức 2` and `mức 3` (level 1, 2, 3), the limit 2 means `mức 3`, since positions
+        count from 0. But its writer probably meant `mức 2`.
+        """
+        # The levels that have this number in their names, by position.
         named = {
             index: name
             for index, name in enumerate(quantity.names)

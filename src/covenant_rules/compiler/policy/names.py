@@ -57,14 +57,17 @@ def is_earlier_id(name: str) -> bool:
 
 
 def _names(policy: Policy, bloc: Bloc) -> dict[str, UnitNames]:
-    """Return what may be named, by the mark on the type of a field."""
+    """Return, for each kind of name that the facts use, a lookup from titles to ids.
+
+    The kinds are the marks on the fields' types, such as "award" in `Annotated[str, "award"]`.
+    """
     units = {registration.unit: registration.title for registration in bloc.registrations}
     people = {person.person: person.title for person in policy.year.people}
     titles = {
         "unit": units,
-        "person": units | people,
+        "person": units | people,  # such a field takes a unit too
         "award": _titles(policy.awards),
-        "from": _titles(policy.awards) | {ALL: Text.same(ALL)},
+        "from": _titles(policy.awards) | {ALL: Text.same(ALL)},  # what a unit withdraws from
         "earlier": _titles(policy.decisions),
         "quota": _titles(policy.decisions),
         "class": _titles(policy.classes),
@@ -80,18 +83,23 @@ class _Resolver:
     problems: Problems
 
     def resolve(self, value: Any, kind: Any, path: PathKey) -> Any:
-        """Return *value*, an object of the type *kind* or its plain values, with ids in place of names."""
+        """Return a copy of *value* with ids in place of names, at any depth.
+
+        The value is walked together with its declared type *kind*, since only the type says which strings are names,
+        and of what. It may be an object of the model, or the same as dicts and lists.
+        """
         if value is None:
             return None
         arguments = [argument for argument in get_args(kind) if argument is not type(None)]
         is_optional = len(arguments) < len(get_args(kind))
-        if is_optional:
+        if is_optional:  # `T | None` is treated as `T`
             return self.resolve(value, arguments[0], path)
         if get_origin(kind) is Annotated:  # a name
             mark = kind.__metadata__[0]
             return self._id_for(value, mark, path)
         if isinstance(value, tuple | list):
             item_kind = arguments[0]
+            # In a list of units or people, a name with a comma may have been split into several items.
             items = self._whole_names(value, path) if item_kind == Who else value
             return type(value)(
                 self.resolve(item, item_kind, (*path, number)) for number, item in enumerate(items)
@@ -135,7 +143,7 @@ class _Resolver:
             if key in resolved:
                 self.problems.add(LISTED_TWICE, (*path, name), key=True, id=key)
             resolved[key] = self.resolve(value, value_kind, (*path, name))
-            if key != name:
+            if key != name:  # the key was a title, and has become an id
                 is_nested = isinstance(value, tuple | Mapping) or attrs.has(type(value))
                 self._keep_places((*path, name), (*path, key), is_nested=is_nested)
         return resolved
@@ -169,7 +177,7 @@ def _first_name(pieces: Sequence[str], known: UnitNames) -> tuple[str, int]:
     """
     ids = [known.matches(piece) for piece in pieces]
     for count in range(len(pieces), 1, -1):  # the longest name first
-        if all(len(matches) == 1 for matches in ids[:count]):
+        if all(len(matches) == 1 for matches in ids[:count]):  # each piece names somebody itself
             break
         # A workbook has already put an id for a piece that is another unit's whole title.
         titles = [

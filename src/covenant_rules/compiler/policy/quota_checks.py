@@ -47,6 +47,7 @@ MAX_PERCENT = 100
 def check_quotas(context: Context) -> None:
     """Check the seats of each election, the quota of each class and award, and the decisions that raise quotas."""
     policy, problems = context.policy, context.problems
+    # The awards that inherit the unused places of another quota.
     heirs = {rule.quota.unused for rule in policy.decisions if rule.quota is not None}
     for path, _, rule in context.rules:
         if isinstance(rule, Election) and rule.seats == 0:
@@ -57,6 +58,7 @@ def check_quotas(context: Context) -> None:
             _check_needed_keys(quota, quota_path, context)
             to = rule.to if isinstance(rule, AwardRule) else To.UNITS
             plausibility.check_groups(policy, context.bloc.links, quota, to, quota_path, problems)
+            # A percentage of few units may round to no place at all, so that nobody can get the award.
             rounds_to_zero = _places_of(quota, context.bloc) == 0 and quota.at_most is None
             if rounds_to_zero and rule.id not in heirs:  # an heir may still get unused places
                 problems.add(ROUNDS_TO_ZERO, (*quota_path, "percent"), name=rule.id)
@@ -69,9 +71,11 @@ def _check_exceptions(context: Context) -> None:
     quotas = {rule.id: rule.quota for rule in context.policy.decisions}
     for number, raised in enumerate(context.policy.year.exceptions):
         path = ("facts", "exceptions", number)
+        # A faulty amount is reported here, and an unknown class or award by the check of names.
         if not _check_amount(raised.amount, path, problems) or raised.quota not in quotas:
             continue
         quota = quotas[raised.quota]
+        # A quota may be raised only if it states an `exception`, and only up to that.
         if (
             quota is None
             or quota.exception is None
@@ -87,6 +91,7 @@ def _check_amounts(quota: Quota, path: PathKey, context: Context) -> None:
     problems = context.problems
     if quota.exception is not None:
         _check_amount(quota.exception, (*path, "exception"), problems)
+    # `percent: 50` and `share: 1/2` say the same in two ways, and `by_class` replaces the quota's own amount.
     has_own_amount = (quota.at_most, quota.percent, quota.share) != (None, None, None)
     has_share_and_percent = quota.share is not None and quota.percent is not None
     if has_share_and_percent or (quota.by_class and has_own_amount):
@@ -173,6 +178,7 @@ def _places_of(quota: Quota, bloc: Bloc) -> int | None:
         return None
     if amount.at_most is not None:
         return max(amount.at_most, quota.at_least)
+    # A percentage gives a known number only of all units, the ranked units, or a stated number.
     base = quota.of or Base("candidates")
     ranked = sum(registration.ranked for registration in bloc.registrations)
     sizes = {"units": len(bloc.registrations), "ranked": ranked, "number": base.number}

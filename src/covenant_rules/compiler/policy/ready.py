@@ -71,6 +71,8 @@ def _expand_rule(
     rule = dict(rule)
     _use_measures(rule.get("when"), (*path, "when"), scope)
     cited: list[Ready] = []
+
+    # Ready conditions, such as `holds: SECTOR.NAME`.
     for name, at in _held_conditions(rule.get("when"), (*path, "when")):
         # A name without an installed sector is left to the ordinary check of names.
         if name in defined or "." not in name or scope.registry.sector_missing(name):
@@ -80,12 +82,16 @@ def _expand_rule(
             _use_measures(to_plain(ready.definition), at, scope)
             taken.setdefault(name, at)
             cited.append(ready)
+
+    # A ready quota, such as `quota: {use: SECTOR.NAME}`.
     quota = rule.get("quota")
     if isinstance(quota, dict) and isinstance(use := quota.get("use"), Scalar):
         ready = find_ready(use.text, Kind.QUOTA, (*path, "quota", "use"), scope)
         if ready is not None:
             rule["quota"] = _expand_quota(quota, ready, (*path, "quota"), scope)
             cited.append(ready)
+
+    # The legal texts behind both join the rule's own `source`, each once.
     source = rule.get("source", Scalar(""))
     if cited and isinstance(source, Scalar):
         sources = [source.text, *(str(ready.source) for ready in cited)]

@@ -38,6 +38,7 @@ def check_names(context: Context) -> None:
     defined = _check_definitions(context)
     known = _known_names(context, defined)
     for reference in context.references:
+        # `award: any` and `veto: any` name no particular one.
         is_wildcard = reference.key in ("award", "veto") and reference.name == ANY
         if reference.sort in known and not is_wildcard:
             path = context.path_of(reference)
@@ -55,6 +56,7 @@ def _check_definitions(context: Context) -> Mapping[str, list[str]]:
     defined: dict[str, list[str]] = {sort: [] for sort in _DEFINING_SECTIONS.values()}
     used = {(reference.sort, reference.name) for reference in context.references}
     for section, sort in _DEFINING_SECTIONS.items():
+        # Classes, awards and vetoes act by themselves. These three act only where a rule names them.
         needs_a_use = sort in ("ballot", "condition", "report")
         for number, entry in enumerate(getattr(context.shape, section)):
             if entry.id in defined[sort]:
@@ -113,7 +115,7 @@ def check_measures(context: Context) -> None:
         # `late@:sum` is the measure `late` over the whole year, and `late@q1` that of one period.
         name, over_the_year, _ = reference.name.partition(OVER_THE_YEAR)
         path = context.path_of(evolve(reference, name=name))
-        if id_at_period(name, first_period) in context.measures:
+        if id_at_period(name, first_period) in context.measures:  # it exists, but only by period
             context.problems.add(PERIOD_NOT_NAMED, path, measure=name, period=first_period)
         else:
             known = all_measures_of(covenant) if over_the_year else context.measures
@@ -130,6 +132,7 @@ def check_cycles(context: Context) -> None:
             cycle = error.args[1][::-1]  # reversed, each rule depends on the next
         else:
             return
+        # Point at a dependency that the file writes; one that goes without saying has an empty path.
         paths = [graph[rule][needed] for rule, needed in pairwise(cycle)]
         first_written = next(filter(None, paths), ())
         ids = " → ".join(rule.partition(":")[2] for rule in cycle)  # `award:co` is shown as `co`
@@ -153,18 +156,23 @@ def _dependencies(context: Context) -> dict[str, dict[str, PathKey]]:
     for path, sort, rule in context.rules:
         node = f"{sort}:{rule.id}"
         needs = graph[node]
+
+        # First the dependencies that go without saying.
         if sort in ("class", "award"):
             needs |= {f"veto:{veto.id}": () for veto in shape.vetoes}
         if isinstance(rule, ClassRule):
             above = shape.classes[: shape.classes.index(rule)]
             needs |= {f"class:{higher.id}": () for higher in above}
             needs |= {f"unclassified:{case.id}": () for case in shape.unclassified}
+
+        # Then those that the rule writes. A path begins with the rule's section and number.
         own = [reference for reference in context.references if reference.path[:2] == path]
         for reference in own:
             names = (
                 meant_by_any.get(reference.sort, []) if reference.name == ANY else [reference.name]
             )
-            # The base of a class's quota only counts the members of what it names.
+            # A class's quota may be a percentage `of` classes, even of itself. That is only a count,
+            # and is not taken for a dependency.
             is_base = sort == "class" and reference.path[-1:] == ("of",)
             if reference.sort in ("class", "award", "condition", "veto") and not is_base:
                 needs |= {f"{reference.sort}:{name}": context.path_of(reference) for name in names}

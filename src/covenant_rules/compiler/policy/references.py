@@ -49,9 +49,9 @@ def references_in(value: Any, value_type: Any, path: PathKey) -> Iterator[Refere
         yield from _references_in_condition(value, path)
     elif isinstance(value, Base):  # the base of a quota, such as `class tot, kha`
         yield from (Reference(value.kind, name, path) for name in value.names)
-    elif is_optional or is_stated:
+    elif is_optional or is_stated:  # `T | None` and `Stated[T]` are treated as `T`
         yield from references_in(value, arguments[0], path)
-    elif get_origin(value_type) is Annotated:
+    elif get_origin(value_type) is Annotated:  # a name, such as `Annotated[str, "award"]`
         yield Reference(value_type.__metadata__[0], value, path)
     elif isinstance(value, tuple):
         for number, item in enumerate(value):
@@ -66,6 +66,7 @@ def references_in(value: Any, value_type: Any, path: PathKey) -> Iterator[Refere
 
 
 def _references_in_condition(condition: conditions.Condition, path: PathKey) -> Iterator[Reference]:
+    """Yield the names that a condition and its parts use, such as the ballot in `passed: bau`."""
     for part in conditions.walk_condition(condition):
         match part:
             case conditions.Marked(kind, names) if kind != "leader":  # `leader` names nothing

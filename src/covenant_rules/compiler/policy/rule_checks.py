@@ -45,15 +45,21 @@ def check_required_keys(context: Context) -> None:
     """
     shape = context.shape
     class_ids = [rule.id for rule in shape.classes]
+
+    # `vetoed` is needed as soon as there are both classes and vetoes.
     if shape.vetoed is not None:
         context.require_known("class", shape.vetoed, [NONE, *class_ids], ("vetoed",))
     elif class_ids and (shape.vetoes or context.veto_lines):
         context.add_missing_key("vetoed", (), [NONE, *class_ids], needed_by=("classes",))
     if not class_ids:  # `unclassified` then has no effect
         context.problems.idle(shape, ("unclassified",), (), "idle_unclassified")
+
+    # Whether others move up must be said once the facts list a unit that withdrew or was disqualified.
     for section, key in (("withdrawn", "withdrawal"), ("disqualified", "disqualification")):
         if getattr(context.policy.year, section) and getattr(shape, key) is None:
             context.add_missing_key(key, (), Below)
+
+    # `otherwise` may name only a lower class, and is needed where a condition or a quota can be missed.
     for number, rule in enumerate(shape.classes):
         lower_ids = class_ids[number + 1 :]
         choices = [NEXT, NONE, *lower_ids] if lower_ids else [NONE]
@@ -69,12 +75,15 @@ def check_conditions(context: Context) -> None:
     """Report conditions whose facts are not given, that contradict each other, or that suit only units or people."""
     problems = context.problems
     facts = context.policy.year
+    # A condition on violations, say, needs that section of the facts: a missing section does not mean "none".
+    # And earlier years can be counted only back from a year with dates.
     for reference in context.references:
         section = _FACTS_BY_SORT.get(reference.sort)
         if section is not None and getattr(facts, section) is None:
             problems.add(MISSING_FACTS, context.path_of(reference), section=section)
         if reference.sort == "earlier" and context.bloc.covenant.year.first is None:
             problems.add(EARLIER_WITHOUT_YEAR, context.path_of(reference))
+
     ranked = sum(registration.ranked for registration in context.bloc.registrations)
     for path, _, rule in context.rules:
         is_for_people = isinstance(rule, AwardRule) and rule.to_people
@@ -101,6 +110,7 @@ def _can_all_hold(when: Iterable[conditions.Condition], ranked: int) -> bool:
             pending += condition.parts
         elif isinstance(condition, conditions.Measured):
             bands_by_number[condition.what, condition.node].append(condition.band)
+    # If the bands of a number share any value, then one at or beside their limits is among them.
     for (kind, _), bands in bands_by_number.items():
         quantity = Quantity(Unit.COUNT, 1, max(1, ranked)) if kind == "rank" else ANY
         samples = quantity.probes([limit for band in bands for limit in band.limits])
@@ -180,6 +190,7 @@ def check_facts(context: Context) -> None:
         if decided.class_ is not None and decided.unit in people:  # only units have classes
             context.require_known("unit", decided.unit, units, at)
 
+    # Facts name units and people in the same places, so no person may have the id of a unit.
     taken_ids = set(units)
     for number, person in enumerate(facts.people):
         if person.person in taken_ids:

@@ -72,6 +72,7 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case f
     Raises:
         SpecError: it cannot be read.
     """
+    # A condition is a mapping with one key. Anything that no case returns gets the error at the end.
     kind, inner = "", value
     if isinstance(value, dict) and len(value) == 1:
         ((kind, inner),) = value.items()
@@ -99,7 +100,7 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case f
             **more,
         } if not more:
             return conditions.Measured(kind, text_of(band), node)
-        case _, written if kind in NAMED_CONDITIONS:
+        case _, written if kind in NAMED_CONDITIONS:  # such as `class: [tot, kha]`
             if names := _names(written):
                 return conditions.Marked(kind, names)
     nearest = did_you_mean(kind, CONDITION_KINDS)
