@@ -49,8 +49,12 @@ def _workload_of_ratio(ratio: Making, worst: Fraction) -> tuple[Source, ...]:
 
 
 def _workload_of_rule(figure: Source, worst: Fraction) -> tuple[Source, ...]:
-    """Return the amounts from which a rule computes *figure* by a ratio, unless all at 0 give its *worst* anyway."""
+    """Return the measures that show a unit's workload, where a rule computes the per cent *figure* from them.
+
+    The result is empty unless the figure is a ratio of amounts, and having none of them gives better than the *worst*.
+    """
     measures = symbols(figure.node)
+    # Only amounts that begin at 0, such as counts of cases, can say that there was nothing to do.
     if not all(
         measure.quantity.unit in AMOUNTS and measure.quantity.low == 0 for measure in measures
     ):
@@ -60,7 +64,7 @@ def _workload_of_rule(figure: Source, worst: Fraction) -> tuple[Source, ...]:
         return ()  # "100 % less 5 for each fault" is earned by having none.
     zeros = {measure.name: Fraction(0) for measure in measures}
     (at_zero,) = tree.evaluate([figure.clamped], zeros)
-    if at_zero == worst:
+    if at_zero == worst:  # a unit without work gains nothing anyway
         return ()
     return tuple(Source(measure, measure.quantity) for measure in measures)
 

@@ -44,8 +44,13 @@ def settings_by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Ke
 
 
 def _other_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
-    """Return the other ids under which *setting* of *line* may be given: the criterion's, and other lines'."""
+    """Return the ids, besides the line's own, under which a program may give the *setting* of *line*.
+
+    If the scoring line `1.1/1` and its bonus `1.1/2` have one target, it can be given once under `1.1`. For an
+    indicator, it can also be given under either line.
+    """
     with_setting = [other for other in criterion.lines if setting in other.bound]
+    # Those that leave the number to each unit; `settings` holds only fixed numbers.
     registering = [other for other in with_setting if setting not in other.settings]
     # Lines share the setting if they have the same measures, and all register it or all fix it at one number.
     sharing = [
@@ -55,7 +60,9 @@ def _other_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
         and other.settings.get(setting) == line.settings.get(setting)
     ]
     ids = []
-    # The criterion's id means the lines that register the setting, or all that have it if none does.
+    # The criterion's id means the lines that leave the setting to units, or if none does, all that have it.
+    # It may be used if those are exactly the lines that share it, and for any setting that a ready criterion
+    # leaves to units.
     is_unambiguous = sharing == (registering or with_setting)
     is_registered_for_ready_criterion = criterion.ready is not None and line in registering
     if is_unambiguous or is_registered_for_ready_criterion:

@@ -148,6 +148,8 @@ def _own_unit_pattern(unit: str) -> str:
     Where projects or villages are counted, “trên 5 tỷ” (above 5 billion) or “đạt 80%” says which ones count.
     So such a number is a level only for a measure of money or per cents, or one without a unit.
     """
+    # The alternatives: a word of scale such as "tỷ" (billion), a per cent sign, or the unit itself.
+    # The last two are only looked ahead at, so that they stay in the title when the number is removed.
     endings = []
     is_money = re.match(rf"{_SCALE}|đồng", unit)
     if not unit or is_money:
@@ -221,6 +223,7 @@ def _without_repeated(
     sharing = _by_description(things, length, paired=())
     kept = {}
     for description, keys in unpaired.items():
+        # A description stays if no longer one tells its things apart, or if the unpaired have no longer one.
         are_all_alike = len({longer_descriptions[key] for key in sharing[description]}) == 1
         is_all_that_is_known = not any(longer_descriptions[key] for key in keys)
         if are_all_alike or is_all_that_is_known:
@@ -240,6 +243,7 @@ def _sure_pairs(
             candidates.update((key, key) for key in old_ids)
         elif len(old_ids) == len(new_ids) == 1:  # the only one was renumbered
             candidates.update(zip(old_ids, new_ids, strict=True))
+    # An id that is proposed for two different partners is paired with neither.
     old_counts = Counter(old_id for old_id, _ in candidates)
     new_counts = Counter(new_id for _, new_id in candidates)
     return {

@@ -85,13 +85,15 @@ class SettingUnit:
             raise NumberError(
                 diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
             )
-        # A program's `Fraction` is written as a ratio.
+        # A program's `Fraction` arrives as a ratio such as "200/3". It is accepted for a rate, and for
+        # a figure with as many decimals as a float has.
         takes_ratio = (
             quantity.unit in RATE_UNITS or (quantity.decimals or 0) >= RELIABLE_FLOAT_DIGITS
         )
         is_computed_ratio = "/" in text and (takes_ratio or self.decimals is not None)
+        # Such a ratio, or a number whose decimal mark is known, is read without the figure's limit on decimals.
         if decimal_mark is not None or is_computed_ratio:
-            quantity = evolve(quantity, decimals=None)  # A target may be finer than its figure.
+            quantity = evolve(quantity, decimals=None)
         value = parse_typed_number(
             text, quantity, self.title or "", decimal_mark=decimal_mark, is_target=True
         )
@@ -118,14 +120,18 @@ def setting_unit(
     like = parameters[setting.name].like
     if like is not None:  # the rule names the figure whose unit the setting has
         return SettingUnit(quantity, _scale_title(sources[like], figures))
+
+    # Otherwise the setting has the unit that the rule declares, in the scale of the line's figures of that unit.
     title = _scale_title_of_unit(quantity, sources, figures)
     as_declared = SettingUnit(quantity, title, figure=_compared_quantity(setting, sources))
     if quantity.unit not in (Unit.ANY, Unit.NUMBER):
         return as_declared
-    # A bare number may be the step of a target, and then takes its unit from that comparison.
+
+    # A setting without a unit may be a step, such as `per` in "1 point per 100 million above the target".
+    # It then has the unit of the figure that is compared with that target.
     for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
         if setting.name == use.relative_step:  # counted in per cent of the target
-            return SettingUnit(evolve(quantity, unit=Unit.PERCENT), "")
+            return SettingUnit(evolve(quantity, unit=Unit.PERCENT), title="")
         if setting.name != use.step:
             continue
         result = use.plain_result
@@ -143,6 +149,7 @@ def setting_unit(
 
 def _compared_quantity(setting: Setting, sources: Mapping[str, Source]) -> Quantity | None:
     """Return the quantity of the figure that the target *setting* is compared with; None if the rule computes that."""
+    # Old records did not fit a target to the decimals of its figure.
     if undone("result-meets-equal-target") or undone("computed-number-is-its-fraction"):
         return None
     quantities = []

@@ -168,6 +168,7 @@ def names_a_parameter(covenant: Covenant, name: str) -> bool:
     title = measure_title(covenant, name).vi
     if not title.endswith(")"):
         return False
+    # `covenant_of` adds the brackets only if the criterion has several figures, so that is checked too.
     for criterion in covenant.criteria:
         parameter = name.removeprefix(f"{criterion.id}_")
         if title == f"{criterion.title.vi} ({parameter})":

@@ -160,7 +160,10 @@ _CONVERTERS = ("read", "to_dict", "to_yaml")
 
 
 def _import_name(name: str) -> Any:
-    """Import a name of `_LATER_MODULES` or `_CONVERTERS`."""
+    """Return a public name of this package that is imported only on first use; this is the module's `__getattr__`.
+
+    For a name of the top-level package, such as `model.load`, the error says where to find it.
+    """
     if name in _CONVERTERS:
         return getattr(import_module("covenant_rules.files.conversion"), name)
     if name in _LATER_MODULES:

@@ -192,7 +192,7 @@ class Ballot:
                 yield ("written",), written, self.members - present
         if count.spoilt > self.voters(count):
             yield ("spoilt",), count.spoilt, self.voters(count)
-            return
+            return  # the number of valid papers is unknown, so votes cannot be checked against it
         voters = self.voters(count) - count.spoilt
         for who, votes in (count.votes or {}).items():
             if votes > voters:

@@ -59,6 +59,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
         case str():
             value = str.__str__(value)  # libyaml takes no subclass, such as a member of an enum
             value.encode()  # raises for a lone surrogate, which means that the text was cut
+            # Only a text with unprintable characters needs the fuller cleaning.
             return normalise(value) if value.replace("\n", "").isprintable() else clean_text(value)
         case int():
             return str(value)
@@ -66,7 +67,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
             return value.isoformat().removesuffix("T00:00:00")  # a database gives days with a time
         case float() | Decimal() if not isfinite(value) or is_huge_decimal(value):
             return str(value)  # refused as no number
-        case float():
+        case float():  # 0.1 stands for that decimal, not for its binary approximation
             return unambiguous_text(Fraction(shortest_decimal(value)))
         case Decimal():
             value = denoised_decimal(value)
