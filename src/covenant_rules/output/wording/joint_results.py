@@ -134,7 +134,6 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
         subject for entries in without_sum if len(entries) == 1 for subject in entries[0].subjects
     }
     positions = _positions(blocs, targets)
-    first_overview, _ = blocs[0]
     for subject, total in sums.items():
         entries = list(beside_sum[subject].values())
         says_more = entries or len(total.addends) > 1 or any(total.comparisons())
@@ -142,6 +141,7 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
             measure, _, _period = subject.figure.name.partition("@")
             first_unit = total.addends[0].unit
             position = positions.get((first_unit, measure), positions[first_unit, None])
+            first_overview, _ = blocs[0]
             results.append(_summed(first_overview, total, entries, position))
     return sorted(results, key=lambda result: result.position)
 
