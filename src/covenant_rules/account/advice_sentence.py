@@ -28,13 +28,15 @@ def advice_sentence(
         _change(name, needed, criterion, evidence, language)
         for name, needed in requirement.values.items()
     )
+    # Rounding must not make the points look like the standard points, or like none.
     points = round_without_crossing(requirement.points, criterion.points, Fraction(0))
     aim = format_figure(points, POINTS, language)
     has_bonus = any(line.effect is Effect.BONUS for line in criterion.lines)
-    if points > criterion.points and has_bonus:
+    if points > criterion.points and has_bonus:  # say why they are more than the standard
         aim = say("needs.with_bonus", language, aim)
     text = say("needs.for_points", language, aim, changes)
-    if points == criterion.points == 0:  # "It would lose no points if …"
+    # A criterion without standard points can only lose some: "It would lose no points if …"
+    if points == criterion.points == 0:
         text = say("needs.for_no_loss", language, changes)
     for period in evidence.covenant.periods:
         if period.id == requirement.period:  # "First half alone: it would earn …"

@@ -18,14 +18,18 @@ if TYPE_CHECKING:
 
 
 def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:
-    """Return by id the standard points that apply of each content that exemptions reduce, and of its parts.
+    """Return the standard points that are left to a unit after its exemptions, for the account to print.
 
+    If a criterion of 10 does not apply in a content of 30, the account says "18 of 20" instead of "18 of 30".
+    The result has each such content, with its criteria and headings, by their ids.
     A content whose other criteria are scaled up keeps its standard, and is not among them.
     """
     card = ledger.card
     covenant = card.filled  # with the unit's own rules in its slots
+    if ledger.bloc is None:  # an earlier release pickled this ledger without its reports
+        return {}
     # A part's `not_applicable` says how an exemption is treated; without any, none reduces a standard.
-    if ledger.bloc is None or not any(node.not_applicable for node in covenant.nodes.values()):
+    if not any(node.not_applicable for node in covenant.nodes.values()):
         return {}
     standards = standards_of(evidence_of(ledger.bloc, card.stage).of(card.unit))
     reduced = {}
@@ -33,6 +37,7 @@ def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:
         if standards[content.id].portion == 1:  # all of it applies
             continue
         reduced[content.id] = standards[content.id].points
+        # A heading is a subtotal, so its standard is the sum of those of its criteria.
         heading_sums = defaultdict[str, Fraction](Fraction)
         for criterion in content.criteria:
             reduced[criterion.id] = standards[criterion.id].points

@@ -15,11 +15,13 @@ MAX_UNITS_NAMED = 10
 
 
 def awaited_data_notes(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
-    """Yield whose figures the comparisons with the bloc wait for, and which slots leave a total without ends.
+    """Yield notes on two causes of an open total, which a unit cannot mend by completing its own report.
 
-    The first reads "Points relative to the bloc wait for “Revenue” of: An Bình, Tân Phú".
+    A rule may compare each unit with the bloc's mean, which is unknown until all have reported. The note then reads
+    "Points relative to the bloc wait for “Revenue” of: An Bình, Tân Phú".
+    Or a slot has no rule registered yet, so that nothing limits the total. One last note names those slots.
     """
-    # Both are ordered sets.
+    # Collect what the open totals wait for. Both dicts serve as ordered sets.
     comparisons: dict[tuple[str, str | None, str], None] = {}
     slots: dict[str, None] = {}
     for card in cards:
@@ -32,6 +34,8 @@ def awaited_data_notes(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]
             elif role is Role.SLOT and None in (card.total.low, card.total.high):
                 slot_id = key[0]
                 slots[slot_id] = None
+
+    # Name the units that hold each comparison up.
     for stage, bloc_name, measure in comparisons:
         evidence = evidence_of(bloc, stage)
         titles = [

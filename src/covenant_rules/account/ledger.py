@@ -1,9 +1,8 @@
-"""The account of one unit, as a *ledger* of signed entries that sum to its total.
+"""Shows a unit where each of its points comes from, as a *ledger* of signed entries that sum to its total.
 
 The points of a line, of a *node* (a content or criterion) and of the whole covenant each come about in *steps*:
-a first amount, then perhaps a cap, a waiver or rounding. A `Step` has its `kind` and the formula of the points after
-it. An entry is what one step changes. Its *path*, `of`, holds the ids of its content, criterion and line, as far as
-it has them.
+a first amount, then perhaps a cap, a waiver or rounding. An entry is what one step changes: a bonus of 8 with a cap
+of 5 gives the entries +8 and −3. An entry's *path*, `of`, is (content, criterion, line), as far as it has them.
 
 Points are an `Interval`, whose `exact` is None while a figure is missing. `late@h1` names `late` in the period h1.
 `card.filled` is the covenant with the unit's own rules in its slots.
@@ -142,13 +141,14 @@ class Ledger(AddedFields):
             named = key_text(named)
             shown = criteria_of(self.card.filled, named)
         shown_ids = {criterion.id for criterion in shown}
-        # By (content, criterion), or by (content,) for a content's own steps.
+        # Group the entries by (content, criterion), or by (content,) for a content's own steps.
         entries = defaultdict[tuple[str, ...], list[Entry]](list)
         for entry in self.entries:
             entries[entry.of[:2]].append(entry)
         headings = self._headings()
         contents = (node for node in self.nodes if node.depth == 0)
         for content in contents:
+            # `nodes` is flat, so a criterion of this content is known by its entries' path.
             criteria = tuple(
                 Chapter(
                     node, tuple(entries[content.id, node.id]), headings=headings.get(node.id, ())
@@ -162,7 +162,10 @@ class Ledger(AddedFields):
                 yield Chapter(content, (), criteria)
 
     def _headings(self) -> dict[str, tuple[Account, ...]]:
-        """Return the subtotals by the id of the criterion with which they begin."""
+        """Return the subtotals of headings, such as 1.1 above 1.1.a and 1.1.b, by the first criterion under each.
+
+        That is where they are printed. Nested headings may begin at the same criterion, so each value is a tuple.
+        """
         sums = subtotals(self.card)
         return {
             criterion.id: tuple(
@@ -238,7 +241,11 @@ def _steps(covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -
 
 
 def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
-    """Return the lines, as `ID@PERIOD`, and criteria, as `node:ID@PERIOD`, that count in other periods only."""
+    """Return what a unit is not scored on in single periods, so that the ledger shows nothing for it there.
+
+    A line that is scored from figures in the first half-year but not in the second is named as `1.1/late@h2`.
+    A whole criterion is named as `node:1.1@h2`.
+    """
     # For each period, the lines whose points come from figures.
     scored = {
         period: {line.id for criterion in criteria for line in criterion.lines}
@@ -269,9 +276,11 @@ class _Steps:
         self.covenant = covenant
         self.steps = build_whole_formula(covenant, stated, silent=silent).steps
         formulas = (step.points for steps in self.steps.values() for step in steps)
+        # One calculation gives a unit's points after every step, so all formulas are prepared together.
         self.roots = tuple(dict.fromkeys(formulas))
         self.symbols = symbols(*self.roots)
         self.calculation = Calculation.of(self.roots)
+        # A line's first step is its rule. Its arithmetic is printed node by node.
         self.line_nodes = {
             name: arrange([steps[0].points])
             for (sort, name), steps in self.steps.items()
@@ -289,7 +298,12 @@ class _Steps:
         self.value_text = lru_cache(MOST_KEPT)(_value_text)
 
     def _facts(self, line: Line, used: set[str]) -> Iterator[tuple[Symbol, Role | None, Figure]]:
-        """Yield the figures, targets and figures of the bloc that a line rests on, still without value and place."""
+        """Yield the numbers that the account lists under a line: the unit's figures, its targets, and the bloc's.
+
+        Each comes with its title only, since all units share this list; a unit's own value and place are added later.
+        *used* has the names that occur in the prepared formulas. Others, as in a period with stated points,
+        have no bearing on the points and are left out.
+        """
         seen: set[str] = set()
         measures = self.covenant.measures
         period_titles = {str(period.id): period.title for period in self.covenant.periods}
@@ -304,6 +318,7 @@ class _Steps:
                 if role is None:  # the unit's own figure
                     measure = key[0]
                     title = (measures.get(measure) or BUILT_IN_MEASURES[measure]).title
+                    # "Late reports, First half". A built-in figure is the same all year.
                     if period is not None and measure not in BUILT_IN_MEASURES:
                         title = Text.same("{}, {}").filled(title, period_titles[period])
                 elif role is Role.TARGET:
@@ -350,7 +365,7 @@ class _Writer:
         for content in self.covenant.contents:
             points = card.contents[content.id].points
             source = self._source(content)
-            yield Account(content.id, content.title, content.points, points, 0, source)
+            yield Account(content.id, content.title, content.points, points, depth=0, source=source)
             if content.id in self.report.stated:  # its points were entered as a whole
                 continue
             for criterion in content.criteria:
@@ -395,17 +410,21 @@ class _Writer:
     def _node_entries(
         self, path: tuple[str, ...], inner: Sequence[Entry], steps: Sequence[Step]
     ) -> Iterator[Entry]:
-        """Yield the entries of a node: the *inner* ones, then what its own *steps* change.
+        """Yield the entries of a criterion, a content or the whole covenant.
 
-        One entry replaces them all where the points are stated, an empty slot's, or exempt. So it does where they
-        are *settled*: known although an inner entry is not, as when a cap is reached whatever the missing figure.
+        Usually these are the *inner* entries of its parts, and then one for each of its own *steps*, such as a cap,
+        that changes the points. Where the parts do not explain the points, a single entry gives them instead.
         """
         values = [self.values[step.points] for step in steps]
         last_kind = steps[-1].kind
-        name = path[-1] if path else ""
+        name = path[-1] if path else ""  # the whole covenant has no id
+        # The parts do not count if the points were entered directly, a slot is empty, or the unit is exempt.
         is_replaced = last_kind in ("stated", "slot") or name in self.exempt
         has_open_entry = any(entry.points.exact is None for entry in inner)
-        if is_replaced or (values[-1].exact is not None and has_open_entry):
+        # The points may be known although a part is open, as when a cap is reached whatever the missing figure.
+        # Entries that are ranges would not add up to them.
+        is_settled = values[-1].exact is not None and has_open_entry
+        if is_replaced or is_settled:
             kind = last_kind if is_replaced else "settled"
             yield self._step_entry(path, kind, values[-1])
             return
@@ -423,7 +442,7 @@ class _Writer:
         """Yield what the rule of a line gives, and then what each later step, such as its cap, changes."""
         steps = self.steps["line", line.id]
         values = [self.values[step.points] for step in steps]
-        if line.effect is Effect.PENALTY:
+        if line.effect is Effect.PENALTY:  # its formula gives the amount that is taken off
             values = [-value for value in values]
         path = (*criterion_path, line.id)
         by_rule, final = values[0], values[-1]
@@ -432,6 +451,8 @@ class _Writer:
             kinds = (step.kind for step, value in zip(steps, values, strict=True) if value == final)
             yield self._step_entry(path, next(kinds), final)
             return
+
+        # The first entry is what the rule gives, with its figures and, if all are known, its arithmetic.
         facts = tuple(self._facts(line))
         title = self.prepared.titles[line.id]
         entry = Entry(line.id, path, str(line.effect), by_rule, title, facts)
@@ -450,12 +471,13 @@ class _Writer:
         """Yield the figures that a line rests on, with the unit's values and the places where these are written."""
         for symbol, role, fact in self.prepared.facts[line.id]:
             if fact.name.endswith(self.uncounted_periods):
-                continue
+                continue  # it is of a period that does not count for this unit
             period = fact.name.partition("@")[2] or None
             if self.evidence.is_excused(symbol.name, period):  # a juror's mark that does not count
                 continue
+            # The place lets a reader look the number up. A figure of the bloc is written nowhere.
             place = None
-            if fact.name in self.evidence.linked:
+            if fact.name in self.evidence.linked:  # taken from other results
                 place = "links.yaml"
             elif role is None:  # a reported figure
                 place = self.report.places.get(fact.name)
@@ -471,10 +493,14 @@ class _Writer:
         return Entry(f"{name}:{kind}", path, kind, points, self._step_text(kind, name))
 
     def _step_text(self, kind: str, name: str) -> Text:
-        """Return what a step did to the line or node *name*, with any reason: "waived (Head of the bloc: a flood)"."""
+        """Return what a step did to the line or node *name*, with any reason: "waived (Head of the bloc: a flood)".
+
+        Only the steps that people decide have a reason, which the unit's report gives: waivers, exemptions,
+        and points that are stated or agreed. Caps and other steps follow from the covenant, and get their bare words.
+        """
         text = word(f"caps.{kind}_took" if kind in CAPS else f"ledger.step_{kind}")
         waiver = self.report.waivers.get(name)
-        if kind == "waived" and waiver is not None:
+        if kind == "waived" and waiver is not None:  # for the whole year
             reason = Text.same(f"{waiver.authority}: {waiver.reason}")
         elif kind == "waived":  # in single periods
             waivers = {
@@ -488,7 +514,7 @@ class _Writer:
             # The reason for stated points is the note on the report's row `points:ID`.
             notes = {key: self.report.notes.get(f"points:{key}", "") for key in self.report.stated}
             reason = self._reasons({**notes, **self.report.agreed}, name)
-        elif kind == "stated" and name in self.report.agreed:
+        elif kind == "stated" and name in self.report.agreed:  # a meeting decided these points
             return word("ledger.step_agreed").filled(self.report.agreed[name])
         elif kind == "stated":
             reason = Text.same(self.report.notes.get(f"points:{name}", ""))

@@ -1,12 +1,11 @@
-"""Choose which lines of a criterion need a *working* in the account, and fill in the unit's figures.
+"""Shows a unit the arithmetic behind its points, where a reader could not see it at once.
 
-A working shows how a line gave its points, such as "Working: 30 × 4,000 / 5,000 = 24". It follows the criterion's
-*sentence*, which has already given the results.
+A *working* reads like "Working: 30 × 4,000 / 5,000 = 24". It follows the criterion's sentence, which has already
+given the results, so it repeats as little of them as it can.
 
-A line's *rule* is a `LineClause`. Its `clause` is an `Amount`, so much for `Each` step, a `Limit`, `Cases`, or a
-`CornerCase`. Its `figures` map each symbol of that clause to its `Source`, the formula over the unit's measures;
-`making` says how a computed one is made, such as a `ratio` or a `sum` of `parts`. Its `subject` is its only figure,
-if it has just one. `value_at` is None while a figure is missing.
+A line's `rule` is its formula in a form that can be put into words, the `clause`. `rule.figures` says which figure
+each symbol in it stands for, and `rule.subject` is the only figure, if there is just one.
+A computed figure's `making` says how it is made from its `parts`. `value_at` is None while a figure is missing.
 """
 
 from __future__ import annotations
@@ -63,11 +62,12 @@ def workings_of(
 ) -> Iterator[str]:
     """Yield a working for each computed figure and each line whose points do not go without saying.
 
-    A line's condition `only_if` follows in brackets, except for the lines that *passed* it.
+    A line may count only on a condition, such as a bonus only at full points. Unless its id is among those
+    that *passed*, that condition follows in brackets, since the unit may not get what the working arrives at.
     """
     covenant = evidence.covenant
     lines = [line for line in criterion.lines if _counts(line, evidence, period)]
-    if covenant.computed:
+    if covenant.computed:  # these figures go first, since the lines use them
         yield from _workings_of_computed_figures(lines, evidence, period, language)
         yield from _workings_of_sums(lines, evidence, period, language)
     for line in lines:
@@ -84,7 +84,11 @@ def vetoes_text(bloc: Bloc, card: Scorecard, lines: Iterable[str]) -> Text:
 
 
 def _veto_text(line_id: str, evidence: UnitEvidence, language: Language) -> str:
-    """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
+    """Return why a veto strikes a unit, for a reader who has not seen the covenant.
+
+    A veto line with a title of its own says that best. Otherwise the criterion's title would not tell what
+    happened, so the unit's figures are given, with the case of the rule that they fall in.
+    """
     covenant = evidence.covenant
     line = {line.id: line for line in covenant.lines}.get(line_id)
     texts = []
@@ -113,7 +117,8 @@ def _figures_text(
     figures = []
     for symbol, source in rule.figures.items():
         value = values[symbol]
-        if decimal_places(value) is None:  # its decimals never end
+        # Endless decimals must be cut, but not so that the figure seems to lie across a limit of the rule.
+        if decimal_places(value) is None:
             value = round_without_crossing(value, *rule.limits)
         title = title_with_period(covenant, Text.same(names.name(source)), period or "")
         figure = format_figure(value, symbol.quantity, language)
@@ -126,6 +131,7 @@ def _workings_of_computed_figures(
 ) -> Iterator[str]:
     """Yield "Working of “TITLE”: …" for each figure of *lines* that a rule computes."""
     covenant = evidence.covenant
+    # Innermost first, so that each figure is worked out before another uses it.
     for line in reversed(list(computed_figure_lines(lines, covenant))):
         figure = covenant.computed[line.id]
         text = _working(line, evidence, period, language, gives=figure.source.quantity)
@@ -145,13 +151,15 @@ def _workings_of_sums(
         if making is None or making.kind != "sum":
             continue
         weights = making.numbers
-        if set(weights) == {1} and figure.source.clamped in used_directly:
-            continue  # the sentence shows such a sum with its parts
+        is_unweighted = set(weights) == {1}
+        if is_unweighted and figure.source.clamped in used_directly:
+            continue  # the criterion's sentence already shows such a sum with its parts
+        # `clamped` is the formula of a figure as it counts, held within its declared range.
         parts = [value_at(part.clamped, evidence, period) for part in making.parts]
         known = [part for part in parts if part is not None]
         value = value_at(figure.source.node, evidence, period)
         if value is None or len(known) < len(parts):
-            continue
+            continue  # a figure is missing, so there is nothing to add up yet
         names = FigureNames(covenant, language, in_full=False)
         terms = [
             f"{names.name(source)} ({format_number(part, language, exactly=True)})"
@@ -163,6 +171,7 @@ def _workings_of_sums(
 
 
 def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
+    """Say whether a line is in force while the unit exists, and is not waived for it."""
     is_waived = evidence.symbol_value(Role.WAIVED, (id_at_period(line.id, period),)) == ON
     return evidence.participation.in_force(line.valid) and not is_waived
 
@@ -172,16 +181,18 @@ def _headed_working(
 ) -> str:
     """Return a working after "Working:", "Bonus:" or "Penalty:"; among several bonuses, "Bonus for “FIGURE”:"."""
     covenant = evidence.covenant
+    # The criterion's other lines that use figures, with which this one could be confused.
     others = [other for other in criterion.lines if other is not line and other.sources]
     shares_its_effect = any(other.effect is line.effect for other in others)
     has_all_measures = all(set(other.measures) <= set(line.measures) for other in others)
-    # "The result" is clear if the heading names the figure, or no other line has another.
+    # The working may call its figure just "the result" if that is clear:
+    # the heading will name the figure, or the other lines use no other.
     is_result = shares_its_effect or has_all_measures
     text = _working(line, evidence, period, language, is_result=is_result)
     if not text:
         return ""
     heading = say(f"clauses.working_{line.effect}", language)
-    if shares_its_effect:
+    if shares_its_effect:  # two lines would both be headed "Bonus:", so each names its figure
         rule = line_clause_of(covenant, line)
         if rule.subject is not None:
             name = FigureNames(covenant, language, in_full=False).name(rule.figures[rule.subject])
@@ -192,11 +203,14 @@ def _headed_working(
 def _figures_in_sentence(
     rule: LineClause, evidence: UnitEvidence, period: str | None
 ) -> Iterator[Symbol]:
-    """Yield the figures of *rule* that the criterion's sentence gives, unless a cap makes them count otherwise."""
+    """Yield the figures of *rule* whose values the criterion's sentence has given, so a working need not repeat them.
+
+    A figure that a cap changes is not among them: the sentence may say 120 where the rule counts only 100.
+    """
     results = [indicator.result for indicator in rule.indicators]
     for symbol, source in rule.figures.items():
         if source.node not in results:
-            continue
+            continue  # the sentence tells only the results
         capped = rule.nodes[symbol]
         if capped is source.node or (
             value_at(capped, evidence, period) == value_at(source.node, evidence, period)
@@ -228,21 +242,26 @@ def _working(
     is_result: bool = False,
     follows_figures: bool = False,
 ) -> str:
-    """Return the working of *line*, or "" if it needs none. *gives* is what it computes, where that is no points.
+    """Return how *line* gives the unit its points, such as "30 × 4,000 / 5,000 = 24"; "" if that needs no telling.
 
-    With *is_result*, its subject is called "the result". If it *follows_figures*, the subject goes unnamed.
+    For a line that computes a figure rather than points, *gives* is the kind of that figure.
+    With *is_result*, the line's only figure is called "the result". If the working *follows_figures*,
+    which the caller has just printed, that figure goes unnamed.
     """
     covenant = evidence.covenant
     rule = line_clause_of(covenant, line)
     values = _values(rule, evidence, period)
-    if values is None and value_at(line.formula, evidence, period) is None:  # the points are open
+    if values is None and value_at(line.formula, evidence, period) is None:
+        # The points are open, so all that can be told is which figures of the bloc they wait for.
         return "; ".join(_awaited_bloc_figures(rule, evidence, period, language))
     if not values or _goes_without_saying(line, rule, values):
         return ""
     is_bonus_per_cent_of_target = line.rule.id == RELATIVE_BONUS and line.effect is Effect.BONUS
     if is_bonus_per_cent_of_target and line.settings.get(TARGET) == 0:
+        # No excess can be counted in per cent of 0, so words replace the arithmetic.
         return say("clauses.zero_target_no_bonus", language)
 
+    # Choose what each figure is called, and note those whose values the reader has just been given.
     names = {
         symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
     }
@@ -253,20 +272,23 @@ def _working(
         del names[rule.subject]
     elif rule.subject is not None and is_result and rule.subject in printed:
         names[rule.subject] = say("clauses.result", language)
-    # The shares that go by their numbers, such as 38/858, and that no cap changes.
+    # A share without a title is called by its numbers, such as 38/858.
+    # Unless a cap changes it, that name is also the division that gives its value.
     divisions = [
         symbol
         for symbol, source in rule.figures.items()
         if names.get(symbol) == _division(source, evidence, period, language)
         and values[symbol] == value_at(source.node, evidence, period)
     ]
+
+    # All that is left to choose is how the working rounds the number that it arrives at.
     working = partial(
         Working, rule, names, values, line.effect, language, printed=printed, divisions=divisions
     )
-    if line.round_to is not None:
+    if line.round_to is not None:  # the line rounds its own points, as to halves
         points = points_of(rule.clause, values)
         return _working_with_rounding(working, points, line.round_to, covenant.rounding, language)
-    if gives is not None:
+    if gives is not None:  # a figure, to which the covenant's rounding of points does not apply
         return working(round_without_crossing, gives).text()
     return working(partial(_printed_points, line.points, covenant.rounding)).text()
 
@@ -281,10 +303,11 @@ def _working_with_rounding(
     """Return a working of unrounded *points*, followed by "rounded to a multiple of 0.5 points, …, which gives 7"."""
     mode = rounding.mode
     multiple = step * round_exact(points / step, 0, mode)
-    # The printed points must not seem to lie on a step, or half way to the next.
+    # Printing must not move the points onto a step, or half way to the next, or the rounding would look wrong.
+    # With steps of 0.5 and a multiple of 7, these edges are 6.5, 6.75, 7, 7.25 and 7.5.
     edges = [multiple + step * halves / 2 for halves in range(-2, 3)]
     text = working(lambda exact: round_without_crossing(exact, *edges)).text()
-    if multiple == points:
+    if multiple == points:  # rounding changes nothing, so it is not mentioned
         return text
     mode_text = say(f"choices.rounding.mode.{mode}", language)
     remark = say("clauses.rounded", language, mode_text, format_figure(step, POINTS, language))
@@ -319,9 +342,10 @@ def _division(
     if source.making is None or source.making.kind != "ratio" or names.title(source):
         return ""
     part, whole = (value_at(part.clamped, evidence, period) for part in source.making.parts)
-    if part is None or not whole:
+    if part is None or not whole:  # a figure is missing, or the whole is 0
         return ""
     divisor = format_number(whole, language)
+    # A part that is itself a sum is spelt out, unless a cap may make it less than its terms.
     dividend = source.making.parts[0]
     if dividend.making is not None and dividend.making.kind == "sum" and not dividend.is_capped:
         values = [value_at(term.clamped, evidence, period) for term in dividend.making.parts]
@@ -336,14 +360,18 @@ def _division(
 
 
 def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fraction]) -> bool:
-    """Say whether the figure and the points that the account gives anyway leave nothing to work out."""
+    """Say whether a line needs no working, because a reader sees how its figure gives its points.
+
+    The account prints both anyway. That is enough for a mark by judgement, a perfect result, a penalty that
+    costs nothing, a count of no cases, a named level, and a target that is simply met or missed.
+    """
     points = points_of(rule.clause, values)
-    if line.round_to is not None and points % line.round_to:  # rounding changes them
-        return False
+    if line.round_to is not None and points % line.round_to:
+        return False  # the line's own rounding changes the points, which must be shown
     clause = _without_unused_limits(rule.clause, points, values)
     figure, *other_figures = rule.figures
     is_mark = line.rule.id == GRADED and isinstance(clause, Amount)
-    # Such as 100 % on time, or no case at all.
+    # The only figure is at an end of its range, such as 100 % on time, or no case at all.
     is_at_an_end = not other_figures and values[figure] in (
         figure.quantity.low,
         figure.quantity.high,
@@ -356,9 +384,11 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
         return True  # so much for each case, and there is none
     if not other_figures and has_named_values(figure.quantity):
         return True  # a level, or yes or no
+
+    # The last kind is a rule of two cases, met or missed, where the unit's case gives a fixed number of points.
+    # "Take 2 for each case above 3" may be one too: up to 3, the points are fixed.
     if isinstance(clause, Each):
         clause = clause.spelt_out
-    # What is left to pass is a target that is met or missed for a fixed number of points.
     if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
         return False
     applying = next(case.clause for case in clause.cases if condition_holds(case.condition, values))
@@ -378,10 +408,14 @@ def _without_unused_limits(
 
 
 def _only_limit_is_target(rule: LineClause) -> bool:
-    """Say whether *rule* compares its subject with nothing but one target, which the sentence already names."""
+    """Say whether the one target is all that *rule* compares its figure with.
+
+    The criterion's sentence names that target already. Any other threshold would be news, and needs a working.
+    """
     targets = [result.reference for result in rule.indicators if result.basis is Basis.TARGET]
     if len(targets) != 1 or rule.subject is None:
         return False
+    # A rule compares with other figures, such as a plan, and with plain numbers, which are its `limits`.
     others = {part.other for part in rule.comparisons if isinstance(part, FigureComparison)}
     compared = {
         rule.figures[other].node if isinstance(other, Symbol) else other for other in others

@@ -35,13 +35,13 @@ def mean_working(
     ]
     points = period_points(criterion, evidence)
     if any(period.id not in points for period in periods):
-        return ""
+        return ""  # the points of some period are not known
     known: dict[Node, Fraction] = {
         Symbol(str(period.id), ANY): points[period.id] for period in periods
     }
     mean = _mean_of(known, [period.weight for period in periods])
     if value_of(mean, known) != total:
-        return ""
+        return ""  # the equation would contradict the points printed above it
     if len({points[period.id] for period in periods}) == 1:  # "Every period gives 9 points."
         each = printed_points(Interval.point(total), covenant.rounding).exact or Fraction(0)
         return say("clauses.working_same_periods", language, format_figure(each, POINTS, language))
@@ -52,10 +52,11 @@ def mean_working(
 def weights_text(
     card: Scorecard, node: Covenant | Content, language: Language, change: Interval | None = None
 ) -> list[str]:
-    """Return how the parts of a content or covenant give its mean: "Working: (80 + 90) / 2 = 85."; [] for no mean.
+    """Return the sentence that explains a content, or a whole covenant, whose points are the mean of its parts.
 
-    *change* is what the ledger adds to the sum of the parts to reach their mean. Where no single equation gives
-    that, as while a figure is missing, the weights are only listed: "The points are the mean of: …".
+    It reads "Working: (80 + 90) / 2 = 85." if that equation can be shown. Otherwise, as while a figure is missing,
+    it only lists the weights: "The points are the mean of: …". A node that takes no mean gets no sentence.
+    The ledger adds the parts up, and *change* is its entry that leads from that sum to the mean.
     """
     if node.combine is not Combine.MEAN:
         return []
@@ -74,6 +75,7 @@ def weights_text(
         if points is not None:
             known[Symbol(part.id, ANY)] = points
 
+    # The equation is shown only if all points are known, and it arrives at the same number as the ledger.
     if change is not None and counted and len(known) == len(counted):
         mean = _mean_of(known, [part.weight for part in counted])
         in_ledger = exact_sum([change, *(card.score(part.id).points for part in parts)])

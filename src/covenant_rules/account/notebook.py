@@ -21,14 +21,14 @@ def scorecard_table(card: Scorecard, language: Language) -> str:
     for content in card.filled.contents:
         title = f"{content_number(card.filled, content.id)} {content.title.in_(language)}"
         rows.append(AccountRow((title, _points(card, card.contents[content.id].points, language))))
-    change = total_adjustment(card)
+    change = total_adjustment(card)  # by caps, scaling or rounding
     if change:
         amount = format_points(change, language, signed=True)
         rows.append(AccountRow((say("papers.adjusted", language), amount)))
     total = _points(card, card.total, language)
     rows.append(AccountRow((say("standings.total", language), total), heading=True))
     reason = card.status_reason
-    if reason is not None:
+    if reason is not None:  # why the unit is not classified or not ranked
         rows.append(AccountRow((reason.in_(language), "")))
     return render_html_table("scorecard", card.title.in_(language), rows, language)
 

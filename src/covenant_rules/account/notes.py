@@ -28,7 +28,7 @@ class FigureNote:
 
 def figure_notes(ledger: Ledger) -> Iterator[FigureNote]:
     """Yield the notes of a unit, and of those merged into it, in the order of the criteria."""
-    if ledger.bloc is None:
+    if ledger.bloc is None:  # an earlier release pickled this ledger without its reports
         return
     card = ledger.card
     report_of = ledger.bloc.at(card.stage)
@@ -36,6 +36,7 @@ def figure_notes(ledger: Ledger) -> Iterator[FigureNote]:
     units = (*registration.merged_from, card.unit)
     reports = [report_of[unit] for unit in units if unit in report_of]
     for criterion in card.filled.criteria:
+        # Several lines may use one figure, and the dict keeps it once.
         for key, title in dict(_figures(criterion, card.filled)).items():
             for report in reports:
                 if report.notes.get(key):

@@ -64,10 +64,11 @@ class Outcome:
         if not self.has_goal or self.result is None or self.reference is None:
             return None
         margin = (self.result - self.reference) * self.indicator.direction
-        if margin == 0:
+        if margin == 0:  # a strict goal, such as "more than 90 %", is missed by exactly 90 %
             return GoalVerdict.MISSED if self.indicator.strict else GoalVerdict.JUST_MET
         if margin < 0:
             return GoalVerdict.MISSED
+        # 0/0 may count as 100 %, but a unit that had nothing to do has exceeded nothing.
         return GoalVerdict.EXCEEDED if self.has_cases else GoalVerdict.JUST_MET
 
 
@@ -87,7 +88,10 @@ def outcomes_behind(
 
 
 def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None) -> list[Outcome]:
-    """Return the outcomes of *lines*; lines that compare the same result with the same reference share one."""
+    """Return what *lines* measure for a unit, with nothing told twice.
+
+    A scoring line and its bonus often hold the same result against the same target, and then share one outcome.
+    """
     outcomes: dict[object, Outcome] = {}
     # Scoring lines come first, since theirs is the target that a shared outcome keeps.
     for line in sorted(lines, key=lambda line: line.effect is not Effect.AWARD):
@@ -96,6 +100,7 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
         rule = line_clause_of(evidence.covenant, line)
         for indicator in _printable_indicators(rule.indicators, evidence, period):
             reference = value_at(indicator.reference, evidence, period)
+            # What is measured, what kind of thing it is compared with, and that thing's value.
             key = (indicator.share or _result_key(indicator.result), indicator.basis, reference)
             if key in outcomes:
                 outcomes[key] = _shared_outcome(outcomes[key], line, indicator, rule.limits)
@@ -123,6 +128,7 @@ def _outcome(
     period: str | None,
 ) -> Outcome:
     """Return *indicator* with the unit's values; a juror's mark that does not count is left out."""
+    # Only figures are listed, the unit's own and the bloc's. Other symbols are targets or the engine's switches.
     figures = {
         symbol: value_at(symbol, evidence, period)
         for symbol in symbols(indicator.result)
@@ -131,8 +137,9 @@ def _outcome(
     }
     result = value_at(indicator.result, evidence, period)
     if result is not None and indicator.share and indicator.counted is not None:
-        # The rule may cap the share, as at 100 %.
+        # The rule may cap the share, as at 100 %. The paper then shows what counted.
         result = min(result, value_at(indicator.counted, evidence, period) or result)
+    # False only for a share whose whole is 0, such as 0 of 0 files.
     has_cases = value_at(_whole_of(indicator.result), evidence, period) != 0
     return Outcome(line, indicator, result, reference, figures, limits, has_cases)
 
@@ -144,7 +151,8 @@ def _shared_outcome(
     # If either line counts the excess in per cent of the target, the words must give that per cent.
     relative = earlier.indicator.relative or indicator.relative
     if earlier.line.effect is Effect.BONUS and line.effect is Effect.PENALTY and indicator.basis:
-        # What costs points if missed is a goal; a bonus alone may be none.
+        # The penalty's line takes over: a target that costs points if missed is one that the unit must meet,
+        # while that of a bonus is optional.
         earlier = evolve(earlier, line=line, indicator=indicator)
     merged = evolve(earlier.indicator, relative=relative)
     return evolve(earlier, indicator=merged, limits=earlier.limits + limits)
@@ -153,7 +161,10 @@ def _shared_outcome(
 def _printable_indicators(
     indicators: Iterable[Indicator], evidence: UnitEvidence, period: str | None
 ) -> Iterator[Indicator]:
-    """Yield *indicators*. A share of nothing misses no target, so the unit's own figures stand in its place."""
+    """Yield *indicators*, but replace a share that its rule ignores because the whole is 0.
+
+    With 0 of 0 files, "0 %, short of the target" would be false. The unit's own figures are listed bare instead.
+    """
     for indicator in indicators:
         if any(value_at(whole, evidence, period) == 0 for whole in indicator.wholes):
             for symbol in symbols(indicator.result):
@@ -191,7 +202,8 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
     if isinstance(node, Constant):
         return node.value
     calculation = _calculation(evidence.covenant, node, period)
-    # A calculation fills one (numerator, denominator) for each node, with None where it is unknown.
+    # A calculation works on a list with one (numerator, denominator) for each node, or None where that is unknown.
+    # Put the unit's figures into it, run it, and read the result.
     numbers = list(calculation.start)
     for index, name in calculation.symbols:
         symbol = calculation.nodes[index]

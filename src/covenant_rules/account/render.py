@@ -100,7 +100,7 @@ def _arithmetic_rows(
         for entry in content.entries:
             yield from _entry(entry, 1, language)
             yield from _weights(ledger, entry, language)
-    if named is None:
+    if named is None:  # only the whole account ends with the covenant's own steps and the total
         for entry in ledger.rest:  # such as "The whole covenant: rounding"
             text = f"{say('ledger.sheet', language)}: {entry.text.in_(language)}"
             yield AccountRow((text, _amount(entry, language)))
@@ -179,10 +179,12 @@ def text(
     card = ledger.card
     lines = [_title(ledger, language), card.title.in_(language), ""]
     for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
+        # An empty line sets off each content, and the total.
         if row.heading and row.depth == 0 and lines[-1]:
             lines.append("")
         label, amount = row.cells
         line = "    " * row.depth + label
+        # Amounts end at the right margin, or two spaces after a longer label.
         gap = max(2, WIDTH - len(line) - len(amount)) if amount else 0
         lines.append(line + " " * gap + amount)
     return "\n".join(lines) + "\n"
@@ -221,7 +223,7 @@ def html(
     """Return the account as an HTML fragment: one table, the total first."""
     caption = f"{ledger.card.title.in_(language)} · {_title(ledger, language)}"
     rows = list(_rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes))
-    if criterion is None:
+    if criterion is None:  # only the whole account has a total, which is its last row
         total = rows.pop()
         rows.insert(0, total)
     return render_html_table("ledger", caption, rows, language)
@@ -266,6 +268,7 @@ def data(
 
 
 def _row_data(ledger: Ledger, language: Language, *, notes: bool) -> Iterator[dict[str, Any]]:
+    """Yield each printed row of the account as a dict, for a program that lays the account out itself."""
     from covenant_rules.account.rows import statement_rows  # noqa: PLC0415  (ranks need no words)
 
     shown_notes = list(figure_notes(ledger)) if notes else []

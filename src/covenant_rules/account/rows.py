@@ -69,7 +69,10 @@ class StatementRow:
 
 
 def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requirement]:
-    """Return what would give more points to the criteria of an account that lack some."""
+    """Return, for each criterion in which a unit is below the standard points, figures that would earn it more.
+
+    They become the account's advice. Criteria whose points are still open, or that it does not list, get none.
+    """
     if ledger.bloc is None:
         return {}
     card = ledger.card
@@ -89,9 +92,10 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
 
 
 def _ready_notes(ready: Ready | None, language: Language) -> list[str]:
-    """Return the notes of a ready criterion that rests on a law, or else just how its source was read.
+    """Return what the account says about the source of a criterion that a sector supplies ready-made.
 
-    A press report is no authority for points.
+    If that source is a law, these are the sector's notes. Any other, such as a press report, is no authority
+    for points, so the account only says how it was read, where the sector tells that.
     """
     if ready is None:
         return []
@@ -110,8 +114,10 @@ def statement_rows(
 ) -> list[StatementRow]:
     """Return the rows of the whole account, or of the content or criterion that is *named*.
 
-    *requirements* say what would earn more points; a page in two languages passes them, to search only once.
-    Without *has_headings*, which give each criterion's points, its sentence ends in "… in all".
+    *requirements* are the advice on what would earn more points. They are sought here unless the caller has them,
+    as a page in two languages does, to search only once.
+    A layout that prints no heading with each criterion's points turns *has_headings* off.
+    The criterion's sentence then gives their sum itself, as "… in all".
     """
     card = ledger.card
     evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
@@ -129,8 +135,9 @@ def statement_rows(
         content = contents[chapter.account.id]
         is_whole = named in (None, content.id)
         rows += _content_rows(sentences, quotations, content, chapter, is_whole=is_whole)
-    reduced = reduced_standards(ledger)
+    reduced = reduced_standards(ledger)  # where exemptions leave less to earn
     rows = [_with_standard(row, reduced) for row in rows]
+    # The whole account ends with what leads from the sum of the contents to the total, and the total.
     if named is None:
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
@@ -163,11 +170,16 @@ def _content_rows(
     *,
     is_whole: bool,
 ) -> Iterator[StatementRow]:
-    """Yield the row of a content, then its subtotals and criteria, and if it *is_whole* its steps."""
+    """Yield the row of a content, then its subtotals and criteria, and last its steps, such as a cap.
+
+    Unless it *is_whole*, the reader asked for just some of its criteria. The steps are then left out,
+    since those rows would not add up to the content anyway.
+    """
     card = sentences.card
     parts = {part.account.id: part for part in chapter.parts}
     yield _content_row(sentences, content, chapter, is_whole=is_whole)
-    # One entry may stand for all its criteria, as where the points of the content are stated.
+    # No criteria are listed where one entry stands for them all, as where the content's points are stated.
+    # A content of nothing but vetoes has no entries and no points, and goes on to list its criteria.
     if not parts and (chapter.entries or card.contents[content.id].points.exact != 0):
         return
     for new_headings, criterion in content.outline():
@@ -196,14 +208,15 @@ def _content_row(
 ) -> StatementRow:
     """Return the row of a content, with remarks such as "Does not apply (REASON)."."""
     card = sentences.card
-    # Where criteria follow, other steps get rows of their own after them.
+    # An exemption, and points stated for a period, are always told here. Other steps, such as a cap, get rows
+    # of their own after the criteria, and are told here only if no criteria follow.
     remarks = [
         upper_first(sentences.step(entry.kind, content, [entry])) + "."
         for entry in chapter.entries
         if not chapter.parts or entry.kind in ("not_applicable", "stated_in_period")
     ]
     if shortfall := sentences.short_of_standard(content):
-        remarks.append(upper_first(shortfall) + ".")
+        remarks.append(upper_first(shortfall) + ".")  # only rounding makes the points look full
     if is_whole and chapter.account.points.exact is None:
         # A range has no rows of steps, so the weights of a mean stand here.
         remarks += weights_text(card, content, sentences.language)
@@ -222,7 +235,7 @@ def _criterion_row(
     sentences: Sentences, quotations: Quotations, criterion: Criterion, chapter: Chapter | None
 ) -> StatementRow:
     """Return the row of a criterion, with its sentence, its workings, advice, and the office's own words."""
-    entries = chapter.entries if chapter else ()
+    entries = chapter.entries if chapter else ()  # a criterion of only vetoes has no chapter
     texts = (
         sentences.of(criterion, entries),
         *(f"{working}." for working in sentences.workings(criterion, entries)),
@@ -253,16 +266,16 @@ def _step_rows(
     total: Interval,
 ) -> Iterator[StatementRow]:
     """Yield a row for each step between the printed *parts* of a content or covenant and its printed *total*."""
-    # `settled` is no step: it stands for the whole, where a cap or a weight makes open parts irrelevant.
+    # An entry `settled` is no step. It holds all the points, where they are known although a part is open.
     steps = {entry.kind: entry.points for entry in entries if entry.kind != "settled"}
     changes = balancing_steps(parts, steps, total, sentences.card.filled.rounding)
     for kind, change in changes.items():
         title = upper_first(sentences.step(kind, node, entries))
-        if kind == "rescale":
+        if kind == "rescale":  # scaling up for exemptions shows its arithmetic in the title
             title += _scaling(sentences, node, steps[kind])
         depth = 1 if isinstance(node, Content) else 0
         working: tuple[str, ...] = ()
-        if kind == "combine":
+        if kind == "combine":  # a mean shows its arithmetic under the row
             working = tuple(weights_text(sentences.card, node, sentences.language, steps[kind]))
         yield StatementRow(
             RowKind.STEP, "", title, Interval.point(change), depth=depth, sentences=working
@@ -270,9 +283,10 @@ def _step_rows(
 
 
 def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) -> str:
-    """Return how scaling up gives the *added* points, such as " (72 × 20 / 80 = 18)"; "" if no one factor does.
+    """Return the arithmetic by which a unit's points were scaled up to make up for its exempt parts.
 
-    That is the points earned without bonus and penalty, times the exempt standard points, over those that apply.
+    With 72 points earned of the 80 that apply, and 20 exempt, it is " (72 × 20 / 80 = 18)".
+    It is "" where that formula does not give the *added* points, since a wrong equation is worse than none.
     """
     card = sentences.card
     parts = node.criteria if isinstance(node, Content) else node.contents
@@ -280,6 +294,7 @@ def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) ->
     kept = sum(standards.values(), Fraction(0))
     removed = sum(part.points for part in parts) - kept
     scores = map(card.score, standards)
+    # Bonuses and penalties are not scaled, so they are taken out of the points.
     earned = exact_sum(score.points - score.bonus + score.penalty for score in scores)
     if earned is None or not kept or earned * removed / kept != added.exact:
         return ""
@@ -298,6 +313,7 @@ def _total_row(card: Scorecard, language: Language) -> StatementRow:
     if period_totals := list(_period_totals(card, language)):
         remarks.append(say("clauses.period_totals", language, "; ".join(period_totals)))
     if card.is_classified and any(score.points.exact is None for score in card.contents.values()):
+        # Open points get no rows of steps, so the weights of a mean stand here.
         remarks += weights_text(card, card.filled, language)
         remarks.append(say("sentences.ranges", language))  # "… ranges are not to be added."
     total = printed_points(card.total, card.filled.rounding) if card.is_classified else None
@@ -309,9 +325,10 @@ def _total_row(card: Scorecard, language: Language) -> StatementRow:
 def _period_totals(card: Scorecard, language: Language) -> Iterator[str]:
     """Yield the total of each period, such as "First half: 88", with "(weight 2)" where the weights differ."""
     weights = {str(period.id): period.weight for period in card.filled.periods if period.weight}
+    # The terms are the periods, and the quarters and half-years that they make up.
     for name, term in terms_of(card.filled).items():
         points = card.periods.get(name)
-        if points is None:
+        if points is None:  # it does not count for this unit
             continue
         total = format_points(printed_points(points, card.filled.rounding), language)
         text = f"{term.title.in_(language)}: {total}"

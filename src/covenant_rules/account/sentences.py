@@ -75,7 +75,10 @@ class Sentences:
     has_headings: bool = True
 
     def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
-        """Return the sentence of *criterion* from its *entries*; "" where a heading gives its only figure, a mark."""
+        """Return the sentence of *criterion*: its results, its points, any veto, and where linked figures are from.
+
+        It is "" for a mark by judgement under a heading, since the heading gives that same number as the points.
+        """
         if self.has_headings and self._is_mark(criterion, entries):
             return ""
         clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
@@ -86,7 +89,10 @@ class Sentences:
         return upper_first("; ".join(filter(None, clauses))) + "."
 
     def _is_mark(self, criterion: Criterion, entries: Sequence[Entry]) -> bool:
-        """Say whether the printed points of *criterion* are just the one mark that the unit reported."""
+        """Say whether *criterion* is a mark by judgement about which there is nothing to tell but its points.
+
+        No cap or rounding may have changed the reported mark, and it must not be taken from other results.
+        """
         kinds = [entry.kind for entry in entries]
         rules = [line.rule.id for line in criterion.lines]
         if self.evidence is None or kinds != [Effect.AWARD] or rules != [GRADED]:
@@ -115,6 +121,7 @@ class Sentences:
         if self.evidence is not None and self.evidence.participation.is_scored_from_evidence(
             criterion, period
         ):
+            # A line has a `gate` entry if its condition, such as "only at full points", took its points away.
             failed = {entry.of[-1] for entry in entries if entry.kind == "gate"}
             passed = {entry.id for entry in entries} - failed
             yield from workings_of(criterion, self.evidence, period, self.language, passed)
@@ -149,9 +156,10 @@ class Sentences:
         if not any(
             participation.is_scored_from_evidence(criterion, period.id) for period in periods
         ):
-            return
+            return  # the year has no periods, or none has figures to tell
 
         def results(period: str) -> str:
+            """Return what the account says of one period; "" if it does not count for the unit."""
             if period not in participation.counting:
                 return ""
             if participation.is_scored_from_evidence(criterion, period):
@@ -171,6 +179,7 @@ class Sentences:
         if lines and max(map(len, lines)) <= MAX_RUN_ON:  # short ones run on in one line
             lines = ["; ".join(lines)]
         yield from (f"{line}." for line in lines)
+        # Last, show how the periods' points give those of the year.
         total = self.card.criteria[criterion.id].points.exact
         if total is not None and len(participation.counting) > 1:
             yield mean_working(criterion, total, evidence, self.language)
@@ -179,6 +188,7 @@ class Sentences:
         self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]
     ) -> str:
         """Return what a step did, with the reason where somebody gave one."""
+        # Caps, means and rounding follow from the covenant. Any other step has its words in its entry.
         if kind in CAPS:
             return self._in_each_period(step_title(kind, node, self.language))
         if kind in ("combine", ROUNDING):
@@ -214,7 +224,7 @@ class Sentences:
         participation = self.evidence.participation
         counting = participation.derived.keys()  # the periods that count; just None without periods
         if not any(participation.is_scored_from_evidence(criterion, period) for period in counting):
-            return ""
+            return ""  # the points are stated or the unit is exempt, so it has no results
         if self.card.filled.periods:  # the results of each period follow the sentence
             return self._say("mean_of_periods", len(counting)) if len(counting) > 1 else ""
         return Phrases(self.evidence, None, self.language).of(criterion)
@@ -231,7 +241,7 @@ class Sentences:
             yield self._say("open")
         elif has_lines:
             yield from self._points_of_lines(criterion, entries, step_entries)
-        elif score.points.exact or score.applies:
+        elif score.points.exact or score.applies:  # an exempt unit is not told "earns 0 points"
             yield self._amount(Effect.AWARD, score.points)
 
     def _points_of_lines(
@@ -239,8 +249,10 @@ class Sentences:
     ) -> Iterator[str]:
         """Yield amounts that add up to the printed points: "earns 8 points, a bonus of 3, less 1 (REASON)"."""
         total = self.card.criteria[criterion.id].points
+        # First what the lines give, by kind: the points earned, the bonus and the penalty.
         steps = {entry.kind: entry.points for entry in step_entries}
         terms = list(self._terms(criterion, entries, steps))  # this may take `combine` out of steps
+        # Then what the criterion's caps and rounding change, so that the printed amounts add up.
         changes = balancing_steps(
             (points for points, _ in terms), steps, total, self.card.filled.rounding
         )
@@ -255,21 +267,21 @@ class Sentences:
             else:
                 clauses.append(self._say("more" if change > 0 else "less", amount, reason))
         yield ", ".join(clauses)
-        # These two are mentioned even if they change nothing.
+        # An exemption, or points stated for a period, are mentioned even if they change nothing.
         for kind in ("not_applicable", "stated_in_period"):
             if kind in steps and kind not in changes:
                 yield self.step(kind, criterion, step_entries)
-        if len(clauses) > 1 and not self.has_headings:
+        if len(clauses) > 1 and not self.has_headings:  # no heading gives the sum
             yield self._say("in_all", self._format(total))
 
     def _terms(
         self, criterion: Criterion, entries: Sequence[Entry], steps: dict[str, Interval]
     ) -> Iterator[tuple[Interval, str]]:
-        """Yield the points and words of all scoring lines, all bonuses and all penalties: "a bonus of 5 (at most 5)".
+        """Yield up to three amounts, each with its words: the points earned, the bonus, and the penalty.
 
-        Where the lines of just one of these are combined, as by a mean, that step is removed from *steps* and
-        becomes part of their amount.
+        An example is "a bonus of 5 (at most 5)". *steps* are the criterion's own, and this may remove one from them.
         """
+        # Find the kinds of lines that are not simply added, but grouped, averaged, or the best taken.
         combined_effects = {item.effect for item in criterion.items if isinstance(item, Group)}
         if criterion.combine is not Combine.SUM:
             combined_effects.add(Effect.AWARD)
@@ -284,6 +296,8 @@ class Sentences:
             points = reduce(add, (entry.points for entry in of_lines))
             # An entry of another kind is a step of a line, such as its cap.
             remarks = [self._remark(entry, criterion) for entry in of_lines if entry.kind != effect]
+            # The ledger has one step for all such combining. If it concerns only this kind of line,
+            # it becomes part of this amount, and is removed so that the caller does not tell it again.
             if combined_effects == {effect} and "combine" in steps:
                 points += steps.pop("combine")
                 remarks += self._combination(criterion, effect)
@@ -291,6 +305,7 @@ class Sentences:
                 continue
             is_first = False
             points = printed_points(points, self.card.filled.rounding)
+            # A penalty's entries are negative, but its words are "a penalty of 2".
             text = self._amount(effect, -points if effect is Effect.PENALTY else points)
             if remarks:
                 text += f" ({'; '.join(dict.fromkeys(remarks))})"
@@ -312,7 +327,11 @@ class Sentences:
         return self._with_line_titles(criterion, capped, self._in_each_period(remark))
 
     def _with_line_titles(self, criterion: Criterion, lines: Sequence[Line], remark: str) -> str:
-        """Return a *remark* on some *lines*; if others add to the same amount, as "“Initiatives” alone: at most 5"."""
+        """Return a *remark*, such as "at most 5", that concerns only these *lines* of a criterion.
+
+        The sentence adds all bonuses into one amount, and so the penalties and the scoring lines. If other lines are
+        in that amount, the remark must say which it means: "“Initiatives” alone: at most 5".
+        """
         others = [
             line for line in criterion.lines if line.effect is lines[0].effect and line not in lines
         ]

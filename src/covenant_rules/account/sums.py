@@ -50,7 +50,7 @@ def applies_to_unit(card: Scorecard, node: str) -> bool:
         return True
     if not score.applies:
         return False
-    if score.points.exact != 0 or node not in card.contents:
+    if score.points.exact != 0 or node not in card.contents:  # it has points, or is a criterion
         return True
     # A content without points may be one whose criteria are all exempt.
     content = next(content for content in card.filled.contents if content.id == node)
@@ -78,9 +78,11 @@ def exact_sum(parts: Iterable[Interval]) -> Fraction | None:
 def balancing_steps(
     parts: Iterable[Interval], steps: Mapping[str, Interval], total: Interval, rounding: Rounding
 ) -> dict[str, Fraction]:
-    """Return the printed *steps* that lead from the printed *parts* to the printed *total*, by kind.
+    """Return the amounts, by kind of step, that make the printed *parts* add up to the printed *total*.
 
-    What rounding gives or takes, the covenant's and that of printing, is one last step. Ranges have no steps.
+    A reader with a calculator must get the same sum. So each of *steps* is rounded as printed, and what is still
+    left over becomes a last step, `rounding`: three parts printed as 3.33 under a total of 10 get 0.01.
+    While any points are a range, nothing can be added up, and there are no steps.
     """
     subtotal = exact_sum(printed_points(part, rounding) for part in parts)
     printed_total = printed_points(total, rounding).exact
@@ -89,7 +91,7 @@ def balancing_steps(
     changes = {}
     for kind, points in steps.items():
         change = printed_points(points, rounding).exact
-        if change and kind != ROUNDING:
+        if change and kind != ROUNDING:  # the covenant's own rounding is part of the remainder
             changes[kind] = change
     remainder = printed_total - subtotal - sum(changes.values())
     if remainder:
