@@ -132,12 +132,15 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     Blocs whose covenants have the same title are called by their *labels*. *caveats* has the names for each
     sentence of the summary about missing or outdated results, by the key of that sentence.
     """
+    # Check and read all that the caller gave, so that a mistake is raised now and not by a later writer.
     all_standings = _checked_standings(standings, language)
     earlier = _years_before(all_standings, previous)
     for scored in all_standings:
         _log_warnings(scored.bloc.warnings)
     issuer = read_office(office, *(scored.bloc for scored in all_standings))
     own_templates = {} if templates is None else read_templates(Path(templates))
+
+    # Make a `Year` of each, and split those whose covenant has several blocs.
     years = [
         Year(scored, language, issuer, own_templates, notices=notices) for scored in all_standings
     ]
@@ -148,6 +151,8 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     notes = [first.say(key, "; ".join(names)) for key, names in (caveats or {}).items() if names]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
 
+    # A single year has its own papers. Several years or blocs get a council's summary,
+    # and at the year's end one proposal for them all.
     writers = _year_writers(first, blocs) if isinstance(standings, Standings) else {}
     has_several_blocs = len(blocs) > 1 and first.body is not Body.STAFF
     if not isinstance(standings, Standings) or has_several_blocs:
@@ -158,6 +163,8 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     elif _members(first.standings) or issuer.kind is Body.COUNCIL:
         # A province, or a council's own year, has its own proposal already and only gains a summary.
         writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, notes)
+
+    # Warnings about the awards are given only with a paper that shows awards.
     for name, write in writers.items():
         if name.startswith(SHOWING_AWARDS):
             writers[name] = partial(_write_with_warnings, write, years)
@@ -199,7 +206,10 @@ def _write_with_warnings(write: Callable[[], bytes], years: Sequence[Year]) -> b
 def _years_before(
     current: Sequence[Standings], previous: Standings | Sequence[Standings | None] | None
 ) -> YearsBefore:
-    """Pair the *previous* standings that a caller gave with the *current* ones, and with their member blocs."""
+    """Return last year's standings for each of this year's blocs, by the `id` of the bloc.
+
+    The caller gives *previous* in the order of *current*, with None where there is no year before.
+    """
     if previous is None:
         return {}
     last_years = list(previous) if isinstance(previous, Sequence) else [previous]
@@ -219,6 +229,7 @@ def _years_before(
         if before is None:
             continue
         earlier[id(now.bloc)] = before
+        # If both years are provinces, their blocs of the same name are paired too.
         members_before = _members(before)
         for name, member in _members(now).items():
             if name in members_before:
@@ -293,13 +304,15 @@ def _blocs(year: Year) -> list[Year]:
 
 
 def _distinct(blocs: Iterable[Year]) -> list[Year]:
-    """Return each bloc once, though it was given twice, or both alone and in its province.
+    """Return *blocs* without repeats, so that no unit is counted twice.
 
-    The first copy stays, with a warning if another has different results.
-    A bloc keeps its label only if its own name would not tell it from another.
+    A caller may give a bloc twice, or both alone and within its province. The first copy stays, with a warning
+    if another has different results. A bloc may carry a `label`, a name from the caller for blocs whose covenants
+    have the same title. It keeps that only if its own name would not tell it from another.
     """
     first_copies: dict[object, tuple[Year, Year]] = {}  # each without its label, and with it
     for labelled in blocs:
+        # Two copies may have different labels, so they are compared without them.
         plain = evolve(labelled, label="") if labelled.label else labelled
         _, first = first_copies.setdefault(_identity(plain), (plain, labelled))
         if first is not labelled and _totals_and_ranks(first) != _totals_and_ranks(labelled):
@@ -338,12 +351,13 @@ def _write_summary(
     provinces = []
     for year in years:
         members = _members(year.standings)
-        if not members:
+        if not members:  # an ordinary bloc or a movement
             covered.append(year)
             continue
         stage = year.standings.stage
         if is_half_year(stage) and not all(is_half_year(bloc.stage) for bloc in members.values()):
-            # Its links take the year's end, so its own awards are not of these months.
+            # A province at mid-year that links to its blocs' final results. The summary uses their half-years
+            # where they have one, and leaves out the province's awards, which are not of these months.
             members = {name: same_months_of(bloc, stage) or bloc for name, bloc in members.items()}
         else:
             provinces.append(year)
@@ -370,7 +384,7 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
         people = [registration.unit for registration in year.registrations]
         for unit, stem in file_stems(people).items():
             writers[f"mau-01-{stem}.docx"] = partial(write_form_01, year, unit)
-            if not year.is_interim:
+            if not year.is_interim:  # form 02 rates the whole year
                 writers[f"mau-02-{stem}.docx"] = partial(write_form_02, year, unit)
     return writers
 
@@ -391,6 +405,7 @@ def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
     if bloc.awards is None:  # without a policy, the proposal has a blank for the award
         has_proposal = year.body is not Body.STAFF and not year.is_interim
     else:
+        # An election is decided at the meeting, and needs no proposal.
         has_proposal = any(not rule.elected for rule in bloc.awards.awards)
     if has_proposal:
         yield "to-trinh", write_proposal

@@ -34,7 +34,7 @@ def write_account(year: Year, unit: str) -> bytes:
         say(f"papers.{key}", language) for key in ("head_number", "text", "standard", "points")
     ]
     widths = [number_width(rows), 0, 19, 20]  # in millimetres; 0 takes what is left
-    policy = year.standings.bloc.awards
+    policy = year.standings.bloc.awards  # None if the year has no classes or awards
     class_id = year.classes.get(unit)
     return year.write(
         "giai-trinh",

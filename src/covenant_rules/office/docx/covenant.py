@@ -28,6 +28,7 @@ def write_covenant(year: Year) -> bytes:
     """Return the covenant as a Word file; it holds no reported figure."""
     covenant = year.standings.covenant
     language = year.language
+    # A criterion in which each unit registers just one number has its rule printed once, for all units.
     common = {
         criterion.id: criterion
         for criterion in covenant.criteria

@@ -108,6 +108,7 @@ class _GeneralTerms:
         names += [name for line in self.year.lines for name in line.measures]
         names += [breaker.node or "" for breaker in self.covenant.ranking.tie_breakers]
         names += policy.measures if policy else ()
+        # `late@h1` is the measure `late` in one period.
         without_periods = {name.partition("@")[0] for name in names}
         # A computed figure stands for those that it is computed from.
         return {
@@ -144,6 +145,7 @@ class _GeneralTerms:
         if covenant.scale is not None:
             yield self.say("scale", format_number(covenant.scale, self.year.language))
         yield self.say("sum", "" if is_summed else self.say("unless_combined"))
+        # Which points are a bonus or a penalty needs defining only if a cap, a tie or a condition depends on it.
         if self._matters_by_itself(Effect.BONUS) or self._matters_by_itself(Effect.PENALTY):
             yield from self._words_for_bonus_and_penalty()
         if self.year.bonus_gate:  # all bonuses have the same condition
@@ -155,8 +157,9 @@ class _GeneralTerms:
 
     def _caps(self) -> Iterator[str]:
         """Yield that only the stated caps limit points, in which order they apply, and what each takes first."""
+        # "Points stop at 0 or at the standard only where a limit says so"
         yield self.say("no_other_limits")
-        if any(len(of_node) > 1 for of_node in self.caps):
+        if any(len(of_node) > 1 for of_node in self.caps):  # some part has several caps
             yield self.say("order_of_caps")
         names = {name for of_node in self.caps for name in of_node}
         if "net_high" in names or "net_low" in names:
@@ -167,7 +170,11 @@ class _GeneralTerms:
             yield self.say("floor_first")
 
     def _words_for_bonus_and_penalty(self) -> Iterator[str]:
-        """Yield which words of the table mark a bonus or a penalty, and which only seem to."""
+        """Yield which words of the table mark a bonus or a penalty, and which only seem to.
+
+        The Vietnamese table also says "được thêm" (more) and "bớt" (less) of ordinary points. A signer could take
+        these for a bonus and a penalty, so each that is printed gets a sentence: "The word “…” alone marks neither".
+        """
         yield self.say("sides")
         if self.year.language != "vi":
             return  # "more" and "less" are not mistaken for them
@@ -192,7 +199,10 @@ class _GeneralTerms:
         return effect in self.year.effects and is_read
 
     def definitions(self) -> Iterator[str]:
-        """Yield how the figures are computed that only a tie-breaker or a condition reads, so no row defines them."""
+        """Yield the definitions that the scoring table lacks, because only a tie-breaker or a condition needs them.
+
+        They say how such a figure is computed, how months of work are counted, and which violations count.
+        """
         covenant = self.covenant
         language = self.year.language
         policy = self.year.standings.bloc.awards
@@ -216,10 +226,10 @@ class _GeneralTerms:
         """Yield when the covenant runs, how its periods make up the year, and which stages only correct others."""
         covenant = self.covenant
         language = self.year.language
-        if covenant.year != ALWAYS:
+        if covenant.year != ALWAYS:  # `ALWAYS` stands for no dates
             yield self.say("year", span_text(covenant.year, language))
         if covenant.periods:
-            yield self.say("periods")
+            yield self.say("periods")  # "Each period is scored alone, …"
         if covenant.periods and not rounds_total(covenant.rounding):
             yield self.say("year_not_rounded")
         spans = [
@@ -230,6 +240,7 @@ class _GeneralTerms:
         if spans:
             yield self.say("periods_dated", "; ".join(spans))
         if covenant.periods and (covenant.ranking.tie_breakers or self.year.standings.bloc.awards):
+            # Ties and conditions may read a part's points or the bonus, so say that these are means too.
             yield self.say("means_of_periods")
         for stage, corrected in covenant.corrects.items():
             yield self.say("corrects", stage_name(stage), stage_name(corrected))
@@ -237,29 +248,33 @@ class _GeneralTerms:
     def gaps(self) -> Iterator[str]:
         """Yield "If a figure is missing or rejected, the points wait for it" or the like, and what a waiver does."""
         missing = self._treatments_text(self._treatments(lambda line: line.when_missing))
+        # A line that says nothing of rejected figures treats them as missing.
         rejected = self._treatments_text(
             self._treatments(lambda line: line.when_invalid or line.when_missing)
         )
         if missing != rejected:
             yield self.say("missing", missing)
             yield self.say("rejected", rejected)
-        elif missing:
+        elif missing:  # one sentence serves for both
             yield self.say("missing_or_rejected", missing)
         lines = self.year.lines
         if any(Unknown.PENDING in (line.when_missing, line.when_invalid) for line in lines):
             yield self.say("ranks_wait")  # "Meanwhile no rank is final, …"
+        # Only a penalty or a veto can be waived, and the sentence names vetoes only if there are any.
         if Effect.VETO in self.year.effects:
             yield self.say("waivers_of_vetoes")
         elif Effect.PENALTY in self.year.effects:
             yield self.say("waivers")
 
     def _treatments(self, treatment_of: Callable[[Line], Unknown]) -> list[tuple[str, Unknown]]:
-        """Return the place and the treatment of each criterion.
+        """Return how each criterion treats a gap in its figures, as pairs such as ("2.1", `Unknown.PENDING`).
 
-        Units may fill a slot with rules that are treated differently. Each then gets a place such as "3.1 of An Bình".
+        *treatment_of* reads that from a line, for a missing or for a rejected figure. Units may fill a slot with
+        rules that are treated differently, and each unit then gets its own pair, such as for "3.1 of An Bình".
         """
         treatments: list[tuple[str, Unknown]] = []
         for criterion in self.covenant.criteria:
+            # Only a slot differs between units. For any other criterion, the shared covenant stands for them all.
             covenants = self.year.signed if criterion.slot else {"": self.covenant}
             by_unit = {
                 unit: self._line_treatments(signed, criterion.id, treatment_of)
@@ -303,7 +318,7 @@ class _GeneralTerms:
         clauses: list[str] = []
         for treatment, _ in counts.most_common():
             clause = self.say(f"gap_{treatment}")
-            if clauses:
+            if clauses:  # the first is the general rule, and the others are its exceptions
                 clause = self.say("except", ", ".join(places[treatment]), clause)
             clauses.append(clause)
         return "; ".join(clauses)
@@ -325,6 +340,7 @@ class _GeneralTerms:
         for tasks in self.covenant.tasks.values():
             each_fault = format_figure(tasks.each_fault, PERCENT, language)
             none_assigned = format_figure(tasks.none_assigned, PERCENT, language)
+            # The sentence names the cost of a fault twice: for a defect, and for a delay.
             yield self.say("tasks", tasks.title, each_fault, each_fault, none_assigned)
 
     def _bloc_figures(self) -> Iterator[str]:
@@ -336,7 +352,7 @@ class _GeneralTerms:
             return
         yield self.say("bloc_figures", self.year.kind)
         when_rejected = {line.when_invalid or line.when_missing for line in lines}
-        if when_rejected != {Unknown.PENDING}:
+        if when_rejected != {Unknown.PENDING}:  # some line does not wait for a corrected figure
             yield self.say("bloc_rejected")  # "A rejected figure that is not awaited is left out"
         if "mean" in kinds:
             yield self.say("bloc_mean")
@@ -368,7 +384,7 @@ class _GeneralTerms:
         standard = self._rescaled_standard()
         if not standard:
             return
-        if NotApplicable.DROP in self.treatments:
+        if NotApplicable.DROP in self.treatments:  # parts that are left out are not made up for
             standard = self.say("less_dropped", standard)
         yield self.say("rescaled", standard)
         rounding = self.covenant.rounding
@@ -376,10 +392,15 @@ class _GeneralTerms:
             yield self.say("rescaled_in_order")
 
     def exempt_parts(self) -> Iterator[str]:
-        """Yield how a part counts in conditions and ties if a unit is exempt from some or all of it."""
+        """Yield how conditions and tie-breakers judge a content or criterion from which a unit is exempt.
+
+        An award may ask for 25 points in a content of which only half applies to some unit. The signers must
+        know how that unit is judged, but only if some condition or tie-breaker does read the points of a part.
+        """
         if self.treatments <= {NotApplicable.FULL, NotApplicable.ZERO}:
             return  # nothing is left out or scaled, so each part keeps its standard
         policy = self.year.standings.bloc.awards
+        # The stated conditions, and what each class requires by its own terms.
         conditions = (
             [*self.conditions, *(condition for rule in policy.classes for condition in rule.asks)]
             if policy
@@ -404,7 +425,11 @@ class _GeneralTerms:
             yield self.say("exempt_floors")  # "One of which nothing applies fails no floor"
 
     def _rescaled_standard(self) -> str:
-        """Return whose standard points the remaining parts are scaled up to, or "" if none ever are."""
+        """Return the words for whose standard points an exempt unit is scaled up to; "" if no unit ever is.
+
+        `RESCALE` on a criterion scales up the rest of its content. On a content it scales up the whole covenant,
+        as `RESCALE_SHEET` does on either. A covenant may have both kinds.
+        """
         of_criteria = {criterion.not_applicable for criterion in self.covenant.criteria}
         of_contents = {content.not_applicable for content in self.covenant.contents}
         rescales_total = NotApplicable.RESCALE_SHEET in of_criteria | of_contents
@@ -426,6 +451,7 @@ class _GeneralTerms:
             for signed in year.signed.values()
             for criterion in signed.criteria
         )
+        # What happens to an incomplete registration is said only while some unit has one.
         if has_empty_slot:
             treatments = [(place, slot.unfilled) for place, slot in slots]
             yield self.say("unfilled", self._treatments_text(treatments))
@@ -456,6 +482,7 @@ class _GeneralTerms:
         if not any(registration.merged_from for registration in self.year.registrations):
             return
         yield self.say("mergers")
+        # Say how figures combine, for those that state a way and can affect a result.
         titles_by_merge = defaultdict[str, list[str]](list)
         for name, measure in self.covenant.measures.items():
             if measure.merge and name in self.deciding_measures:
@@ -484,7 +511,7 @@ class _GeneralTerms:
         for former in registration.merged_from:
             title = registration.former_names.get(former)
             name = former if title is None else title.in_(language)
-            if former in registration.shares:
+            if former in registration.shares:  # the unit took over only this share of it
                 name += f" ({format_figure(registration.shares[former], PERCENT, language)})"
             formers.append(name)
         if formers:
@@ -523,6 +550,7 @@ class _GeneralTerms:
         title = breaker_title(breaker.name, self.covenant).in_(self.year.language)
         if breaker.what in MEASURE_TIE_BREAKERS:  # its title gives the direction
             return title
+        # Where there are caps, "the bonus" could mean the amount before them or after them.
         if breaker.what in (Effect.BONUS, Effect.PENALTY) and any(self.caps):
             title = self.say("after_caps", title)
         return self.say("less_wins" if breaker.what in LESS_IS_BETTER else "more_wins", title)

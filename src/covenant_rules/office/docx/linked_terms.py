@@ -42,18 +42,17 @@ class _LinkedTerms:
         return say(f"terms.linked_{key}", self.year.language, *values)
 
     def paragraphs(self) -> Iterator[str]:
-        """Yield where each linked figure and group comes from, whose earlier awards count, and each source's terms.
-
-        Those say whose results each unit takes, that merged units take their former units', and that vetoes carry over.
-        """
+        """Yield a paragraph for each thing that this year takes from other results, so that the signers agree to it."""
+        # Where each linked figure comes from, and who is in each linked group.
         for name, link in self.shape.figures.items():
             title = measure_title(self.year.standings.covenant, name)
             yield self.say("figure", title, "; ".join(self._link(link)))
         names = group_names(self.year.standings.bloc)
         for name, link in self.shape.groups.items():
             yield self.say("group", names.get(name, f"“{name}”"), "; ".join(self._link(link)))
-        if self.shape.earlier:
+        if self.shape.earlier:  # "Awards of earlier years are those of …"
             yield self.say("earlier", self._labels(self.shape.earlier))
+        # The special terms of each source: units that take another's results, mergers, and vetoes that carry over.
         for name, source in self.shape.sources.items():
             matches = "; ".join(self._matches(name))
             if matches:
@@ -87,16 +86,20 @@ class _LinkedTerms:
             yield self.say("stages", Text.joined(", ", map(stage_name, link.stages)))
 
     def _result(self, link: shapes.Link) -> Text:
-        """Return the title of the result that *link* takes; `take` is its kind, and `of` has the ids that it names."""
+        """Return the title of the result that *link* takes from its source, such as a rank or a criterion's points.
+
+        `link.take` is the kind of result. `link.of` has the ids of the classes, awards, measure or part that it names.
+        """
         extract = self.links.extracts.get(link.from_[0])
         if extract is not None:  # another year, whose extract has the title
             return extract.columns[column_key(link)].title
         # The source is this year itself, so its own covenant and policy have the titles.
-        if link.period == EACH_PERIOD:
+        if link.period == EACH_PERIOD:  # "TITLE of each period"
             return word("links.each").filled(self._result(evolve(link, period=None)))
         covenant = self.year.standings.covenant
         policy = self.year.standings.bloc.awards
         if link.take in (shapes.Take.CLASS, shapes.Take.AWARD) and policy is not None:
+            # These classes or awards. With `among`, it counts the unit's people who have them: "the leaders with …".
             titles = Text.joined(", ", map(policy.title, link.of))
             return word(f"links.{link.among}").filled(titles) if link.among else titles
         if link.take is shapes.Take.FIGURE:
@@ -111,7 +114,7 @@ class _LinkedTerms:
         """Yield "UNIT (ITS COUNTERPARTS IN THE SOURCE)" for each unit that does not simply take its own results."""
         language = self.year.language
         extract = self.links.extracts.get(source)
-        names_in_source = dict(self.year.names)
+        names_in_source = dict(self.year.names)  # without an extract, the source is this year
         if extract is not None:
             names_in_source = {unit: title.in_(language) for unit, title in extract.units.items()}
         for unit, ids in self.shape.sources[source].match.items():

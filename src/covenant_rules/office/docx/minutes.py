@@ -39,6 +39,7 @@ def write_minutes(year: Year) -> bytes:
         attendance=table(
             [year.say(key) for key in ("no", "unit", "person")], rows, [12, 0, 70], "cll"
         ),
+        # A council's members are not the units, so those attend only if the office names their people.
         council=year.body is Body.COUNCIL and not year.office.members,
         ballots=[*_ballots(year), *year.decisions("election")],
         progress=_progress(year),
@@ -50,10 +51,14 @@ def write_minutes(year: Year) -> bytes:
 
 
 def _progress(year: Year) -> list[str]:
-    """Return, for a half-year that ranks nobody, the bloc's sum for each target that several of its units share."""
+    """Return the sentences on the bloc's progress, which the minutes of a half-year print if it ranks nobody.
+
+    Each gives the sum for a target that several units share. The report has all other results.
+    """
     if not year.is_review:
         return []
     overview = Overview(year.standings, year.language, year.previous)
+    # Within one bloc, a unit's id is enough to tell it from the others.
     keys = {result.unit: result.unit for result in year.standings}
     return [
         result.sentence
@@ -67,10 +72,10 @@ def _ballots(year: Year) -> Iterator[str]:
     policy = year.standings.bloc.awards
     if policy is None:
         return
-    # The counts may be stored in any order: PostgreSQL sorts their keys by length.
+    # Go by the policy's order, since that of the stored counts may be lost: PostgreSQL sorts their keys by length.
     for ballot in policy.ballots:
         count = policy.year.ballots.get(ballot.id)
-        if count is None:
+        if count is None:  # this ballot was not held
             continue
         base = ballot.whole(count)  # the number that votes are counted out of
         # A candidate may be stated as passed, without a number of votes.
@@ -80,11 +85,12 @@ def _ballots(year: Year) -> Iterator[str]:
             results.append(year.say("voted", year.names[who], votes, base, share))
         if year.bloc and not results:
             continue  # a ballot of another bloc
+        # How the ballot went: votes given in writing, spoilt papers, and the base of the shares.
         papers = {"written": count.written, "spoilt": count.spoilt}
         details = [year.say(key, number) for key, number in papers.items() if number]
         if count.votes:  # "shares are out of those present (9)"
             details.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), base))
-        # Beside a result without counts, the source only cites where it was read.
+        # The count's note is printed only beside real votes. Without them, it just cites where the result was read.
         if count.votes and count.source.strip():
             results.append(year.say("count_note", count.source.strip().rstrip(".")))
         present = "……" if count.present is None else count.present

@@ -36,6 +36,7 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
         if year.is_running:
             issuer.notices.note_running(year.title)
     years = [year for year in blocs if not year.is_running] or [issuer]
+    # Whether the proposal covers any covenant other than the issuer's own.
     is_joint = any(year.standings.bloc is not issuer.standings.bloc for year in years)
     titles = dict.fromkeys(year.standings.covenant.title.in_(year.language) for year in years)
     return issuer.write(
@@ -49,9 +50,10 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
 
 
 def _awards(issuer: Year, years: Sequence[Year], *, is_joint: bool) -> list[dict[str, object]]:
-    """Return the template's fields for each award. Awards of several blocs with the same title are listed as one.
+    """Return each award with its nominees, and whether it is still undecided for somebody, for the template.
 
-    A proposal that *is_joint* covers several covenants, so the award of a movement also names the movement.
+    Awards of several blocs with the same title are listed as one. A proposal that *is_joint* covers several
+    covenants, so the award of a movement also names the movement, and stays apart from the year's own.
     """
     nominees: dict[str, list[dict[str, object]]] = {}
     undecided = set()
@@ -63,7 +65,7 @@ def _awards(issuer: Year, years: Sequence[Year], *, is_joint: bool) -> list[dict
                 title = f"{title} – {year.title}"
             if year.began_earlier:  # a movement of several years says which stage counts
                 title = year.say("by_figures_of", title, year.stage)
-            nominees.setdefault(title, [])
+            nominees.setdefault(title, [])  # an undecided award is listed without nominees
             for who in winners:
                 nominees[title].append(
                     _nominee(year, rule, who, issuer, is_first=who not in described)
@@ -78,9 +80,10 @@ def _awards(issuer: Year, years: Sequence[Year], *, is_joint: bool) -> list[dict
 
 
 def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
-    """Yield each award with those who get it, and whether it is open for somebody. Elections are left out.
+    """Yield each award to propose, with its winners and whether it is still undecided for somebody.
 
-    A year without a policy proposes its first units, unless they are vetoed or too many, for the unnamed award None.
+    Elections are no awards, and are left out. A year without a policy has no named awards. Its first-ranked units
+    are then proposed under None, which prints a blank, unless they are vetoed or too many to stand out.
     """
     policy = year.standings.bloc.awards
     if policy is None:
@@ -101,7 +104,7 @@ def _result(year: Year, unit: str) -> str:
     result = year.standings[unit]
     text = year.say("reached", total_text(result.card, result.card.filled.rounding, year.language))
     if result.rank is not None:
-        ranked = sum(
+        ranked = sum(  # a rank is among the ranked units of the unit's own bloc
             other.rank is not None and other.card.bloc == result.card.bloc
             for other in year.standings
         )
@@ -110,11 +113,11 @@ def _result(year: Year, unit: str) -> str:
 
 
 def _scored_in(year: Year, unit: str) -> list[Standings]:
-    """Return the standings that have a unit; in a province, first those of its own bloc.
+    """Return all standings in which a unit was scored: in a province, those of its own bloc and then the province's.
 
-    Ids hold only within a bloc, so the name must agree too.
+    Two blocs may give the same id to different units, so the name must agree too.
     """
-    if year.is_movement:
+    if year.is_movement:  # it may draw its units from blocs, but their results are not its own
         return [year.standings]
     links = year.standings.bloc.links
     blocs = [links.standings[name] for name in links.member_blocs if name in links.standings]
@@ -128,13 +131,13 @@ def _scored_in(year: Year, unit: str) -> list[Standings]:
 def _content_points(year: Year, unit: str) -> Iterator[str]:
     """Yield "TITLE: 28/30 points" for each of several contents, and what caps or rounding add to their sum."""
     card = year.standings[unit].card
-    if len(card.contents) == 1:
+    if len(card.contents) == 1:  # its points would only repeat the total
         return
     for content in card.filled.contents:
         if applies_to_unit(card, content.id):
             earned = printed_points(card.contents[content.id].points, card.filled.rounding)
             points = format_points(earned, year.language)
-            if content.points:
+            if content.points:  # a content of only bonuses or penalties has no standard
                 points += f"/{format_points(content.points, year.language)}"
             yield year.say("content_points", bare_title(content.title.in_(year.language)), points)
     change = total_adjustment(card)
@@ -144,7 +147,10 @@ def _content_points(year: Year, unit: str) -> Iterator[str]:
 
 
 def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
-    """Yield the facts behind an award, without those that the proposal has just stated."""
+    """Yield the facts that earn *who* an award, such as a class or a ballot, as clauses of a sentence.
+
+    The nominee's line has just given its rank, and the paper is itself the proposal, so neither is repeated.
+    """
     assert year.conclusions is not None
     # A province has stated the rank in the unit's own bloc, so its own rank is news.
     is_province = bool(year.standings.bloc.links.member_blocs)
@@ -158,7 +164,11 @@ def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
 def _nominee(
     year: Year, rule: AwardRule | None, who: str, issuer: Year, *, is_first: bool
 ) -> dict[str, object]:
-    """Return the template's fields for a nominee. A unit's points and achievements stand only where it *is_first*."""
+    """Return the template's fields for one unit or person that is proposed for an award.
+
+    A person is introduced by the workplace, and a unit by its total and rank. A unit may get several awards,
+    so its points by content and its achievements stand only under the one where it *is_first* named.
+    """
     achievements: list[str] = []
     contents = []
     if rule is not None and rule.to_people:

@@ -64,16 +64,19 @@ def ranking_values(year: Year) -> dict[str, object]:
 def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
     """Yield what each column holds, and which of them add up to the total."""
     language = year.language
+    # A content's column has only a short head, so a note gives its title and standard points.
     contents = [series for series in points.series if series.kind == RowKind.CONTENT]
     for series in contents:
         standard = format_points(series.standard or Fraction(0), language)
         yield year.say("content_note", series.head, series.title, standard)
     steps = [series for series in points.series if series.step]
-    if steps:
+    if steps:  # "The total is the sum of the columns from “…” to “…”"
         yield year.say("adds_up", contents[0].head, steps[-1].title)
     for series in steps:
+        # Rounding and scaling have notes of their own; all other steps share one.
         kind = series.step if series.step in (ROUNDING, RESCALE) else "step"
         yield year.say(f"column_{kind}", series.title)
+    # Bonus and penalty are shown for information, and must not be added again.
     included = [series.title.in_(language) for series in points.series if series.kind == INCLUDED]
     if included:
         yield year.say("included", "”, “".join(included))
@@ -82,7 +85,7 @@ def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
 def _rescaled_contents(year: Year) -> Iterator[str]:
     """Yield a note for each unit whose points in a content were scaled up for an exemption; no column shows that."""
     standings = year.standings
-    if len(standings) > MAX_NOTED:
+    if len(standings) > MAX_NOTED:  # too many units for a note on each
         return
     for content in standings.covenant.contents:
         number = content_number(standings.covenant, content.id)
@@ -108,6 +111,7 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
     """Yield the ranking; columns that do not fit go on in another table, again after the rank and the name."""
     language = year.language
     points = ranking_table(standings)
+    # Deal the columns of points into groups, each of which fits the page beside the ranks and names.
     room = TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
     groups: list[list[_Column]] = [[]]
     for series in points.series:

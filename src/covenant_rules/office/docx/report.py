@@ -35,13 +35,14 @@ def write_report(year: Year) -> bytes:
     """Return the report as a Word file; judgements, lessons and next tasks are blanks."""
     overview = Overview(year.standings, year.language, year.previous)
     covenant = year.standings.covenant
-    # A slot that all units fill alike moves from the field `targets` to `common_criteria`.
-    # A template that prints only the former would lose its results.
+    # A slot that all units fill alike is normally told under the field `common_criteria`, not under `targets`.
+    # An office's older template may print only `targets`, so for it such slots are kept there.
     prints = partial(year.prints, "bao-cao")
     keeps_slots = not prints("common_criteria") and prints("targets")
     contents = [
         _content(year, overview, content, keeps_slots=keeps_slots) for content in covenant.contents
     ]
+    # The tables of figures move out of the contents, to the end of the report.
     annex = [figures for content in contents for figures in content.pop("tables")]
     # Where units are told one by one, each paragraph counts the unit's met targets already.
     has_unit_paragraphs = any(content["targets"] for content in contents)
@@ -85,7 +86,8 @@ def _content(
 ) -> dict[str, Any]:
     """Return the template's fields for a content, and under `tables` its tables for the annex.
 
-    Unless it *keeps_slots*, a slot that all units fill with the same indicator is told like any criterion.
+    Slots are told unit by unit, since each unit measures something else there. But a slot that all units
+    fill with the same indicator is told like any criterion, unless an older template *keeps_slots* with the units.
     """
     language = year.language
     highlights = Highlights(overview)
@@ -100,9 +102,11 @@ def _content(
     unit_paragraphs, tables = _unit_paragraphs(year, overview, content, slots)
     # Units that are told one by one may still share an indicator, even in different slots.
     totals = overview.sums(slots)
-    year.notices.note_means(totals)
+    year.notices.note_means(totals)  # warns where a mean is printed only for lack of `merge`
     sums = [overview.sum_words(total).of_units() for total in totals]
 
+    # Each criterion gets its texts. One with results also gets its leaders and a table,
+    # unless it is a slot, whose results are in the units' own tables.
     criteria = []
     for headings, criterion in outline:
         texts = overview.of_criterion(content, criterion)
@@ -203,6 +207,7 @@ def _comparison(year: Year, previous: Standings) -> Markup:
     """Return a table of each unit's rank and total in both years; totals on different scales are not subtracted."""
     language = year.language
     covenant = year.standings.covenant
+    # A year's scale is the one that its covenant states, or else the sum of its contents.
     scales = {
         compared.scale or sum(content.points for content in compared.contents)
         for compared in (covenant, previous.covenant)
@@ -214,7 +219,7 @@ def _comparison(year: Year, previous: Standings) -> Markup:
         now = [result.position.shown, total_text(result.card, covenant.rounding, language)]
         before = ["—", "—"]
         change = "—"
-        if result.unit in id_before:
+        if result.unit in id_before:  # otherwise it is new or merged, and keeps the dashes
             earlier = previous[id_before[result.unit]]
             rounding_before = previous.covenant.rounding
             before = [earlier.position.shown, total_text(earlier.card, rounding_before, language)]

@@ -39,7 +39,7 @@ def criterion_table(
     """
     language = overview.language
     title = numbered_title(criterion.id, criterion.title).in_(language)
-    if len(cards) > MAX_ACCOUNTS:
+    if len(cards) > MAX_ACCOUNTS:  # a large bloc lists only its best few, and says so
         cards = cards[:HIGHEST_LISTED]
         title += "\n" + say("overview.highest_follow", language, HIGHEST_LISTED)
     unit_head = say("standings.unit", language)
@@ -50,12 +50,13 @@ def criterion_table(
         ]
         return table([unit_head, points_head], marks, [0, NAME_WIDTH], "lr", caption=title)
 
+    # Choose the columns, and measure them by the units that have just those figures.
     cells_of_units = [_figure_cells(overview, card, criterion) for card in cards]
     columns = list(next(filter(None, cells_of_units), {}))
     fitting = [list(cells.values()) for cells in cells_of_units if list(cells) == columns]
     widths = _widths(list(zip(*fitting, strict=True)))
     heads = [upper_first(head) for _, head in columns]
-    if not widths:  # one column "Result" holds a sentence for each unit
+    if not widths:  # no columns, or too wide: one column "Result" holds a sentence for each unit
         columns = []
         heads = [upper_first(say("sentences.result", language))]
         widths = [FIGURES_WIDTH]
@@ -90,15 +91,16 @@ def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
     """Return the results of a unit whose figures fit no columns, or are not all known."""
     result = overview.result(card, criterion) or "—"
     title = card.filled.nodes[criterion.id].title
-    if title != criterion.title:
+    if title != criterion.title:  # a slot that the unit named itself
         return f"{bare_title(title.in_(overview.language))}: {result}"
     return upper_first(result)
 
 
 def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[Column, str]:
-    """Return a unit's cells: each figure, and each result with how it compares with its target and last year.
+    """Return a unit's cells in a criterion's table, by column, such as "96.3 %, above the target of 90 % by …".
 
-    There are none where a sentence is needed instead, as with periods or in a slot.
+    There is a column for each reported figure, and one for each result with its comparisons.
+    It returns no cells where a sentence is needed instead: periods and slots have no fixed set of columns.
     """
     if card.filled.periods or criterion.slot is not None:
         return {}
@@ -109,10 +111,12 @@ def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> 
         return {}
     cells: dict[Column, list[str]] = {}  # the number, and then its comparisons
     for outcome in outcomes:
+        # The figures behind the result, such as 26 and 27.
         for figure, value in outcome.figures.items():
             assert value is not None
             title = figure_title(card.filled, figure.name, language)
             cells.setdefault((figure, title), [format_figure(value, figure.quantity, language)])
+        # The result itself, such as 96.3 %. If it is one of those figures, they share the column.
         indicator = outcome.indicator
         result = printed_result(outcome)
         column = (indicator.result, phrases.title_of(outcome))
@@ -120,7 +124,9 @@ def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> 
         is_change = indicator.basis is Basis.BEFORE and outcome.reference is not None
         if not is_change:  # comparisons with an earlier figure follow below
             cells[column].append(phrases.comparison(outcome, result))
-    earlier_figures = set()  # a change names the earlier figure, which then needs no column
+
+    # Add each change from last year to its result. It names the earlier figure, which then needs no column.
+    earlier_figures = set()
     for change in overview.last_year.changes(card.unit, outcomes):
         column = (change.indicator.result, phrases.title_of(change))
         cells[column].append(overview.last_year.change_text(change, language))

@@ -42,6 +42,7 @@ def scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
     """Return the cell "How it is scored" of each criterion: the office's own words, the rule, and its sources."""
     language = year.language
     criteria = list(year.standings.covenant.criteria)
+    # Find the long rules that several rows have in common, which are printed only in the first.
     shared = shared_rules(
         {criterion.id: list(_wordings(year, criterion, common)) for criterion in criteria}
     )
@@ -57,6 +58,7 @@ def scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
         rule = shared.get(criterion.id)
         text = _shared_text(year, criterion, rule) if rule else _own_text(year, criterion, common)
         own_words = office_words.get(criterion.id)
+        # A row that says "Scored like item 1.1" does not repeat that item's quotation either.
         is_quoted_above = (
             rule and rule.first != criterion.id and office_words.get(rule.first) == own_words
         )
@@ -73,14 +75,16 @@ def scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
 def terms_text(
     year: Year, node: Covenant | Content | Criterion, standard: Standard = IN_NUMBERS
 ) -> str:
-    """Return the caps of a node, how its parts combine if not as a plain sum, its weight, and what an exemption does.
+    """Return the special terms of a criterion, a content or the covenant, which the table prints beside its rule.
 
-    *standard* may word the cap on bonuses in terms of the standard points instead of as a number.
+    They are its caps, how its parts combine if not as a plain sum, its weight, and what an exemption does.
+    A rule that rows of different sizes share passes a *standard*, to word the cap on bonuses
+    in terms of the standard points instead of as a number.
     """
     language = year.language
     terms = []
     for name, cap in node.limits:
-        if name == "bonus" and not cap:
+        if name == "bonus" and not cap:  # a cap of 0 is worded as having no bonus
             terms.append(year.say("no_bonus"))
             continue
         size = format_points(cap, language)
@@ -93,6 +97,7 @@ def terms_text(
         if node.combine is not Combine.SUM:
             terms.append(say(f"sentences.step_{node.combine}", language))
         elif isinstance(node, Content) and sum_of_parts != node.points:
+            # A reader who adds up the criteria would suspect a misprint, so their sum is stated.
             added = format_points(sum_of_parts, language)
             terms.append(say("papers.standards_sum", language, added))
     if not isinstance(node, Covenant):
@@ -157,9 +162,10 @@ def _barred_bonuses(criterion: Criterion) -> list[Line]:
 
 
 def _fixed_target(year: Year, criterion: Criterion) -> str:
-    """Return the target that all of a criterion's several lines share, if the covenant fixes it; else "".
+    """Return the target to state once for a criterion whose several lines all use it; else "".
 
-    That is a number such as "90 %", or the quoted title of a plan that units report.
+    A scoring line and its bonus can then both speak of "the target". It is a number that the covenant fixes,
+    such as "90 %", or the quoted title of a plan that units report. Registered targets stand in the appendix instead.
     """
     covenant = year.standings.covenant
     lines = list(criterion.lines)
@@ -167,7 +173,7 @@ def _fixed_target(year: Year, criterion: Criterion) -> str:
     if len(lines) == 1 or len(targets) != 1 or is_registered(criterion):
         return ""
     (target,) = targets
-    if isinstance(target, Symbol) and target.name in covenant.measures:
+    if isinstance(target, Symbol) and target.name in covenant.measures:  # a reported plan
         return f"“{bare_title(measure_title(covenant, target.name).in_(year.language))}”"
     in_dong = is_in_dong(criterion, covenant)
     texts = target_texts(lines, NO_TARGETS, year.language, is_in_dong=in_dong)
@@ -175,19 +181,19 @@ def _fixed_target(year: Year, criterion: Criterion) -> str:
 
 
 def _wordings(year: Year, criterion: Criterion, common: Container[str]) -> Iterator[str]:
-    """Yield the ways to word a criterion's rule without its figure and target, so that other rows may share one.
+    """Yield up to three ways to word a criterion's rule, so that rows with the same wording can print it once.
 
-    The points stand first as numbers, then in terms of the standard points, which fits rows of other sizes too.
-    Only a rule whose target stands apart can be shared: that of a slot, a common criterion or a fixed target.
+    Each leaves out the row's own figure and target. The first gives points as numbers. The other two give them
+    in terms of the standard points, so that a criterion of 10 and one of 20 can still share a rule.
     """
     has_fixed_target = bool(_fixed_target(year, criterion))
     if criterion.slot is None and criterion.id not in common and not has_fixed_target:
-        return
+        return  # its target cannot be stated apart from its rule, so the rule fits no other row
     _, method = method_of(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
     for standard in (
         IN_NUMBERS,
-        Standard(criterion.points),
-        Standard(criterion.points, with_shares=True),
+        Standard(criterion.points),  # says "the standard points" for full points
+        Standard(criterion.points, with_shares=True),  # and gives a bonus in per cent of them
     ):
         if criterion.slot is None:
             general = evolve(method, is_target_told=has_fixed_target, standard=standard)
@@ -225,6 +231,7 @@ def _shared_text(year: Year, criterion: Criterion, rule: SharedRule) -> str:
         sentences.append(say("terms.fixed_target", language, target))
     is_first = rule.first == criterion.id
     if not is_first:
+        # The shared text includes the caps, so a row that has some says "…, with its limits".
         key = "like_item_with_limits" if list(criterion.limits) else "like_item"
         sentences.append(say(f"terms.{key}", language, rule.first))
     lead = " ".join(f"{upper_first(text)}." for text in sentences if text)

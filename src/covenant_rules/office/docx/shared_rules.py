@@ -20,10 +20,10 @@ class SharedRule:
 
 
 def shared_rules(wordings: Mapping[str, Sequence[str]]) -> dict[str, SharedRule]:
-    """Return the rule of each criterion that shares one, in the wording that most rows have in common.
+    """Return, for each criterion whose rule reads like that of others, the shared text and the row that prints it.
 
-    *wordings* has the ways to word the rule of each criterion, the plainest first.
-    A short rule is not shared, but simply repeated.
+    *wordings* has the ways to word the rule of each criterion, the plainest first. The wording that most rows have
+    is settled first, so that the fewest rules are printed. A short rule is not shared, but simply repeated.
     """
     criteria_by_text: dict[str, list[str]] = defaultdict(list)
     for criterion, texts in wordings.items():
@@ -37,7 +37,7 @@ def shared_rules(wordings: Mapping[str, Sequence[str]]) -> dict[str, SharedRule]
     for text in commonest_first:
         group: list[str] = []
         for criterion in criteria_by_text[text]:
-            if criterion in shared:
+            if criterion in shared:  # it shares a commoner wording already
                 continue
             # The others refer to the first by its id, so only a row whose id is printed can be first.
             if group or printed_number(criterion) == criterion:

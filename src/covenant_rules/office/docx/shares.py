@@ -20,10 +20,14 @@ from covenant_rules.text.language import key_for_count, say, word
 
 
 def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
-    """Yield a line for each goal, added over the blocs that set it for the same awards; a movement's stands alone."""
+    """Yield a line for each goal, which says how many of the proposed people hold no leading post.
+
+    Blocs that set the same goal for the same awards are added into one line. A movement's stands alone.
+    """
+    # By (the movement or None, the goal): the share in each year that sets that goal.
     by_goal = defaultdict[tuple[Year | None, object], dict[Year, ShareFound]](dict)
     for bloc in blocs:
-        if not bloc.conclusions:
+        if not bloc.conclusions:  # it has no policy of awards
             continue
         # The blocs of one covenant have one share between them, which counts once.
         year = bloc.whole or bloc
@@ -36,7 +40,7 @@ def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
             continue  # nobody is proposed
         text = _sum_text(blocs[0], list(shares.values()))
         bloc_count = sum(len(standings_by_bloc(year.standings)) for year in shares)
-        if movement is not None and len(blocs) > 1:
+        if movement is not None and len(blocs) > 1:  # among other lines, say whose this is
             text = f"{movement.title}. {text}"
         elif bloc_count > 1 or len(blocs) > 1:  # it adds "(over 3 blocs)"
             key = key_for_count("minutes.over_blocs", Fraction(bloc_count))
@@ -49,6 +53,7 @@ def _sum_text(year: Year, shares: Sequence[ShareFound]) -> str:
     rule = shares[0].rule
     part = sum(share.part for share in shares)
     whole = sum(share.whole for share in shares)
+    # The states of verdicts serve here for undecided (OPEN), met (GIVEN) and not met (REFUSED).
     if any(share.state is State.OPEN for share in shares):
         state = State.OPEN
     elif rule.non_leaders.met(part, whole):

@@ -39,7 +39,7 @@ def write_form_01(year: Year, unit: str) -> bytes:
     worked = evidence_of(bloc, year.standings.stage).of(unit).participation.counting
     periods = [period for period in bloc.covenant.periods if period.id in worked]
     if year.is_partial or not periods:
-        # It is titled by the first and the last of the periods that are scored.
+        # Its title spans the periods that are scored, which are those with a weight: "January – June".
         titles = [period.title.in_(language) for period in bloc.covenant.periods if period.weight]
         span = " – ".join(dict.fromkeys(titles[:1] + titles[-1:]))
         forms = [_period_form(year, bloc, unit, span)]
@@ -80,6 +80,7 @@ def _month_rows(year: Year, unit: str) -> list[Row]:
     report = evidence_of(year.standings.bloc, card.stage).of(unit).report
     is_weighted = len({period.weight for period in periods}) > 1
     rows = []
+    # The mean is also worked out from the printed points, to see whether a reader would get the same.
     weighted_points = []
     weights = Fraction(0)
     for period in periods:
@@ -135,7 +136,11 @@ def _alone(year: Year, bloc: Bloc, unit: str, stage: str) -> Standings:
 
 
 def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, object]:
-    """Return the template's fields for one form 01. Its table shows the person's own scores, if there are any."""
+    """Return the template's fields for one form 01.
+
+    Its table of common criteria is headed as the person's own scores, so it shows those if there are any.
+    The sums under it are from the stage that is scored.
+    """
     scored = _alone(year, bloc, unit, year.standings.stage)
     has_self_score = unit in evidence_of(bloc, SELF).reports
     zero = Interval.of(0, 0)
@@ -152,6 +157,7 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
             total = points
     common, *results = contents
     in_table = _alone(year, bloc, unit, SELF) if has_self_score else scored
+    # A person who is not classified has no total, and then gets dashes for its two parts as well.
     return {
         "period": title,
         "criteria": _common_criteria_table(year, in_table),

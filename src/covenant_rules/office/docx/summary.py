@@ -45,12 +45,15 @@ def write_summary(
 
     *provinces* have awards of their own, and *caveats* say which results are missing or out of date.
     """
+    # Gather the results of the year and of each movement. They are worded last, when their room is known.
     sections = _movement_sections(council, movements)
     seats = seats_of(blocs)
     results = results_of(council, seats)
     of_movements = {movement: results_of(council, seats_of([movement])) for movement in sections}
     for movement, section in sections.items():
         section["sum_notes"] = list(of_movements[movement].notes)
+
+    # All other fields. A half-year that ranks nobody has no leaders, and lists its blocs only for their awards.
     bloc_sections = [_bloc_section(bloc) for bloc in blocs]
     awards = [line for province in provinces for line in _own_awards(province)]
     is_ranked = not all(bloc.is_review for bloc in blocs)
@@ -77,7 +80,9 @@ def write_summary(
         **council.provenance([*blocs, *movements]),
         **_award_counts(council, blocs),
     }
-    # The results come last, since they get the words that all else leaves. Movements take their share first.
+
+    # The results get the words that all else leaves. The movements divide their share equally,
+    # and the year's own results get what they have not used.
     room = _words_for_results(council, values, section_count=len(blocs) + len(sections))
     for_movements = room * MOVEMENTS_SHARE if blocs else room
     for movement, section in sections.items():
@@ -159,6 +164,7 @@ def _movement_section(movement: Year) -> dict[str, object]:
         if nominees:
             count = len(nominees)
             counts.append(say(key_for_count(key, Fraction(count)), movement.language, count))
+    # Before its end, a movement only expects to propose them.
     proposes = "movement_expects" if movement.is_interim else "movement_proposes"
     name = movement.standings.covenant.title.in_(movement.language)
     notice = movement.interim_notice
@@ -229,6 +235,7 @@ def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
             continue
         without_post = {person.person for person in policy.year.people if not person.leader}
         for rule in policy.awards:
+            # An election is no award, and a half-year leaves some awards to the year's end.
             if rule.elected or not bloc.has_line(rule):
                 continue
             winners, undecided = bloc.receivers(rule)
@@ -239,11 +246,14 @@ def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
             has_goal = any(rule.id in goal.of for goal in policy.shares)
             if rule.to_people and winners and not has_goal:
                 lacks_goal = True
+
+    # Awards of different blocs with the same title share a row.
     rows = [Row([title, str(units[title]), str(people[title])]) for title in {**units, **people}]
     rows.append(Row([council.say("sum"), str(units.total()), str(people.total())], bold=True))
     remarks = [council.say("some_open")] if is_any_open else []
     remarks += [f"{line}." for line in share_lines(blocs)]
-    if lacks_goal:  # those lines leave some people out, so the share of all is added
+    # Those lines count only the awards that have a goal. If others went to people too, add the share over all.
+    if lacks_goal:
         share = format_share(Fraction(non_leaders), Fraction(people.total()), council.language)
         remarks.append(council.say("non_leaders", non_leaders, people.total(), share))
     heads = [council.say(key) for key in ("award", "collectives", "individuals")]

@@ -118,6 +118,7 @@ def results_of(council: Year, seats: Sequence[Seat]) -> Results:
     blank_titles = dict.fromkeys(f"“{result.title}”" for result in results if result.is_blank)
     results = [result for result in results if not result.is_blank]
     totals = [result.total for result in results if result.total is not None]
+    # Where a mean stands in for a sum, the reader gets a note, and whoever prints the paper may get a warning.
     council.notices.note_means(totals)
     notes = [council.say("about_means")] if any(total.is_mean for total in totals) else []
     if blank_titles:
@@ -156,7 +157,10 @@ def _single_rows(results: Sequence[JointResult], seats: Sequence[Seat]) -> list[
 
 
 def _gaps(seats: Sequence[Seat], language: Language) -> Iterator[str]:
-    """Yield who lacks figures. In a review of progress most do, so it names only those that sent nothing."""
+    """Yield the notes on units whose figures are missing from the sums.
+
+    In a half-year that ranks nobody, most units lack some figure, so only those that sent no report are named.
+    """
     ranked = (seat.bloc.standings[seat.unit] for seat in seats if not seat.bloc.is_review)
     yield from lacking_figures(ranked, language)
     reviews = dict.fromkeys(seat.bloc for seat in seats if seat.bloc.is_review)
@@ -173,7 +177,7 @@ def _keyed_blocs(seats: Sequence[Seat]) -> list[KeyedBloc]:
     keys = defaultdict[Year, dict[str, str]](dict)
     for seat in seats:
         keys[seat.bloc][seat.unit] = seat.key
-    # The blocs of one covenant have one year before between them.
+    # Blocs under one covenant share its `whole` year, so they are paired with last year only once.
     years = {bloc.whole or bloc: (bloc.standings, bloc.previous) for bloc in keys}
     predecessors = dict(zip(years, predecessors_of(list(years.values())), strict=True))
     blocs: list[KeyedBloc] = []

@@ -57,6 +57,7 @@ def table(
     is *signed* stays with what follows it.
     """
     widths = [width or TEXT_WIDTH - sum(widths) for width in widths]
+    # Word repeats rows with these properties at the top of each page.
     repeated = "<w:cantSplit/><w:tblHeader/>"
     parts = []
     if caption:
@@ -88,6 +89,7 @@ def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -
     if row.remark:  # in italics, under the text of the second cell
         cells[1] += _paragraph(row.remark, "l", italic=True, keep=keep)
         line_counts[1] += _count_lines(row.remark, widths[1])
+    # A row is kept whole only if it fits a page, since Word would cut off the rest of a longer one.
     fits_page = max(line_counts) <= MAX_UNBROKEN
     return _row(cells, cell_widths, "<w:cantSplit/>" if fits_page else "", spans=spans)
 
@@ -107,13 +109,13 @@ def number_width(rows: Sequence[Row]) -> int:
 
 def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
     """Return a name, a bar from zero and a label for each value; bars are shaded paragraphs, so all stays editable."""
-    widths = (65, 80, 20)
+    widths = (65, 80, 20)  # of the name, the bar and the label
     room = _twips(widths[1] - 5)
     low = min(Fraction(0), *(value for _, value, _ in bars))
     high = max(Fraction(0), *(value for _, value, _ in bars))
     rows = []
     for number, (name, value, label) in enumerate(bars, 1):
-        keep = number < len(bars)
+        keep = number < len(bars)  # the whole chart stays on one page
         bar = ""
         if value:
             # The paragraph's room runs from `low` to `high`. Indents cut it to the part between 0 and the value.
@@ -132,6 +134,7 @@ def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
 def signature_grid(signers: Sequence[tuple[str, str]]) -> Markup:
     """Return room to sign for each title and name, three abreast, on one page with the text around it."""
     widths = (55, 55, 55)
+    # Indents keep neighbouring titles apart, and the space above a name is the room to sign in.
     apart = '<w:ind w:left="110" w:right="110"/>'
     room = '<w:spacing w:before="900" w:after="160"/>'
     cells = [
@@ -193,6 +196,7 @@ def _row(
 
 
 def _table(rows: Sequence[str], widths: Sequence[int], borders: str = "") -> Markup:
+    """Return the XML of a table with fixed column widths around the XML of its *rows*; nothing without rows."""
     if not rows:
         return Markup()
     margins = '<w:tblCellMar><w:left w:w="60" w:type="dxa"/><w:right w:w="60" w:type="dxa"/></w:tblCellMar>'

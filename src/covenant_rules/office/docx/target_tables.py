@@ -76,6 +76,7 @@ def _common_tables(year: Year, criteria: Sequence[Criterion]) -> Iterator[dict[s
         criterion.id: [_registered_text(year, criterion, unit) for unit in units]
         for criterion in criteria
     }
+    # All columns are as wide as the longest number needs. With room for 6, 8 units give two tables of 4.
     longest_word = max(
         len(part) for texts in cells.values() for text in texts for part in text.split()
     )
@@ -98,13 +99,16 @@ def _common_tables(year: Year, criteria: Sequence[Criterion]) -> Iterator[dict[s
 
 
 def _target_title(year: Year, criterion: Criterion) -> str:
-    """Return the title of a criterion, with that of its figure if only this one says "in millions"."""
+    """Return the title for a row of targets, so that a reader knows their unit of measure.
+
+    That unit often stands only in the brackets of the figure's title, as in "Revenue (million đồng)".
+    """
     title = criterion.title.in_(year.language)
     subject, _ = method_of(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
     figures = {name for line in criterion.lines for name in line.measures}
     if len(figures) == 1 and bracketed_addition(subject, title):
         return subject  # the same title, with the unit in brackets
-    if len(figures) == 1 and subject.endswith(")"):
+    if len(figures) == 1 and subject.endswith(")"):  # the titles differ, so both are printed
         return f"{title}\n{subject}"
     return title
 
@@ -163,7 +167,9 @@ def _own_rules(
         criterion.id: method_of(year, criterion, signed, registration.targets)
         for criterion in criteria
     }
+    # Each is "" unless the slot's rule, which the covenant prints, covers the unit's choice.
     indicators = {criterion.id: indicator_text(methods[criterion.id]) for criterion in criteria}
+    # The other rows need their whole rule. Word each without its figure, to find those that are alike.
     wordings = {}
     for criterion in criteria:
         if not indicators[criterion.id]:
@@ -174,7 +180,7 @@ def _own_rules(
     for criterion in criteria:
         method = methods[criterion.id]
         rule = shared.get(criterion.id)
-        if rule and rule.first != criterion.id:
+        if rule and rule.first != criterion.id:  # "FIGURE: scored like item 3.1"
             subject, _ = method.without_subject()
             reference = say("terms.like_item", year.language, rule.first)
             texts[criterion.id] = ": ".join(filter(None, (subject, reference)))

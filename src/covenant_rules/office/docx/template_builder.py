@@ -102,7 +102,7 @@ def default_template(name: str, language: Language) -> bytes:
         elif directive == "@end":
             container = document
             _add(document, "End", "")
-        elif directive.endswith("|"):
+        elif directive.endswith("|"):  # `Style| text`, where the source writes a tab as `\t`
             _add(container, directive[:-1], argument.replace("\\t", "\t"))
         else:
             _add(container, "Text", line)
@@ -158,8 +158,10 @@ def _set_up_page(document: Document) -> None:
 
 
 def _add_styles(document: Document) -> None:
+    """Set the base font, and add a Word style for each of `STYLES`, by which the sources name their paragraphs."""
     normal = document.styles["Normal"]
     normal.font.name = "Times New Roman"
+    # Word keeps separate fonts for East Asian and complex scripts, which `font.name` does not set.
     for script in ("w:eastAsia", "w:cs"):
         normal.element.rPr.rFonts.set(qn(script), normal.font.name)
     normal.font.size = Pt(13)

@@ -46,6 +46,7 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
         ReportError: the template, which readers know as *name*, is no Word file or has a wrong field.
     """
     document = _Document(BytesIO(template))
+    # Opened through `read_package`, so that a file that is no Word document gets a diagnostic.
     read_package(template, name, lambda _: document.init_docx())
     try:
         document.render(values, _Sandbox())
@@ -57,7 +58,8 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
             fields=", ".join(sorted(values)),
         )
         raise ReportError(problem) from error
-    document.docx.core_properties.modified = DAY_ZERO  # tells it from a paper that was edited
+    # Word sets this date when it saves, so a fixed one tells a fresh paper from one that somebody edited.
+    document.docx.core_properties.modified = DAY_ZERO
     stream = BytesIO()
     document.save(stream)
     return reproducible_zip(stream.getvalue())

@@ -55,12 +55,16 @@ def _subject(year: Year) -> str:
 
 
 def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
-    """Yield the sentences of each paragraph; classes and awards stand in the order in which they are decided."""
+    """Yield the sentences of one paragraph for each part of the policy, so that the signers agree to all of it.
+
+    First comes what holds for all awards, then what bars a unit, then the classes and awards in the order in which
+    they are decided. The named conditions, ballots, deadlines and groups that these refer to come last.
+    """
     covenant = year.standings.covenant
     titles = veto_line_titles(covenant) | group_names(year.standings.bloc)
     terms = PolicyTerms(
         policy,
-        TitledWording(covenant, {}, titles, {}),
+        TitledWording(covenant, {}, titles, {}),  # the terms need no names of units or violations
         year.language,
         subject=_subject(year),
         bloc_noun=year.kind if year.bloc else "",
@@ -100,14 +104,16 @@ def _procedure(year: Year, terms: PolicyTerms) -> Iterator[str]:
     """Yield what holds for all classes and awards: which total and rank count, and their order."""
     policy = terms.policy
     covenant = year.standings.covenant
-    if policy.decisions and rounds_total(covenant.rounding):
+    if policy.decisions and rounds_total(covenant.rounding):  # the rounded or the exact total?
         total = total_name(covenant, year.language, is_rounded=policy.rounded)
         yield terms.sentence("compared", total)
     pairs = combinations(policy.classes, 2)
     if any(_overlap(higher.points, lower.points) for higher, lower in pairs):
-        yield terms.sentence("first_class")  # a total that fits two classes is tried for the first
+        # Some total fits two classes, so say that the higher one is tried first.
+        yield terms.sentence("first_class")
     if len(policy.awards) > 1:
         yield terms.sentence("order_of_awards")
+    # Whether some condition reads like "rank 3 or better".
     names_last_rank = any(
         isinstance(condition, Measured)
         and condition.what == "rank"

@@ -173,9 +173,10 @@ class Year:
 
     @cached_property
     def bonus_gate(self) -> str:
-        """The words for "only at full points", if all bonuses have that same condition, so that it is printed once.
+        """The words "only at full points" or the like, if every bonus has that condition; else "".
 
-        It is "" otherwise, and also if the condition makes a difference to fewer than two bonuses.
+        The general terms then say it once, instead of each row. That is worth a sentence only if the condition
+        makes a difference to at least two bonuses.
         """
         gates = set()
         affected = 0
@@ -183,6 +184,7 @@ class Year:
             for line in method.criterion.lines:
                 if line.effect is not Effect.BONUS:
                     continue
+                # A bonus without this condition adds "", so that the set then has no single text.
                 gates.add(method.gate(line) if line.only_if == "full" else "")
                 if not method.has_redundant_gate:
                     affected += 1
@@ -286,9 +288,14 @@ class Year:
         return title_at_stage(title, self.standings.stage).in_(self.language)
 
     def decisions(self, kind: str) -> list[str]:
-        """Return a line for each `class`, `award` or `election`, and the remarks on them."""
+        """Return the lines of the minutes on one *kind* of decision: `class`, `award` or `election`.
+
+        The classes are followed by why some units got a lower one than expected, and the awards by any
+        required share of non-leaders that they miss.
+        """
         lines: list[str] = []
         for rule in self.conclusions.policy.decisions if self.conclusions else ():
+            # The policy holds an election as an award that is `elected`.
             is_election = isinstance(rule, AwardRule) and rule.elected
             if kind == ("election" if is_election else rule.sort) and self.has_line(rule):
                 lines += self._decision(rule, self._passed_over)
@@ -302,6 +309,7 @@ class Year:
         """Yield the lines of each award for a report. Units are named, but people are only counted."""
         if not self.conclusions:
             return
+        # A report tells only of withdrawals and lost ties; the minutes have all other reasons.
         passed_over = self._sentences_of(PassedOver(self.grounds, is_brief=True))
         for rule in self.conclusions.policy.awards:
             if rule.elected or not self.has_line(rule):
@@ -338,7 +346,7 @@ class Year:
         if not is_award:
             return
         yield from self._choices(rule)
-        if len(self.standings) <= MAX_ACCOUNTS:
+        if len(self.standings) <= MAX_ACCOUNTS:  # in a large bloc, they would fill pages
             yield from self._grounds_of_people(rule)
         if not self.is_review:  # in a review, nobody is passed over yet
             yield from (text.in_(self.language) for text in passed_over[rule.id])
@@ -358,7 +366,7 @@ class Year:
         """Yield why each person gets an award; no table of the paper shows it."""
         conclusions = self.grounds.conclusions
         winners, _ = self.receivers(rule)
-        if len(winners) > MAX_ACCOUNTS:
+        if len(winners) > MAX_ACCOUNTS:  # too many for a line each
             return
         for person in conclusions.policy.year.people:
             if person.person in winners:
@@ -437,6 +445,7 @@ class Year:
         ]
         if len(signers) <= max_under_text:
             return {"signatures": signature_grid(signers), "signature_list": ""}
+        # The line breaks make the last cell tall enough to sign in.
         rows = [Row([str(number), *signer, "\n\n"]) for number, signer in enumerate(signers, 1)]
         heads = [self.say(key) for key in ("no", "unit", "person", "signature")]
         return {"signatures": "", "signature_list": table(heads, rows, [12, 0, 50, 40], "cllc")}
@@ -476,7 +485,8 @@ class Year:
         else:
             data, name = default_template(template, self.language), template
         values = self._common_values | values
-        if "name" in values:  # the page that is signed says whose it is
+        # On the paper of one unit or person, the footer names them, so that the signed page says whose it is.
+        if "name" in values:
             values["receipt"] = f"{values['name']}. {values['receipt']}"
         return fill_template(data, name, values)
 
