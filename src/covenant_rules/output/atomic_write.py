@@ -87,7 +87,8 @@ def _temporary_file(
     temporary: Path | None = None
     try:
         if os.path.lexists(path) and S_IFMT(path.lstat().st_mode) not in FILES:
-            device = word("standings.device")  # such as /dev/null
+            # A device such as /dev/null must not be replaced by a file.
+            device = word("standings.device")
             raise WriteError(diagnostic("E560", file=path, reason=device))
         if mode is None:
             mode = mode_of(path)
@@ -97,8 +98,8 @@ def _temporary_file(
         with os.fdopen(handle, "wb") as stream:
             stream.writelines([data] if isinstance(data, bytes | bytearray | memoryview) else data)
             stream.flush()
-            os.fsync(stream.fileno())
-        set_mode(temporary, mode)
+            os.fsync(stream.fileno())  # or a power cut could leave the new name on an empty file
+        set_mode(temporary, mode)  # the umask may have narrowed the mode at creation
         yield temporary
     except OSError as error:
         if isinstance(error, WriteError):

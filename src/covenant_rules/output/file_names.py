@@ -21,6 +21,7 @@ def file_stems(units: Collection[str]) -> dict[str, str]:
     for unit, stem in stems.items():
         # Windows reserves the names of devices, with any ending.
         is_device = re.fullmatch(r"(con|prn|aux|nul|com\d|lpt\d)(\..*)?", stem, re.IGNORECASE)
+        # A checksum of the full id makes a reserved or repeated name unique.
         if is_device or uses[stem.casefold()] > 1:
             stems[unit] = f"{stem.replace('.', '-')}-{checksum(unit)}"
     return stems

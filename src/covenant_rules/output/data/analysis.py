@@ -23,8 +23,10 @@ if TYPE_CHECKING:
 
 def gains_data(analysis: Gains) -> dict[str, Any]:
     """Return the changes of single figures that would gain points, and the figures that cannot gain enough."""
+    # The keys in JSON differ from the names of the fields.
     renamed = {"exact": "gains", "printed": "gains_rounded", "is_smallest": "smallest"}
-    by = {"by": "exact"}  # gains are held against the total before rounding
+    # Each item tells programs that it was judged by the exact total, before rounding.
+    by = {"by": "exact"}
     return {
         "total": to_plain_data(analysis.printed),
         "gains": [to_plain_data(gain, "quantity", **renamed) | by for gain in analysis.gains],
@@ -90,6 +92,7 @@ def _unit_review(unit: UnitReview) -> dict[str, Any]:
     """Return a unit's points at each stage, and what changed in its report in each step to the next stage."""
     rows = []
     for row in unit.rows:
+        # For each step between two stages, the changed rows of the report that bear on these points.
         reasons = [[change.entry for change in changes] for changes in unit.reasons(row)]
         rows.append(to_plain_data(row) | {"deltas": to_plain_data(row.deltas), "reasons": reasons})
     changes_by_step = [

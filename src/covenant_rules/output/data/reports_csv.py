@@ -25,7 +25,7 @@ def reports_csv(bloc: Bloc) -> str:
     """Return the reports of *bloc* as CSV in long form, which loads to the same reports."""
     stream = StringIO()
     notes = (note for report in bloc.reports for note in report.notes.values())
-    # Beside a comma a note of digits only would be taken for the decimals of the value.
+    # With commas, the value 3 and the note "5" would be written as 3,5, which is a Vietnamese decimal number.
     delimiter = ";" if any(re.match(DIGITS_PATTERN, note) for note in notes) else ","
     writer = csv.writer(stream, delimiter=delimiter, lineterminator="\n")
     has_blocs = any(report.bloc for report in bloc.reports)
@@ -58,6 +58,8 @@ def report_value_text(value: Fraction | str | None, quantity: Quantity | None) -
             return quantity.names[int(value)]
         case Unit.YES_NO:
             return YES if value else NO
+    # "2.125" could be read as thousands, and a long decimal as a float's noise. So a value is written plainly
+    # only if its measure declares its decimals and it has few. Others get a safe form, such as "2.1250".
     has_many_decimals = 10**PLAIN_DECIMALS % value.denominator != 0
     if quantity.decimals is None or has_many_decimals:
         return unambiguous_text(value)

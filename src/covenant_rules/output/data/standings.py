@@ -152,6 +152,7 @@ def _criterion(score: Earned) -> dict[str, Any]:
         "bonus": to_plain_data(score.bonus.exact),
         "penalty": to_plain_data(score.penalty.exact),
         "status": str(score.status),
+        # The other keys appear only in the unusual case: open points, stated points, or an exemption.
         **(_ends(score.points) if score.points.exact is None else {}),
         **({"stated": True} if score.stated else {}),
         **({} if score.applies else {"applies": False}),

@@ -79,6 +79,7 @@ def environment(standings: Standings) -> Environment:
     )
     style = files(__package__).joinpath("templates/page.css").read_text(encoding="utf-8")
     rounding = standings.covenant.rounding
+    # All units' bars are drawn to one scale, so that their lengths can be compared.
     segments = {result.card.unit: _bar_segments(result.card) for result in standings}
     scale = _common_scale(segments.values())
 
@@ -94,10 +95,12 @@ def environment(standings: Standings) -> Environment:
     def total(card: Scorecard) -> Markup:
         return both(Text.each(lambda language: total_text(card, rounding, language)))
 
-    cached = lru_cache(MOST_KEPT, typed=True)  # units have most words and many numbers in common
+    # Units have most words and many numbers in common, so their markup is kept for this page.
+    cached = lru_cache(MOST_KEPT, typed=True)
     added = cached(_added)
     jinja.globals |= {
         "style": Markup(style),  # noqa: S704  (our own style sheet)
+        # The page's security policy allows only the style sheet with this hash.
         "style_hash": b64encode(sha256(style.encode()).digest()).decode(),
         "say": cached(say),
         "word": lambda key, *values: both(word(key).filled(*values)),
@@ -219,8 +222,9 @@ def _bar(segments: Sequence[Fraction], scale: tuple[Fraction, Fraction]) -> Iter
             start, end = left_end + points, left_end
             left_end = start
         left, right = _coordinate(start, scale), _coordinate(end, scale)
+        # The style sheet has `still` for points that may still come, and `c0`, `c1`, … for the contents.
         css_class = "still" if number == len(segments) - 1 else f"c{number % PALETTE}"
-        if left < right:
+        if left < right:  # a segment too thin to see is left out
             yield f'<rect class="{css_class}" x="{left}" width="{right - left}" height="{HIGH}"/>'
 
 
@@ -233,6 +237,7 @@ def _strokes(
     The second has an upright stroke for each unit.
     """
     places = sorted({_coordinate(100 * value / standard, scale) for value in points})
+    # In an SVG path, "M x y" moves the pen, "H x" draws across to x, and "V y" draws down to y.
     least_to_most = f"M{places[0]} {HIGH // 2}H{places[-1]}"
     at_standard = f"M{_coordinate(100, scale)} 0V{HIGH}"
     yield f'<path d="{least_to_most}{at_standard}"/>'

@@ -92,9 +92,12 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     """
     bloc = standings.bloc
     conclusions = conclude(standings) if bloc.awards is not None and bloc.awards.decisions else None
-    stages = None
+    stages = None  # their points side by side, if there are several
     if len(bloc.stages) > 1:
         stages = ReviewWording(review_for_stage(bloc, standings.stage))
+
+    # A bloc whose half-year has too few figures is not ranked. It shows its progress instead of a table,
+    # and its units and people, the `reviewed`, get no rank or class.
     blocs = standings_by_bloc(standings)
     unranked = {name: part for name, part in blocs.items() if is_progress_review(part)}
     reviewed = {who for part in unranked.values() for who in units_and_people(part)}
@@ -106,6 +109,8 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     tables = [
         (name, part, ranking_table(part)) for name, part in listed.items() if name not in unranked
     ]
+
+    # What stands above the results: warnings, and a notice that they are provisional.
     warnings = list(bloc.warnings)
     if conclusions and not scope.unit:
         warnings += conclusions.warnings
@@ -154,6 +159,7 @@ def _unit_sections(
     bloc = standings.bloc
     covenant = standings.covenant
     reviews = {review.unit: review for review in stages.found.units} if stages else {}
+    # Each unit's verdicts: first what it gets, then what is undecided, then what it is refused.
     verdicts_of = defaultdict[str, list[Verdict]](list)
     for verdict in sorted(verdicts, key=lambda verdict: ORDER.index(verdict.state)):
         verdicts_of[verdict.who].append(verdict)
@@ -210,7 +216,7 @@ def _award_rows(
     are_all_reviewed = reviewed and all(result.unit in reviewed for result in standings)
     rows = []
     for rule in conclusions.policy.decisions:
-        if isinstance(rule, ClassRule) and are_all_reviewed:
+        if isinstance(rule, ClassRule) and are_all_reviewed:  # nobody gets a class yet
             continue
         winners, undecided = printed_receivers(conclusions, rule, reviewed)
         if not is_left_to_year_end(standings, rule, winners, undecided):
@@ -265,7 +271,7 @@ def spread(standings: Standings) -> Spread | None:
         if len(points) < len(cards):  # some unit is exempt, or lacks figures
             skipped.append(content.id)
             continue
-        if content.points > 0:
+        if content.points > 0:  # a content of only bonuses or penalties has no per cent
             percents += (100 * value / content.points for value in points)
         most = _units_with(max(points), cards, points)
         least = _units_with(min(points), cards, points)

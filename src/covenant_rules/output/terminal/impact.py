@@ -36,6 +36,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
     print_lines(console, language, heading, style="bold")
     if not impact.steps:
         print_lines(console, language, _say("same"))
+    # Each change gets a number, with the units that it moves indented under it.
     for number, step in enumerate(impact.steps, start=1):
         prefix = f"({number}) "
         for difference in step.change:
@@ -44,6 +45,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
             prefix = " " * len(prefix)  # further differences of the step stand under the first
         for text in _moved(step, impact):
             print_lines(console, language, text, indent=5)
+    # The outcome of all changes together.
     heads = [_say(name) for name in ("unit", "old", "new", "moved", "ranks")]
     print_table(console, language, heads, _rows(impact), numbers=4)
     for unit, change in award_changes(impact).items():

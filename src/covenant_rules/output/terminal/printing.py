@@ -41,6 +41,7 @@ def print_table(
     above = None if title is None else Line(title.in_(language), style="table.title")
     table = Table(title=above, box=SIMPLE_HEAD, pad_edge=False, title_justify="left")
     columns = []
+    # Go column by column, to see which are empty and how wide the numbers are.
     for number, column in enumerate(zip(heads, *rows, strict=True)):
         head, *cells = map(in_language, column)
         if cells and not any(cells):

@@ -29,6 +29,8 @@ def print_review(console: Console, review: Review, language: Language, unit: str
     views = Text.joined(" – ", wording.names)
     title = Text.same("{} · {}").filled(review.covenant.title, review_text("review", views))
     print_lines(console, language, title)
+
+    # The whole bloc begins with all totals, and with how far the units scored themselves too high.
     if unit is None:
         heads, totals = _totals_table(wording)
         print_table(console, language, heads, totals, numbers=len(heads) - 1)
@@ -36,6 +38,8 @@ def print_review(console: Console, review: Review, language: Language, unit: str
         heads = [review_text(name) for name in ("item", "mean", "largest", "unit", "owner")]
         title = review_text("inflation", wording.names[-1])
         print_table(console, language, heads, _inflation_rows(wording), numbers=2, title=title)
+
+    # Then a table for the one unit that was asked for, or for each unit if there are stages to compare.
     heads = [review_text("item"), *wording.names, review_text("owner")]
     is_comparing_all = unit is None and len(review.views) > 1
     for reviewed in review.units:
@@ -86,6 +90,7 @@ def _inflation_rows(wording: ReviewWording) -> Iterator[list[Text | str]]:
 
 
 def _most_inflated(inflation: Inflation, titles: Mapping[str, Text]) -> Text:
+    """Return the names of the units with the largest inflation; if these are all or many, only that."""
     units = inflation.most
     if len(units) == len(inflation.units) > 1:
         return review_text("all_units")
@@ -104,6 +109,7 @@ def _rows(
     for depth, row in wording.rows(unit, with_lines=in_full):
         if in_full or row.moves:
             name = Text.same("{}{}").filled("· " * depth, numbered_title(row.node, row.title))
+            # The owner is who answers for a criterion, so only its row names one.
             owner = row.owner if row.kind == CRITERION else None
             yield [name, *_cells(wording, row), owner or ""]
 

@@ -89,15 +89,17 @@ class StandingsTable:
             legend += points.legend()
             of_bloc = evolve(self, standings=standings)
             yield from of_bloc.tables(points, options.max_width, plain=is_large)
-        if self.totals_only:
+        if self.totals_only:  # no notes, but made-up figures must always be marked
             if self.standings.bloc.illustrative:
                 yield Line(say("standings.illustrative", language))
             return
+        # The columns are headed by numbers only, so the titles of the contents follow.
         for content in covenant.contents:
             standard = number_text(content.points, language)
             yield Line(f"{self._content(content.id)}: {content.title.in_(language)} ({standard})")
         for note in (*dict.fromkeys(legend), *standings_notes(self.standings, with_advice=True)):
             line = Line(note.in_(language))
+            # A large bloc may have many notes, so they too are wrapped here rather than by rich.
             yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
 
     def tables(self, points: PointsTable, width: int, *, plain: bool) -> Iterator[Table | Segment]:
@@ -116,16 +118,17 @@ class StandingsTable:
         ]
         by_period = periods_table(self.standings)
         periods = []
-        if len(by_period.series) > 1:
+        if len(by_period.series) > 1:  # a single period would only repeat the total
             periods = [self._column(by_period, series) for series in by_period.series]
         if self.totals_only:
             contents = []
             periods = []
-        if plain:
+        if plain:  # padded text has one line for each unit, so no cell may break
             contents = list(map(_unbroken, contents))
             totals = list(map(_unbroken, totals))
             periods = list(map(_unbroken, periods))
-        room = width - ranks.width - LEAST_NAME - BETWEEN - 2  # for the columns of points
+        # What the ranks, the shortest column of names and their padding leave for the columns of points.
+        room = width - ranks.width - LEAST_NAME - BETWEEN - 2
         together = [*contents, *totals]
         groups = [together] if _width(together) <= room else [totals, *_groups(contents, room)]
         for columns in (*groups, *_groups(periods, room)):
@@ -139,6 +142,7 @@ class StandingsTable:
         names.insert(0, self._head("unit"))
         number_cells = [" ".join(row) for row in zip(*map(_aligned, columns), strict=True)]
         other_width = len(rank_cells[0]) + len(number_cells[0]) + BETWEEN
+        # Names get what the longest needs, or else what the numbers leave.
         name_width = min(max(0, width - other_width), max(map(cell_len, names)))
         lines = []
         for rank, name, numbers in zip(rank_cells, names, number_cells, strict=True):
@@ -146,7 +150,7 @@ class StandingsTable:
             if cell_len(name) > name_width:  # the numbers go to the next line, in their columns
                 start = fill(start, width) + "\n" + " " * (len(rank) + 2 + name_width)
             lines.append(f"{start} {numbers}")
-        lines.insert(1, "─" * (other_width + name_width))
+        lines.insert(1, "─" * (other_width + name_width))  # the rule under the heads
         return Segment("\n" + "\n".join(lines) + "\n\n")
 
     def _content(self, content: str) -> str:

@@ -62,6 +62,7 @@ def gains_section(analysis: Gains, card: Scorecard) -> Section:
     total = analysis.printed
     if total is None:  # figures are missing
         return Section(_say("gains"), (_pending(card),))
+    # The search may find several changes of one figure, and only the one that gains most is told.
     largest: dict[str, Gain] = {}
     for gain in sorted(analysis.gains, key=lambda gain: -gain.exact):
         largest.setdefault(gain.measure, gain)
@@ -77,14 +78,14 @@ def gains_section(analysis: Gains, card: Scorecard) -> Section:
 
 
 def _nearness(gain: Gain) -> tuple[Fraction | int, Fraction | float]:
-    """Return the key that sorts gains by their whole points, and then by the relative change that they need.
+    """Return a sort key that puts the most rewarding advice first, and among equals the easiest.
 
-    The search asks for one point, so a fraction beyond it only says how far the answer overshoots.
-    A gain under one point has no whole points, and counts as it is.
+    Gains go by their whole points, so 1.2 and 1.4 are equal: the search asks for one point, and the fraction only
+    says how far it overshot. A gain under one point counts as it is. The easiest needs the least relative change.
     """
     points = floor(gain.exact) or gain.exact
     if gain.quantity.unit in UNITS_IN_WORDS or gain.before == 0:
-        return -points, inf
+        return -points, inf  # a level, a date or a 0 has no relative change, so it comes last
     return -points, abs((gain.after - gain.before) / gain.before)
 
 
@@ -95,7 +96,7 @@ def goal_section(search: GoalSearchResult, bloc: Bloc, card: Scorecard) -> Secti
         ways = (search.combined,)
     if search.held_back:  # the points are enough for the class, but another condition is not met
         answer = _say("held_back", search.unit, search.goal.class_id)
-    elif search.open:
+    elif search.open:  # it cannot be judged, as while figures are missing
         answer = _why_open(card)
     elif search.reached:
         answer = _say("reached")
@@ -192,12 +193,13 @@ def _gain_text(covenant: Covenant, gain: Gain, total: Fraction) -> Text:
     """Return how a figure is to change, how many points that gains, and what becomes of the *total*."""
     is_endless_decimal = decimal_places(gain.exact) is None
     gained = _say("gained_about" if is_endless_decimal else "gained", _points(gain.exact))
+    # `exact` is the gain before rounding, and `printed` by how much the rounded total rises.
     if not gain.printed:
         total_key = "same_total"  # "the total as rounded stays 91"
     elif gain.printed == gain.exact:
         total_key = "total"  # "the total goes from 91 to 92"
     else:
-        total_key = "rounded_total"
+        total_key = "rounded_total"  # says "as rounded", since the two differ
     return _say(
         "gain",
         _figure_title(covenant, gain.measure, gain.title),
@@ -215,7 +217,7 @@ def _change_text(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
         return _say("move_day", old, new)
     if quantity.unit in UNITS_IN_WORDS:
         return _say("move_other", old, new)
-    if quantity.unit is Unit.PERCENT:
+    if quantity.unit is Unit.PERCENT:  # from 90 % to 95 % is 5 percentage points, not 5 %
         percentage_points = Quantity(Unit.PERCENTAGE_POINT)
         difference = Text.each(partial(format_figure, abs(after - before), percentage_points))
     else:  # only the new value has the unit of measure

@@ -82,6 +82,7 @@ def conclusion_lines(conclusions: Conclusions, language: Language) -> list[str]:
     if not (policy.awards or policy.classes):
         return [say("awards.none_stated", language)]
     lines = [_stage_notice(conclusions, language)]
+    # The policy holds an election to an office as an award that is `elected`. These get their own heading.
     for heading, is_election in (("awards.heading", False), ("awards.offices", True)):
         rules = [rule for rule in policy.awards if rule.elected is is_election]
         if rules:
@@ -170,7 +171,7 @@ def _why_lines(grounds: Grounds, verdict: Verdict, language: Language) -> list[s
     name = grounds.names[verdict.who]
     state = say(f"awards.{verdict.state}", language).upper()
     lines = [f"{title.in_(language)} — {name.in_(language)}: {state}"]
-    if grounds.is_below_own_class(verdict):
+    if grounds.is_below_own_class(verdict):  # this "NO" is no failure, so that is said first
         lines.append(f"  {say('awards.class_above', language)}")
     for reason in grounds.reasons(verdict):
         lines.append(f"  {SIGNS[reason.state]} {grounds.obstacle(reason).in_(language)}.")

@@ -131,23 +131,24 @@ class Sum:
 
 
 def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
-    """Yield a sum for each subject. A unit counts once, however many rules use its figure.
+    """Add the units' figures into one sum for each thing that is measured, and yield those worth printing.
 
-    Left out are a sum of nothing but zeros, and a bare sum whose figures all stand beside a goal in another.
+    A unit counts once, however many rules use its figure.
     """
     by_subject = defaultdict[Subject, dict[str, Addend]](dict)
     units_with_goal = defaultdict[Figure, set[str]](set)
     for addend in addends:
         by_subject[addend.subject].setdefault(addend.unit, addend)
-        if addend.subject.against in BY_DIRECTION.values():
+        if addend.subject.against in BY_DIRECTION.values():  # beside a plan or a ceiling
             units_with_goal[addend.subject.figure].add(addend.unit)
     for subject, by_unit in by_subject.items():
         is_bare = subject.against is Against.NOTHING
         if is_bare and by_unit.keys() <= units_with_goal[subject.figure]:
-            continue
+            continue  # the same figures are printed beside their plans, which says more
         # Where covenants disagree on sum or mean, the highest `Pooling` holds.
         pooling = max(addend.pooling for addend in by_unit.values())
         total = Sum(subject, list(by_unit.values()), pooling)
+        # A sum of nothing but zeros, in both years, is not worth a sentence.
         if total.value or total.reference or any(before.value for _, before in total.comparisons()):
             yield total
 
@@ -162,13 +163,15 @@ class UnitFigures:
 
     def addends(self, outcomes: Sequence[Outcome]) -> Iterator[Addend]:
         """Yield the figures behind *outcomes* that have a sum or a mean, as far as they are known."""
+        # First find last year's value of each result, so that its addend can carry it.
+        # A change is an outcome whose reference is that earlier value.
         earlier = {}
-        # A change is an outcome whose reference is the earlier value of its result.
         changes = list(self.last_year.changes(self.unit, outcomes, self.period))
         for change in changes:
             assert change.reference is not None
             since = self.last_year.since(change.indicator.reference)
             earlier[change.indicator.result] = Before(change.reference, since)
+        # A change may be of a figure that is no result by itself, so it gives addends too.
         for outcome in [*outcomes, *changes]:
             yield from self.of_outcome(outcome, earlier)
 
@@ -179,7 +182,11 @@ class UnitFigures:
         return self._of_amount(outcome, earlier.get(outcome.indicator.result))
 
     def _of_share(self, outcome: Outcome, part_before: Before | None) -> Iterator[Addend]:
-        """Yield the addends of a rate such as 26/27: parts and wholes are added, never the per cents."""
+        """Yield what a unit's rate, such as 26 of 27 files, gives to the bloc's sums.
+
+        Parts and wholes are added separately, never the per cents, so that a large unit weighs more than a small one.
+        *part_before* is last year's value of the part, if the paper compares that by itself.
+        """
         share = outcome.indicator.share
         assert share is not None
         part, whole = share
@@ -188,14 +195,16 @@ class UnitFigures:
         part_pooling = self._pooling(part)
         whole_pooling = self._pooling(whole)
         if part_value is None or whole_value is None:
-            return
+            return  # a figure is missing
         if part_pooling is None or whole_pooling is None:
-            return
+            return  # one of them has neither a sum nor a mean
+        # Both must be put together in the same way, so the choice that takes precedence holds for both.
         pooling = max(part_pooling, whole_pooling)
         if is_of_plan(outcome.indicator):  # the whole is the plan for the part
             subject = Subject(self._figure(part), Against.PLAN)
             yield Addend(subject, self.unit, part_value, whole_value, part_before, pooling)
             return
+        # An ordinary rate, with last year's part and whole if both are known.
         rate_before = None
         if last_share := self.last_year.share(self.unit, share, self.period):
             last_part, last_whole = last_share
@@ -204,7 +213,8 @@ class UnitFigures:
         yield Addend(subject, self.unit, part_value, whole_value, rate_before, pooling)
         if part_before is not None:  # the part is also compared by itself with its earlier value
             part_alone = Subject(subject.figure)
-            yield Addend(part_alone, self.unit, part_value, Fraction(0), part_before, pooling)
+            no_reference = Fraction(0)
+            yield Addend(part_alone, self.unit, part_value, no_reference, part_before, pooling)
 
     def _of_amount(self, outcome: Outcome, before: Before | None) -> Iterator[Addend]:
         """Yield the addend of a single figure, such as revenue, beside its target or plan if it has one."""
@@ -212,22 +222,27 @@ class UnitFigures:
         measure = indicator.result
         pooling = self._pooling(measure)
         if outcome.result is None or pooling is None:
-            return
+            return  # the figure is missing, or has neither a sum nor a mean
         assert isinstance(measure, Symbol)
         figure = self._figure(measure)
+        # The formula of the target or plan, and the share of it that is due by now.
         reference, pace = indicator.reference_and_due_share
         if bloc_figure_name(reference, "vi") or indicator.is_index:
-            return  # the sum of each unit's copy of a mean, or of a fixed base, is nobody's plan
+            # Each unit is compared with the bloc's mean, or with a base of 100. Adding these gives no plan.
+            return
         # A count that starts at 1 may be a place in a ranking, and places are not added.
+        # It is taken for a real amount if it is compared with a figure that can be added.
         is_amount = self._pooling(reference) is not None or not may_be_rank(self._measure(measure))
         has_no_goal = indicator.basis is None or indicator.basis is Basis.BEFORE
         if has_no_goal:
+            # What only costs points, and is compared with nothing, is no result of the bloc.
             is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
             if is_amount and not is_bare_penalty:
                 yield Addend(
                     Subject(figure), self.unit, outcome.result, Fraction(0), before, pooling
                 )
         elif outcome.reference is not None and (is_amount or indicator.more_is_better):
+            # It has a goal. Where more is better it is no rank, since a better rank is a smaller number.
             subject = Subject(figure, BY_DIRECTION[indicator.direction], pace=pace)
             yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 

@@ -70,10 +70,12 @@ class ChangeWording:
             place = _say("sheet")  # "the whole covenant"
         subject = _subject_of(difference)
         if difference.old is None and difference.new is None:
-            return _say("plain", place, subject)
+            return _say("plain", place, subject)  # there are no values to show
+        # A whole content, criterion, line or registration that only one edition has.
         if difference.about in _MEMBERS and (difference.old is None or difference.new is None):
             member = Text.same("“{}”").filled(difference.old or difference.new)
             return _say("removed" if difference.new is None else "added", place, subject, member)
+        # `values` has both sides as data, while `old` and `new` are their texts for JSON.
         old_value, new_value = difference.values
         old = self._value(difference.about, old_value, difference.old, unit)
         new = self._value(difference.about, new_value, difference.new, unit)
@@ -132,9 +134,10 @@ class ChangeWording:
                 return value.title
             case NotApplicable():
                 return word(f"minutes.exempt_{value}")
-            case Source() | Constant() | Symbol() | Apply():
+            case Source() | Constant() | Symbol() | Apply():  # a formula, with its figures' titles
                 return value_text(value, self._measure_name) or text
-            case str() if about == "gate" and value != "full":  # the id that `only_if` names
+            case str() if about == "gate" and value != "full":
+                # A line's condition `only_if` is either "full" points, or the id of another item.
                 return item_title(self._covenants(unit), value)
         return _choice(_CHOICES.get(about, ()), text)
 
@@ -150,6 +153,7 @@ def _subject_of(difference: Difference) -> Text:
     kind = _say(f"about_{difference.about}")
     if difference.about not in _NAMED:
         return difference.name
+    # A rule's figures stand under `from` in a file, and its settings under `with`. The catalogue has them so too.
     group = "from" if difference.about == "source" else "with"
     name = _choice((group,), difference.name)
     return kind if name.vi == kind.vi else Text.joined(": ", [kind, name])

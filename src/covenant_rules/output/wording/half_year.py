@@ -48,7 +48,7 @@ def year_end_criteria(standings: Standings) -> list[Criterion]:
     if not is_half_year_of_bloc(standings):
         return []
     reported = reporting_cards(standings)
-    # A final total waits for nothing, though a cap may hide an open criterion in it.
+    # A unit whose total is final is not counted as waiting, even if a cap hides an open criterion in that total.
     waiting = [card for card in reported if card.status is not Status.FINAL]
     return [
         criterion

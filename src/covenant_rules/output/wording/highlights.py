@@ -68,7 +68,8 @@ class Highlights:
         ranked = [card for card in cards if card.status is not Status.EXCLUDED]
         scored = [card for card in ranked if card.score(criterion.id).points.exact is not None]
         if not scored or not criterion.points:
-            return ""
+            return ""  # no points are known yet, or it is only a bonus or a penalty
+        # One more than may be named is enough to see whether too many share the lead.
         merits = [self._merit(card, criterion) for card in scored[: MAX_LEADERS + 1]]
         leader_count = merits.count(merits[0])
         if leader_count > min(MAX_LEADERS, len(scored) // 2):
@@ -179,13 +180,14 @@ class Highlights:
         card = best[0]
         goal = self._goal(card, criterion)
         if goal is None or criterion.slot is not None:
-            return self._points(card, criterion)
+            return self._points(card, criterion)  # the units have no one result to compare
+        # An amount such as revenue says little without its plan: "120 % of the plan".
         if _is_planned_amount(goal) or self._phrases(card).completion(goal):
             return self._percent_done(goal)
         result = self._result(card, goal)
         others = (self._goal(other, criterion) for other in rest)
         if goal.reference is None or not any(_leads_by_target(goal, other) for other in others):
-            return result
+            return result  # the result alone shows why the unit leads
         # Another unit's result is as good, so the lead needs explaining: "95 %, against its own target of 90 %".
         leading_goals = filter(None, (self._goal(leader, criterion) for leader in best))
         if any(other.reference != goal.reference for other in leading_goals):
@@ -214,10 +216,12 @@ class Highlights:
         quantity = outcome.indicator.quantity
         number = format_figure(printed_result(outcome), quantity, language)
         is_single_figure = outcome.indicator.result in outcome.figures
+        # Only a reported amount has its unit in its title. A rate, say, is printed with its own.
         if quantity.unit not in AMOUNT_UNITS or not is_single_figure:
             return number
         if any(names_a_parameter(card.filled, figure.name) for figure in outcome.figures):
             return number  # the brackets of the title hold a rule's parameter, and no unit
+        # Whether brackets hold a unit is judged by the Vietnamese title too, in either language.
         vietnamese = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
         title = self._phrases(card).title_of(outcome)
         _, unit = title_and_unit(title, quantity.unit, vietnamese, language)
@@ -232,7 +236,8 @@ class Highlights:
     def _slot_text(self, card: Scorecard, slot: Criterion) -> str:
         """Return a unit's own target with its results: "“Files on time” 95 % (target 90 %)".
 
-        The main results are its goals, or else its rates. With nothing to tell, or with periods, it gets its points.
+        To keep it short, only the results with a target are told, or else the rates.
+        If there is nothing to tell, or each period has its own results, the slot's points stand in.
         """
         title = bare_title(card.filled.nodes[slot.id].title.in_(self.overview.language))
         outcomes = [] if card.filled.periods else self.overview.outcomes(card, slot)
@@ -274,7 +279,7 @@ class Highlights:
             change.indicator.result: change for change in last_year.changes(card.unit, outcomes)
         }
         for outcome in main:
-            if outcome.result is None or not outcome.has_cases:
+            if outcome.result is None or not outcome.has_cases:  # missing, or 0 of 0
                 continue
             text = self._beside_target(card, outcome)
             share = outcome.indicator.share
@@ -287,6 +292,7 @@ class Highlights:
                 yield f"{phrases.title_of(outcome)}: {text}"
             if change := changes.pop(outcome.indicator.result, None):
                 yield last_year.change_text(change, language)
+        # The changes that were not popped above are of figures that have not been named yet.
         for change in changes.values():
             now = format_figure(printed_result(change), change.indicator.quantity, language)
             yield f"{phrases.title_of(change)}: {now}, {last_year.change_text(change, language)}"

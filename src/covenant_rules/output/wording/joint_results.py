@@ -112,16 +112,20 @@ class _Entry:
 
 
 def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
-    """Return the results of *blocs*, which are of the same months, bloc by bloc in the order of its covenant.
+    """Return the results of several blocs for the same months, each told once, in the order of their covenants.
 
-    A target that one sum tells in full is told with that sum. Each other target gets a result of its own.
+    Where the units' figures can be added, a target is told with its sum: "Revenue in 3 units came to …".
+    Any other target is told by how many units met it.
     """
+    # Add up the figures. Units go by their keys, so that one that sits in two blocs counts once.
     addends = [
         evolve(addend, unit=keys[addend.unit])
         for overview, keys in blocs
         for addend in overview.addends(overview.standings.covenant.criteria)
     ]
     sums = {total.subject: total for total in add_up(addends)}
+
+    # Word the targets that no sum tells.
     targets = _targets(blocs)
     beside_sum, without_sum = _assign_to_sums(targets, sums)
     title_counts = Counter(entries[0].title for entries in targets)
@@ -129,7 +133,9 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
         _counted(entries, is_ambiguous=title_counts[entries[0].title] > 1)
         for entries in without_sum
     ]
-    # The result of a single unit's target has all its figures, so their sums might only repeat them.
+
+    # Word the sums. A target that only one unit has was worded above with all its figures,
+    # so a "sum" of such a figure is skipped unless it has a target, more units or last year to add.
     already_printed = {
         subject for entries in without_sum if len(entries) == 1 for subject in entries[0].subjects
     }
@@ -138,6 +144,7 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
         entries = list(beside_sum[subject].values())
         says_more = entries or len(total.addends) > 1 or any(total.comparisons())
         if says_more or subject not in already_printed:
+            # It stands where the first target that uses its figure does, or else at the end of that bloc.
             measure, _, _period = subject.figure.name.partition("@")
             first_unit = total.addends[0].unit
             position = positions.get((first_unit, measure), positions[first_unit, None])
@@ -192,6 +199,7 @@ def _targets(blocs: Sequence[KeyedBloc]) -> list[list[_Entry]]:
         # A unit may have two targets that read alike. Its second joins the second of other units.
         repeats = Counter[object]()
         for entry in _entries(overview, keys, number):
+            # Blocs have different ids, so targets are matched by their words.
             name = (entry.title.casefold(), entry.figures.casefold(), entry.has_goal)
             repeats[entry.key, name] += 1
             occurrence = repeats[entry.key, name]
@@ -208,6 +216,7 @@ def _entries(overview: Overview, keys: Mapping[str, str], bloc_number: int) -> I
         for card in overview.scored_in(content, criterion):
             outcomes = overview.outcomes(card, criterion)
             if card.status is not Status.EXCLUDED and _is_result(criterion, outcomes):
+                # If some outcomes have a target, only those say whether the criterion is met.
                 deciding = goals_of(outcomes) or outcomes
                 yield _Entry(keys[card.unit], overview, card, criterion, deciding, position)
 
@@ -239,14 +248,14 @@ def _summed(
     units = {addend.unit for addend in total.addends} | {entry.key for entry in entries}
     with_goal = [entry for entry in entries if entry.has_goal]
     title = upper_first(words.title)
-    if len(units) > 1:
+    if len(units) > 1:  # a real sum, followed by how many units met their targets
         cell = words.cell
         verdicts = list(_counts(with_goal)) if with_goal else []
     elif entries:  # the target of a single unit keeps its own title
         title = entries[0].title
         cell = words.under(title)
         verdicts = list(_own_verdict(entries[0]))
-    else:
+    else:  # a single unit's figure without a target
         cell = words.under(title)
         verdicts = []
     return JointResult(
@@ -271,6 +280,7 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
     if len(entries) == 1:
         cell = upper_first(first.overview.result(first.card, first.criterion)) + "."
     else:
+        # At mid-year it may be too early to count: "3 units are still working on the target."
         cell = " ".join(_counts(entries)) or say("overview.under_way", language, len(entries))
         if is_ambiguous and first.figures.casefold() != title.casefold():
             title = f"{title} ({first.figures})"
@@ -286,15 +296,16 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
 
 
 def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
-    """Yield "2/3 units met the target." or reached the standard points, and how many lack the figures."""
+    """Yield how many units met a target, as "2/3 units met the target.", and how many still lack the figures."""
     overview = entries[0].overview
     verdicts = [entry.verdict for entry in entries]
     undecided = verdicts.count(None)
     if entries[0].has_goal:
         yield from overview.how_many_met([entry.outcomes for entry in entries])
-    elif undecided < len(entries):
+    elif undecided < len(entries):  # with no number to meet, count those at the standard points
         met = verdicts.count(GoalVerdict.JUST_MET)
         yield say("overview.at_any_standard", overview.language, met, len(entries))
+    # Units that sent no report at all are named once elsewhere, so they alone do not call for this sentence.
     if any(entry.verdict is None and not entry.is_named_as_late for entry in entries):
         yield say("overview.undecided", overview.language, undecided, len(entries))
 

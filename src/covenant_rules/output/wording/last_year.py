@@ -79,23 +79,24 @@ class LastYear:
     def figure(
         self, unit: str, measure: Symbol, period: str | None, *, in_rate: bool = False
     ) -> Fraction | None:
-        """Return last year's figure for the same months: the unit's baseline, or else what its predecessors reported.
+        """Return last year's value of a unit's figure for the same months; None if there is none to compare with.
 
-        The figures of merged units are added, if they are all known and can be added at all.
-        A count that might be a rank is added only *in_rate*, as the part or the whole of a rate.
+        A value that the unit reports now as last year's goes first. Otherwise it is read from last year's reports.
+        *in_rate* says that the figure is the part or the whole of a rate, and so is surely no place in a ranking.
         """
         baseline = self._baseline_value(unit, measure)
         declared = measure_of(self.standings, unit, measure.name)
         if baseline is not None or declared is None or unit not in self.predecessors:
             return baseline
         predecessors = self.predecessors[unit]
+        # A merged unit's value is the sum over its former units, which makes no sense for means or ranks.
         adds_up = pooling_of(declared) is Pooling.SUM and (in_rate or not may_be_rank(declared))
         if len(predecessors) > 1 and not adds_up:
             return None
         total = Fraction(0)
         for former in predecessors:
             value = self._reported_then(former, declared, period)
-            if value is None:
+            if value is None:  # a partial sum would look like growth
                 return None
             total += value
         return total
@@ -119,6 +120,7 @@ class LastYear:
             return None
         standings = self.standings
         value = evidence_of(standings.bloc, standings.stage).of(unit).figures.get(baseline.name)
+        # At mid-year, a baseline that covers all of last year cannot be compared.
         if value is None or self.since(baseline) != self.since():
             return None
         measures = standings.covenant.measures
@@ -138,30 +140,31 @@ class LastYear:
         previous = former.standings
         name = self._name_then(former, measure)
         if name is None:
-            return None
+            return None  # last year's covenant has no counterpart of the measure
         declared = measure_of(previous, former.unit, name)
         if declared is None or declared.quantity.unit is not measure.quantity.unit:
-            return None
+            return None  # it was not declared then, or was another kind of number
         title_then, _ = split_unit(declared.title.vi)
         title_now, _ = split_unit(measure.title.vi)
         is_from_other_bloc = previous is not self.previous
         if is_from_other_bloc and title_then.casefold() != title_now.casefold():
             return None  # another bloc may use the id for something else
         if has_unclear_unit(declared.title.vi, measure):
-            return None
+            return None  # the titles do not show how one year's unit converts to the other's
         evidence = evidence_of(previous.bloc, previous.stage).of(former.unit)
         value = evidence.figures.get(id_at_period(name, period))
         return None if value is None else value * conversion_factor(declared.title.vi, measure)
 
     def since(self, baseline: Node | None = None) -> str:
-        """Return which time a *baseline* covers, or without one, which time last year's standings cover.
+        """Return the key for the time that a figure is compared with: "months", "year" or "period".
 
-        That is the same `months` of last year, last `year`, or for any other reference just the `period` before.
+        They are worded as the same months of last year, last year, and the previous period.
+        *baseline* is the figure that a rule compares with. Without one, the comparison is with last year's standings.
         """
         stage = self.standings.stage
         if baseline is not None:
             if not isinstance(baseline, Symbol) or baseline.name not in self._baselines:
-                return "period"
+                return "period"  # it is not known to be last year's figure
             # A link may give the whole year's figure even at mid-year.
             if baseline.name in self._linked:
                 return "year"
@@ -170,9 +173,10 @@ class LastYear:
     def changes(
         self, unit: str, outcomes: Sequence[Outcome], period: str | None = None
     ) -> Iterator[Outcome]:
-        """Yield one change for each rate or amount of *outcomes* that is known for both years.
+        """Yield a comparison with last year for each rate or amount of *outcomes* that is known for both years.
 
-        The comparisons that the rules themselves make go before those that only the paper adds.
+        Each is yielded once. If a rule itself compares it with last year, that comparison is the one that is kept,
+        so that the paper agrees with the points.
         """
         changes = [
             outcome
@@ -180,7 +184,7 @@ class LastYear:
             if outcome.indicator.basis is Basis.BEFORE
         ]
         for outcome in outcomes:
-            if not outcome.indicator.is_index:
+            if not outcome.indicator.is_index:  # an index is a comparison already
                 changes += self._unscored_changes(unit, outcome, period)
         seen = set()
         for change in changes:
@@ -192,25 +196,27 @@ class LastYear:
     def _unscored_changes(
         self, unit: str, outcome: Outcome, period: str | None
     ) -> Iterator[Outcome]:
-        """Yield the changes that no rule scores: of an outcome's rate, and of the amounts that are worth telling.
+        """Yield the comparisons with last year that a report adds for its readers, although no rule scores them.
 
-        Those amounts are the result itself, and the part of a rate if it is money or has a plan.
-        Where no rate can be compared, they include each figure whose baseline the unit reported just for the papers.
+        A rate such as 26/27 is compared as a rate. Its 26 and 27 would only clutter the report,
+        so just the amounts chosen below are compared as well.
         """
         indicator = outcome.indicator
-        amounts = [indicator.result]
+        amounts = [indicator.result]  # counts only if the result is a reported figure
         rate_change = self._rate_change(unit, outcome, period)
         if rate_change is not None:
             yield rate_change
-        else:
+        else:  # a unit that gave last year's value, though no rule asks for it, wants it compared
             amounts += [
                 figure for figure in outcome.figures if self._has_unscored_baseline(unit, figure)
             ]
         if indicator.share is not None:
             part, _ = indicator.share
+            # Money, or what was done of a plan, is a result in its own right.
             if is_of_plan(indicator) or part.quantity.unit is Unit.MONEY:
                 amounts.append(part)
         for figure in outcome.figures:
+            # Dates, levels and points are not compared between years.
             if figure in amounts and figure.quantity.unit not in (*UNITS_IN_WORDS, Unit.POINTS):
                 has_baseline = self._baseline_value(unit, figure) is not None
                 baseline = self._baseline(figure) if has_baseline else None
@@ -227,7 +233,7 @@ class LastYear:
         """Return a rate with last year's rate as its reference; None unless both can be computed."""
         share = outcome.indicator.share
         if share is None or is_of_plan(outcome.indicator):
-            return None
+            return None  # no rate, or a per cent of a plan, for which the amount is compared
         part, whole = (outcome.figures.get(figure) for figure in share)
         before = self.share(unit, share, period)
         if part is None or not whole or before is None:
@@ -278,7 +284,11 @@ def format_rate_change(now: Fraction, before: Fraction, language: Language, sinc
 
 
 def _with_baselines(outcomes: Sequence[Outcome]) -> list[Outcome]:
-    """Return *outcomes*, and a change for each pair `x`, `x_before` that only stands inside a computed figure."""
+    """Return *outcomes*, plus a comparison with last year for each figure whose baseline they use but do not show.
+
+    A rule may score the growth that is computed from `revenue` and `revenue_before`. Its result is then only
+    a per cent, so an outcome is added that holds `revenue` itself against `revenue_before`.
+    """
     compared = {
         outcome.indicator.result for outcome in outcomes if outcome.indicator.basis is Basis.BEFORE
     }
@@ -301,7 +311,9 @@ def _change_of(
     """Return a change that holds one *figure* of an outcome against its value *before*."""
     now = outcome.figures[figure]
     indicator = Indicator(figure, figure.quantity, Basis.BEFORE, baseline)
-    return Outcome(outcome.line, indicator, now, before, {figure: now}, ())
+    return Outcome(
+        outcome.line, indicator, result=now, reference=before, figures={figure: now}, limits=()
+    )
 
 
 def same_months_of(previous: Standings, stage: str) -> Standings | None:
@@ -316,6 +328,7 @@ def same_months_of(previous: Standings, stage: str) -> Standings | None:
 def linked_year_before(standings: Standings) -> Standings | None:
     """Return last year's standings for the same months, if this year links to them under the same covenant's id."""
     covenant = standings.covenant
+    # Without an end date the year before is unknown. If only some periods are scored, no source covers just those.
     if covenant.year.last is None or any(not period.weight for period in covenant.periods):
         return None
     source: Standings

@@ -29,6 +29,7 @@ def missing_items(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Mi
     covenant = card.filled
     rejections = reports[card.unit].invalid if card.unit in reports else {}
     for name in card.missing:
+        # A name says what kind of thing is missing and which: `bloc:mean:revenue` has the key ("mean", "revenue").
         role, key = split_variable_name(name)
         if role is Role.TARGET:  # the unit registered no target for a line
             yield _missing_target(covenant, line_id=key[0])
@@ -40,7 +41,7 @@ def missing_items(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Mi
             title = word("sentences.of_units").filled(
                 word(f"ledger.{aggregate}"), measure_title(covenant, measure)
             )
-            yield Missing(title, (), word("page.others"))
+            yield Missing(title, where=(), why=word("page.others"))
         else:
             yield _missing_figure(covenant, name, rejections)
 

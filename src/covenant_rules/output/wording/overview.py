@@ -110,7 +110,7 @@ class Overview:
         if cards:
             sentences += self._exempt(content)
         sentences += self._at_standard_in_all_criteria(content, cards)
-        if len(cards) > MAX_LISTED:  # else the points of each follow
+        if len(cards) > MAX_LISTED:  # too many to name all, so count them by ranges of points
             sentences += self._distribution(content, cards)
         sentences += self._points_of_units(cards, content)
         if blank := self.without_figures(content):
@@ -129,11 +129,12 @@ class Overview:
             applying = (criterion for criterion in criteria if self.applies(card, criterion))
             if all(self.reaches(card, criterion) for criterion in applying):
                 flawless += 1
+        # With a single criterion, this would only repeat the sentence on the content.
         if not flawless or len(criteria) <= 1:
             return
         if all(self.applies(card, criterion) for card in cards for criterion in criteria):
             yield self._say("all_criteria", flawless, len(cards), len(criteria))
-        else:
+        else:  # some unit is exempt from one, so no number of criteria holds for all
             yield self._say("all_that_apply", flawless, len(cards))
 
     def without_figures(self, content: Content) -> list[Criterion]:
@@ -165,16 +166,19 @@ class Overview:
 
         has_goals = any(map(goals_of, outcomes.values()))
         if not has_goals and _is_titled_by_rules(covenant, criterion):
-            # Its figures have titles such as "2 points for each initiative", so only the points are told.
+            # An imported table may title a figure by its rule, as "2 points for each initiative".
+            # That title with a number would not read as a result, so only the points are told.
             points = list(self._points_of_units(cards, criterion))
             if not criterion.points:  # a bonus or penalty, which names only those that had one
                 return CriterionTexts(" ".join([*sentences, *points]))
             return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
 
+        # The usual case: the bloc's sums, and a line with each unit's result.
         totals = self.sums([criterion])
         heading = bare_title(criterion.title.in_(self.language))
         sums = [self.sum_words(total).sentence(heading) for total in totals]
-        if not covenant.periods:  # only the sums of periods are listed apart from the summary
+        # A year's few sums join the paragraph. With periods there are many, which stay a list of their own.
+        if not covenant.periods:
             sentences += sums
             sums = []
         # Beside a target, a result speaks for itself; otherwise its points follow it.
@@ -197,7 +201,8 @@ class Overview:
         """
         if _all_have_goals(outcomes):
             yield from self._against_target(cards, outcomes)
-        elif cards or not stated_count:  # with neither, it says "It applies to no unit."
+        elif cards or not stated_count:
+            # Without cards this says "It applies to no unit.", which is false if some stated their points.
             yield from self._at_standard(criterion, cards)
         if cards:
             yield from self._exempt(criterion)
@@ -229,6 +234,7 @@ class Overview:
             return criterion
         cards = self.scored_in(content, criterion)
         fillings = {self._filling(card, criterion) for card in cards}
+        # It takes at least two units, all with the same indicator, and that must have figures.
         if len(cards) <= 1 or len(fillings) > 1 or None in fillings:
             return criterion
         signed = next(filled for filled in cards[0].filled.criteria if filled.id == criterion.id)
@@ -267,7 +273,7 @@ class Overview:
         for criterion in card.filled.criteria:
             outcomes = self.outcomes(card, criterion)
             if self.is_under_ceiling_so_far(outcomes):
-                continue
+                continue  # the rest of the year may still break the limit
             is_slot_without_goal = (
                 criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
             )
@@ -278,9 +284,10 @@ class Overview:
                 continue
             title = bare_title(criterion.title.in_(self.language))
             result = self.result(card, criterion)
+            # If the result begins with the same title plus a unit, say it once: "Forest (ha): 120".
             figure_title, _, values = result.partition(": ")
             if addition := bracketed_addition(figure_title, title):
-                yield f"{title} ({addition}): {values}."  # not "Forest: forest (ha): 120"
+                yield f"{title} ({addition}): {values}."
             else:
                 yield f"{title}: {result}."
 
@@ -371,6 +378,7 @@ class Overview:
             return  # all have the standard points, so there is nothing to add
         listed = _listed(scored, node)
         clauses = []
+        # Units with the same points out of the same standard share a clause.
         groups = groupby(listed, lambda card: (self.points(card, node), self._portion(card, node)))
         for (points, portion), equals in groups:
             names = [card.title.in_(self.language) for card in equals]
@@ -469,6 +477,7 @@ class Overview:
         if not cards:
             yield self._say("nobody")
             return
+        # A unit is undecided while its missing figures could still put it on either side.
         if node.points:
             reached = sum(self.reaches(card, node) for card in cards)
             missed = sum(self.misses(card, node) for card in cards)
@@ -483,7 +492,7 @@ class Overview:
             known = [points.exact for points in ranges if points.exact is not None]
             undecided = len(cards) - len(known)
             sentence = self._gained_and_lost(known, len(cards))
-        if undecided < len(cards):
+        if undecided < len(cards):  # while all are undecided, "0/3 reached" would mislead
             yield sentence
         partly_exempt = sum(self._portion(card, node) != 1 for card in cards)
         if partly_exempt and node.points:
@@ -531,11 +540,12 @@ class Overview:
         goals = [goal.indicator for outcomes in units for goal in goals_of(outcomes)]
         # Less is better in all, and against a set limit rather than against an earlier figure.
         are_limits = all(goal.less_is_better and goal.basis is not Basis.BEFORE for goal in goals)
+        # Choose the words by the kind of target, and by whether anybody did better than it.
         if any(map(self.is_under_ceiling_so_far, units)):
             # "After six months, 2/3 units are still within the year's limit."
             key = "within_movement" if self.standings.covenant.themed else "within_so_far"
             yield self._say(key, met, len(units))
-        elif are_limits:
+        elif are_limits:  # "… met the target by staying within the limit", "… broke the limit"
             if met:
                 yield self._say("within", met, len(units))
             if GoalVerdict.MISSED in verdicts:
@@ -550,6 +560,7 @@ class Overview:
             yield self._say(key, met, len(units), exceeded)
         weighted_periods = [period for period in self.standings.covenant.periods if period.weight]
         if len(weighted_periods) > 1:
+            # "A target counts as met only if it was met in every period."
             yield self._say("in_every_period")
 
     def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
@@ -563,6 +574,7 @@ class Overview:
     def _outcomes_by_period_and_unit(
         self, criterion_ids: set[str]
     ) -> defaultdict[tuple[str | None, str], list[Outcome]]:
+        """Return the outcomes of the ranked units in these criteria; the period is None in a year without any."""
         outcomes = defaultdict[tuple[str | None, str], list[Outcome]](list)
         for content in self.standings.covenant.contents:
             for criterion in content.criteria:
@@ -623,7 +635,8 @@ def _round_thresholds(content: Content) -> list[Fraction]:
 def _named_result(phrases: Phrases, criterion: Criterion) -> str:
     """Return a result in brief, but never as a number that does not say what it measures."""
     brief = phrases.of(criterion, brief=True)
-    if brief[:1].isalpha() and "/" not in brief:  # in brief, a fraction does not name its whole
+    # It must begin with words, and have no fraction such as 26/27, which in brief does not name its whole.
+    if brief[:1].isalpha() and "/" not in brief:
         return brief
     return phrases.of(criterion)
 

@@ -37,13 +37,14 @@ class OwnReasons:
         conclusions = self.grounds.conclusions
         titles = defaultdict[str, list[Text]](list)
         for rule in conclusions.policy.awards:
-            if rule.to_people:
+            if rule.to_people:  # it goes to the unit's staff, not to the unit
                 continue
             state = conclusions.verdict(rule.id, unit).state
             if rule.elected:
                 if state is State.GIVEN:
                     titles["elected_as"].append(rule.title)
             elif state is State.GIVEN:
+                # At mid-year the title is marked as provisional.
                 titles["proposed_for"].append(
                     title_at_stage(rule.title, conclusions.standings.stage)
                 )

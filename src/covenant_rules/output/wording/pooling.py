@@ -32,11 +32,11 @@ def pooling_of(measure: Measure) -> Pooling | None:
     unit_in_title = last_brackets(measure.title.vi)
     if quantity.unit in _NO_AMOUNTS or unit_in_title in ("%", "‰"):
         return None
-    if measure.merge is not None:
+    if measure.merge is not None:  # any other way to merge says that the figures do not add up
         return Pooling.MEAN
     if "/" in unit_in_title:  # a count per head, as in "(lần/người/năm)": times a person a year
         return Pooling.MEAN_BY_DEFAULT
-    # Money may be revenue or income per head, and a mean is true of both.
+    # Only a count surely adds up. Money may be revenue or income per head, and a mean is true of both.
     return Pooling.SUM if quantity.unit is Unit.COUNT else Pooling.MEAN_BY_DEFAULT
 
 

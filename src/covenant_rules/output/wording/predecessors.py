@@ -48,6 +48,7 @@ def former_ids(standings: Standings, previous: Standings) -> dict[str, str]:
     """Return the id that each unit has in *previous*: as a link to that year says, or else by ids and titles."""
     links = standings.bloc.links
     titles_before = {result.unit: result.title for result in previous}
+    # If this year links to *previous*, which is known by its edition and units, the link has paired the units.
     for source, counterparts in links.counterparts.items():
         extract = links.extracts[source]
         is_previous = (
@@ -67,10 +68,12 @@ def predecessors_of(blocs: Sequence[TwoYears]) -> list[Predecessors]:
     now, before, same = _members(blocs)
     mergers = _Mergers(_with_moves(same, now, before), before)
     parts_of = {member: mergers.parts_of(member) for member in now}
+    # A former unit that several units claim was divided among them.
     successor_counts = Counter(part for parts in parts_of.values() for part in parts)
     predecessors: list[dict[str, list[Member]]] = [{} for _ in blocs]
     for member, parts in parts_of.items():
         only_its_own = [part for part in parts if part is not None and successor_counts[part] == 1]
+        # A registration may also say itself that it took over only a share of a former unit.
         took_all_whole = all(share == WHOLE_SHARE for share in member.registration.shares.values())
         if parts and len(only_its_own) == len(parts) and took_all_whole:
             predecessors[member.bloc][member.unit] = only_its_own
@@ -98,12 +101,12 @@ def _members(blocs: Sequence[TwoYears]) -> tuple[list[Member], list[Member], dic
 def _with_moves(
     same: Mapping[Member, Member], now: Sequence[Member], before: Sequence[Member]
 ) -> dict[Member, Member]:
-    """Return *same* with the units that changed their bloc.
+    """Return *same*, which pairs units within each bloc, corrected for the units that changed their bloc.
 
-    A unit has moved if it is the only newcomer with its title, and the only unit that left with that title
-    was in another bloc. Such a move replaces a pairing by id.
+    A unit has moved if its name is new in one bloc and gone from another, and nobody else who came or left has it.
     """
-    # Blocs that number their units give a newcomer the id of the unit that left.
+    # A pair counts as having stayed only if the name is the same too,
+    # since blocs that number their units give a newcomer the id of the unit that left.
     stayed = {new: old for new, old in same.items() if new.name == old.name}
     continued = set(stayed.values())
     came = _by_name([member for member in now if member not in stayed])
@@ -112,6 +115,7 @@ def _with_moves(
     for name, (new, *namesakes) in came.items():
         if not namesakes and len(left[name]) == 1 and left[name][0].bloc != new.bloc:
             moves[new] = left[name][0]
+    # A unit that moved away is no longer the predecessor of whoever took its id.
     moved = set(moves.values())
     return {new: old for new, old in same.items() if old not in moved} | moves
 
@@ -141,6 +145,7 @@ class _Mergers:
         if member in self._same:
             parts.append(self._same[member])
             merged_earlier = self._same[member].registration.merged_from
+        # A merger that last year's registration lists already is inside that year's figures.
         formers = member.registration.merged_from
         parts += [self._find(former, member) for former in formers if former not in merged_earlier]
         return list(dict.fromkeys(parts))

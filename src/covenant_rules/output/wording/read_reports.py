@@ -96,6 +96,7 @@ def _gap_text(gap: Gap, language: Language) -> str:
     )
     # A gap holds its numbers as pairs of numerator and denominator.
     number = Fraction(*gap.number)
+    # Rounding must not make the result look equal to its target, or to zero.
     result = round_without_crossing(Fraction(*gap.result), number, Fraction(0))
     return say(
         "targets.beside_ceiling" if gap.target.direction < 0 else "targets.beside_target",

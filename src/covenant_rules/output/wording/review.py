@@ -88,7 +88,7 @@ class ReviewWording:
             for criterion, row in zip(content.criteria, criteria, strict=True):
                 yield 1, evolve(row, node=printed_number(row.node))
                 lines = [rows[LINE, line.id] for line in criterion.lines if (LINE, line.id) in rows]
-                if with_lines and len(lines) > 1:
+                if with_lines and len(lines) > 1:  # a single line would only repeat its criterion
                     for line in lines:
                         yield 2, evolve(line, node="", title=line_title(covenant, line.node))
                     yield from _adjustment(2, row, lines)
@@ -115,10 +115,11 @@ class ReviewWording:
     def _changes_in_step(
         self, covenant: Covenant, unit: UnitReview, step: int
     ) -> Iterator[tuple[Text, Points]]:
-        """Yield each changed entry with the points that it moved, then the criteria that moved without one.
+        """Yield what changed in a unit's report from one stage to the next, each with the points that it moved.
 
-        Changes in the same criterion have one delta together, which stands in the text of the last.
+        The points are None where they are not to be printed after the text.
         """
+        # The effects of several changes in one criterion cannot be told apart, so the last gives them together.
         for group in unit.groups(step):
             *others, last = (self._change(covenant, change) for change in group)
             for text in others:
@@ -128,6 +129,7 @@ class ReviewWording:
                 yield review_text("together", last, len(group), self.delta(delta)), None
             else:
                 yield last, delta
+        # Points may also move without any change in the unit's own report, as when the bloc's mean does.
         for row in unit.rows:
             is_unexplained = row.kind == CRITERION and not unit.reasons(row)[step]
             if is_unexplained and may_have_changed(row.deltas[step]):
@@ -145,12 +147,14 @@ class ReviewWording:
             subject = review_text(kind, measure_title(covenant, name))
         else:  # another special row, which names its own content, criterion or line
             subject = review_text(kind, item_title([covenant], name))
+        # A figure's title does not say where it counts, so its criteria are named first.
         criteria = [criterion.id for criterion in covenant.criteria if criterion.id in change.nodes]
         place = Text.same("")
         if criteria and (is_figure or is_rejection):
             place = Text.same("[{}] ").filled(node_names(covenant, criteria))
         before = self._value(covenant, change, change.before)
         after = self._value(covenant, change, change.after)
+        # The value of some special rows is their reason, which is not repeated as a note.
         note = f" — {change.note}" if change.note and change.note != change.after else ""
         return Text.same("{}{}: {} → {}{}").filled(place, subject, before, after, note)
 
@@ -199,6 +203,7 @@ def _adjustment(
     """Yield the row "Means, caps, scaling and rounding", if *parts* do not add up to their *whole* in some view."""
     unknown = Interval(None, None)
     differences: list[Points] = []
+    # In each view, take the whole less the sum of its parts; None where any of them is open or absent.
     for in_view in zip(whole.points, *(part.points for part in parts), strict=True):
         total, *summands = (points or unknown for points in in_view)
         difference = total - sum(summands, Interval.of(0, 0))

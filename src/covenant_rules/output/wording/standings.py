@@ -68,7 +68,8 @@ def standings_notes(standings: Standings, *, with_advice: bool = False) -> Itera
     if stated:
         yield word("standings.stated").filled(node_names(standings.covenant, stated))
     yield from _shared_ranks(standings)
-    # Missing figures are told once for many units, by their titles on a paper, and unit by unit on a screen.
+    # If very many units lack figures, one note counts them. Otherwise a paper names the missing figures,
+    # and a screen gives a line to each unit, in the loop below.
     pending = sum(result.status is Status.PENDING for result in standings)
     if pending > MAX_NOTED:
         yield word("standings.many_pending").filled(pending)
@@ -107,7 +108,7 @@ def _missing_figures(standings: Standings) -> Iterator[Text]:
     """Yield "A, B: the total is a range, for lack of “Revenue”"; where many figures lack, they are only counted."""
     from covenant_rules.output.wording.missing import missing_items  # noqa: PLC0415  (commands start sooner)
 
-    units = defaultdict[Text, list[Text]](list)
+    units = defaultdict[Text, list[Text]](list)  # those that lack the same share a note
     for result in standings:
         if result.status is Status.PENDING:
             gaps = word("standings.figures").filled(len(result.card.missing))

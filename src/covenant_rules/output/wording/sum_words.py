@@ -40,13 +40,14 @@ def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) 
     if kind not in (*UNPRINTED_UNITS, Unit.COUNT):  # its numbers are printed with their unit anyway
         return split_unit(title)[0], ""
     bare, unit = split_unit(title)
-    if unit:
+    if unit:  # the brackets hold a known unit of measure
         return bare, unit
     unit = last_brackets(title)
     # The brackets hold no known unit. They may still hold one, unless they look like a remark or an abbreviation.
     # A count titled "Số vụ (hình sự)", "number of cases (criminal)", has said what it counts before its brackets.
     is_named = kind is Unit.COUNT and vietnamese.lower().startswith("số ")
     is_remark = is_named or unit.isupper() or len(unit.split()) > MAX_UNIT_WORDS
+    # Money takes only a denomination, such as "million đồng", for its unit.
     if unit and (states_denomination(unit) or (kind is not Unit.MONEY and not is_remark)):
         return title[: title.rindex(unit)].rstrip("([ "), unit
     if kind is Unit.MONEY and not states_denomination(vietnamese):
@@ -142,7 +143,7 @@ class SumWords:
         total = self.total
         whole = total.subject.whole
         part = self.amount(total.value)
-        if whole is None or total.reference <= 0:
+        if whole is None or total.reference <= 0:  # no rate, or a rate of nothing
             return part
         whole_title, whole_unit = self._split(whole)
         if whole_unit == self._split(total.subject.figure)[1]:
@@ -157,13 +158,14 @@ class SumWords:
         language = self.language
         total = self.total
         subject = total.subject
+        # A rate has named its whole already, and a reference of 0 gives nothing to compare with.
         if subject.against is Against.WHOLE or total.reference <= 0:
             return ""
         reference = self.amount(total.reference)
         if subject.against is Against.CEILING:
             # Less than such a goal is no shortfall, so the two sums only stand side by side.
             return say("overview.with_ceiling", language, "", reference)
-        if subject.against is Against.GOAL:
+        if subject.against is Against.GOAL:  # it is not known whether more or less is better
             return say("overview.with_target", language, "", reference)
         if self.is_mid_year and subject.pace == 1:  # the whole year's plan, so nobody is short yet
             return f", {format_progress(total.value, total.reference, language)} ({reference})"
@@ -177,8 +179,9 @@ class SumWords:
         """
         language = self.language
         for now, before in self.total.comparisons():
+            # `now` is this year's sum over just the units that have last year's figure too.
             compared = evolve(self, total=now)
-            if now.subject.against is not Against.WHOLE:
+            if now.subject.against is not Against.WHOLE:  # an amount, and no rate
                 quantity = Quantity(now.subject.figure.unit)
                 text = format_change(
                     now.value,

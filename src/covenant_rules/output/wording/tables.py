@@ -84,6 +84,7 @@ class PointsTable:
     @cached_property
     def decimals(self) -> int:
         """The decimals that all numbers are padded to."""
+        # A fraction's decimals depend only on its denominator, and a large table has few different ones.
         values = (
             cell.points.exact for series in self.series for cell in series.cells if cell.points
         )
@@ -127,6 +128,7 @@ def sort_best_first(standings: Standings) -> Standings:
 
     The standings themselves list such units as they registered, and records store that order.
     """
+    # If each unit has its final rank or is not ranked at all, the order is right already.
     if all(result.rank is not None or result.position.worst is None for result in standings):
         return standings
     return evolve(standings, results=tuple(sorted(standings, key=_printed_place)))
@@ -178,7 +180,8 @@ def ranking_table(standings: Standings) -> PointsTable:
         head = word(f"standings.{key}")
         if key == "total":
             series.append(Series(RowKind.TOTAL, "", head, head, cells))
-        elif any(cell.points and cell.points.exact != 0 for cell in cells):  # some unit has one
+        elif any(cell.points and cell.points.exact != 0 for cell in cells):
+            # Bonus and penalty each get a column only if some unit has one.
             series.append(Series(INCLUDED, "", head, word(f"standings.{key}_title"), cells))
     return PointsTable(tuple(series), covenant.rounding.decimals)
 
@@ -214,6 +217,7 @@ def content_table(standings: Standings, content: Content) -> PointsTable:
                 Series(RowKind.SUBTOTAL, heading.id, head, heading.title, subtotals, heading.points)
             )
         cells = [_cell(card, criterion.id) if card else Cell() for card in itemised]
+        # A column is headed by the criterion's number, or by its title if its id is not printed.
         head = Text.same(criterion.id) if printed_number(criterion.id) else criterion.title
         series.append(_node_series(RowKind.CRITERION, criterion, head, cells))
     series += _step_series(content, [steps for _, steps in breakdowns])
@@ -235,12 +239,13 @@ def _breakdown(
     if not card.is_classified or not earned.applies or content.id in participation.stated:
         return None, {}
     special_rows = participation.exempt | participation.stated
+    # A special row such as `1@q2` exempts the content, or states its points, in one period only.
     if not any(name.startswith(f"{content.id}@") for name in special_rows):
-        return card, _steps(standings, card, content)
-    # The content is exempt or stated in some periods, as in `1@q2`. The unit's account has the parts for that.
+        return card, _steps(standings, card, content)  # the usual case
+    # Such a row adds steps of its own, so they are read from the unit's full account, which is slower to build.
     ledger = standings[card.unit].ledger
     (chapter,) = ledger.chapters(content.id)
-    if not chapter.parts:
+    if not chapter.parts:  # one entry stands for the whole content
         return None, {}
     card = ledger.card
     parts = [card.criteria[criterion.id].points for criterion in content.criteria]
@@ -282,7 +287,8 @@ def _steps(standings: Standings, card: Scorecard, content: Content | None) -> di
     if subtotal is None or not card.is_classified:
         return {}
     steps = {}
-    if subtotal != unrounded.exact:  # more than rounding lies between
+    # Working out each step is needed only if more than rounding lies between the parts and their total.
+    if subtotal != unrounded.exact:
         steps = changes_by_step(evidence_of(standings.bloc, standings.stage).of(card.unit), content)
     return balancing_steps(parts, steps, total, card.filled.rounding)
 

@@ -37,6 +37,7 @@ def _parted(standings: Standings) -> Iterator[tuple[tuple[str, str], Text]]:
     """Yield each two neighbours that a tie-breaker parted, with "B has the same total as A, and follows it by …"."""
     covenant = standings.covenant
     for ahead, behind in pairwise(standings):
+        # `broken_by` shows that a unit was in some tie, but not that it was with the unit just above it.
         if behind.position.broken_by is None:
             continue
         if ahead.rank == behind.rank or ahead.card.bloc != behind.card.bloc:
@@ -72,6 +73,7 @@ def _cause(ahead: Result, behind: Result, covenant: Covenant) -> Text:
             continue
         # A card holds a value negated where less is better.
         sign = -1 if breaker.what in LESS_IS_BETTER else 1
+        # Each number is rounded so that it stays on its own side of the middle.
         between = sign * (better.exact + worse.exact) / 2
         quantity = ANY if breaker.source is None else breaker.source.quantity
         figures = (
