@@ -15,7 +15,7 @@ from covenant_rules_server.models import Member, Role
 from covenant_rules_server.throttle import Throttle
 from covenant_rules_server.wording import spoken
 
-# The first limit is of one address, so that a stranger cannot lock somebody out with a few attempts.
+# The low limit counts per IP address, so that a stranger cannot lock somebody out with a few attempts.
 AT_ONE_ADDRESS = Throttle("sign-in", 5, 15 * 60)
 AT_ALL_ADDRESSES = Throttle("sign-in-anywhere", 50, 15 * 60)
 EVERY_UNIT = "units"
@@ -37,7 +37,7 @@ class SignInForm(AuthenticationForm):
         if not (AT_ONE_ADDRESS.allows(attempt) and AT_ALL_ADDRESSES.allows(name)):
             raise forms.ValidationError(_("Sai quá nhiều lần. Xin thử lại sau 15 phút."))
         cleaned = super().clean()
-        if self.get_user():
+        if self.get_user():  # the password was right
             AT_ONE_ADDRESS.reset(attempt)
             AT_ALL_ADDRESSES.reset(name)
         return cleaned
@@ -87,13 +87,16 @@ class JoinForm(forms.Form):
 
 
 class InvitationForm(forms.Form):
-    """Whom to invite: to a role in a year with these *units*, or, with None, in the installation."""
+    """Whom to invite: to a role in a year with these *units*, or, if they are None, to one in the installation.
+
+    A choice is a role, `unit:ID` for the account of one unit, or `EVERY_UNIT`.
+    """
 
     def __init__(self, data: Any, units: Mapping[str, cr.Text] | None, *, rates_persons: bool = False) -> None:
         super().__init__(data)
         roles = (Role.BOARD, Role.ADMIN) if units is None else (Role.APPRAISER, Role.HEAD)
         choices: list[tuple[str, Any]] = [(role.value, role.label) for role in roles]
-        if rates_persons:
+        if rates_persons:  # only such a year has assessors, who appraise the people assigned to them
             choices.insert(0, (Role.ASSESSOR.value, Role.ASSESSOR.label))
         if units:
             choices.insert(0, (EVERY_UNIT, _("Mọi đơn vị chưa có người và chưa được mời")))

@@ -1,4 +1,8 @@
-"""The fields for the usual conditions of an award. Conditions that no field can show are kept."""
+"""The fields for the usual conditions of an award. Conditions that no field can show are kept.
+
+A *written* award is a dict of `awards.yaml`, and that whole file is the *policy*. The award's conditions are a list
+under `when`, such as `[{"rank": "<= 3"}, {"points": ">= 90"}]`. Each field states at most one of them.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +29,17 @@ class AwardConditions:
         self.classes = {entry["id"]: entry["title"] for entry in rules.policy().get("classes") or []}
         self.to_people = award.get("to") == "people"
         self.fields = dict(self._personal_fields() if self.to_people else self._unit_fields(rules))
-        self.shown: dict[str, Condition] = {}
+        self.shown: dict[str, Condition] = {}  # the stored condition that each field shows
         for name, field in self.fields.items():
-            for stored in conditions_of(award):
-                for value in _possible_values(field, stored):
-                    if _normalised(self._condition(name, value)) == _normalised(stored):
-                        field.initial = value
-                        self.shown[name] = stored
+            self._fill_in(name, field)
+
+    def _fill_in(self, name: str, field: forms.Field) -> None:
+        """Give a field the value with which it states one of the award's conditions, found by trying its values."""
+        for stored in conditions_of(self.award):
+            for value in _possible_values(field, stored):
+                if _normalised(self._condition(name, value)) == _normalised(stored):
+                    field.initial = value
+                    self.shown[name] = stored
 
     def _personal_fields(self) -> Iterator[tuple[str, forms.Field]]:
         yield "rank", ValueField(COUNT, label=_("Đơn vị của người ấy xếp từ hạng 1 đến hạng"))
@@ -39,6 +47,7 @@ class AwardConditions:
             yield "class", _choice(_("Đơn vị của người ấy xếp loại từ"), self.classes)
 
     def _unit_fields(self, rules: Rules) -> Iterator[tuple[str, forms.Field]]:
+        """Yield the named fields for an award to units. A list is offered only if it has something to choose."""
         hint = _("Để trống thì đơn vị xếp sau được xét thay khi đơn vị xếp trên không đủ điều kiện.")
         yield "rank", ValueField(COUNT, label=_("Chỉ xét từ hạng 1 đến hạng"), help_text=hint)
         yield "least", ValueField(AMOUNT, label=_("Điểm tối thiểu, nếu có"))
@@ -54,7 +63,8 @@ class AwardConditions:
     def write(self, typed: Mapping[str, Any], policy: dict[str, Any]) -> None:
         """Put each changed condition in the place of the old one, and declare in *policy* the facts that it needs."""
         for name, field in self.fields.items():
-            if (typed[name] or None) == (field.initial or None):
+            is_untouched = (typed[name] or None) == (field.initial or None)  # "", False and None all mean empty
+            if is_untouched:
                 continue
             replace_condition(self.award, self.shown.get(name), self._condition(name, typed[name]))
             if name == "clean_record":
@@ -63,8 +73,8 @@ class AwardConditions:
                 policy.setdefault("facts", {}).setdefault("registered", {})
 
     def _condition(self, name: str, value: Any) -> Condition | None:
-        """Return the condition that the field *name* states with *value*, if it states one."""
-        if not value:
+        """Return the condition that the field *name* states with *value*: `rank` and 3 give `{"rank": "<= 3"}`."""
+        if not value:  # an empty field states none, except that a unit must still have some rank
             return ANY_RANK if name == "rank" and not self.to_people else None
         condition: Condition
         match name:
@@ -72,17 +82,18 @@ class AwardConditions:
                 condition = {"rank": "1" if value == "1" else f"<= {value}"}
             case "least":
                 condition = {"points": f">= {value}"}
-            case "class":
+            case "class":  # this class or a better one
                 best_first = list(self.classes)
                 condition = {"class": best_first[: best_first.index(value) + 1]}
             case "group":
                 condition = {"group": value}
-            case "earlier":
+            case "earlier":  # it had this class or award last year
                 condition = {"earlier": {"award": value, "running": 1}}
-            case "registered":
+            case "registered":  # it registered to compete for this award
                 condition = {"registered": self.award["id"]}
-            case _:
+            case _:  # `clean_record`
                 condition = NO_VIOLATION
+        # For an award to people, the condition is about the person's unit.
         return {"unit": condition} if self.to_people else condition
 
 
@@ -116,7 +127,7 @@ def _possible_values(field: forms.Field, stored: Condition) -> list[Any]:
     """Return the values with which *field* might state the *stored* condition."""
     if isinstance(field, forms.BooleanField):
         return [True]
-    if isinstance(field, ValueField):
+    if isinstance(field, ValueField):  # empty, or a number in the condition without trailing zeros, as 90.5 in `90.50`
         return ["", *re.findall(r"\d+(?:\.\d*[1-9])?", str(stored))]
     return [value for value, _title in field.widget.choices]
 
@@ -128,7 +139,7 @@ def _normalised(value: Any, key: str = "") -> Any:
     if isinstance(value, list):
         return sorted(map(str, value))
     text = str(value).replace(" ", "")
-    if key == "rank":
+    if key == "rank":  # `1` becomes `<=1`, and `1..3` becomes `<=3`
         text = "<=1" if text == "1" else re.sub(r"^1\.\.", "<=", text)
     if key == "points" and text.count(".") == 1:  # a field reads `90.0` as 90
         text = text.rstrip("0").removesuffix(".")

@@ -1,4 +1,9 @@
-"""The usual award of a bloc: so many units in the order of their ranks, perhaps after a ballot."""
+"""The forms that add, edit and remove an award: so many units in the order of their ranks, perhaps after a ballot.
+
+They edit the *policy*, which is `awards.yaml` as plain dicts and lists. A *decision* is an award or an election in it.
+An award uses a ballot in two ways: a condition `{"passed": ID}` needs enough votes, and `ballot` in its quota orders
+the candidates by their votes. A *share* says what part of an award must go to some people, such as non-leaders.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +47,7 @@ class AwardForm(DraftForm):
     percent = ValueField(PERCENT, label=_("Hoặc phần trăm số đơn vị xếp hạng, làm tròn xuống"))
 
     def add_fields(self) -> None:
-        """Offer a place among the other awards, the conditions, and one vote for each unit."""
+        """Add the fields for its place among the other awards to units, its conditions, and a ballot."""
         rules = self.draft.rules
         self.policy = rules.policy()
         self.others = {award["id"]: award for award in self.policy.get("awards") or [] if award.get("to") != "people"}
@@ -66,7 +71,7 @@ class AwardForm(DraftForm):
         self.award["quota"] = self._quota()
         self._insert(typed.get("before"))
         self.conditions.write(typed, policy)
-        if typed["passes"]:
+        if typed["passes"]:  # the head chose a share of votes, so there is a ballot
             _add_ballot(policy, self.award, typed)
         return self.with_policy(policy)
 
@@ -75,13 +80,14 @@ class AwardForm(DraftForm):
         awards = self.policy.get("awards") or []
         position = awards.index(self.others[before]) if before else len(awards)
         for name, other in self.others.items():
-            if awards.index(other) < position:
+            if awards.index(other) < position:  # the other one is decided first
                 replace_condition(self.award, None, {"not": {"award": name}})
             else:
                 replace_condition(other, None, {"not": {"award": self.award["id"]}})
         self.policy["awards"] = [*awards[:position], self.award, *awards[position:]]
 
     def _quota(self) -> dict[str, Any]:
+        """Return how many units may get the award: a number, a per cent of the ranked ones, or any number."""
         places = self.cleaned_data["places"]
         percent = self.cleaned_data["percent"]
         if places and percent:
@@ -93,7 +99,10 @@ class AwardForm(DraftForm):
 
 
 class EditAwardForm(DraftForm):
-    """The name, the numbers and the conditions of an award, which keeps its place among the others."""
+    """The name, the numbers and the conditions of an award, which keeps its place among the others.
+
+    A field named `ENTRY:KEY`, such as `quota:at_most` or `ballot-0:members`, edits that key of `self.entries[ENTRY]`.
+    """
 
     title = _("Sửa hình thức khen thưởng")
     intro: object = _("Thứ tự xét và những điều kiện không có ô trên trang này được giữ nguyên.")
@@ -112,67 +121,73 @@ class EditAwardForm(DraftForm):
         """Add a field for each number and each usual condition of the award and its ballots."""
         self.initial["name"] = vietnamese(self.award["title"])
         bloc = self.draft.rules.bloc
-        if self.award["id"] not in bloc.covenant.nodes:  # a criterion of that id would be worded instead
+        # Show the award's rule in words, unless a criterion has the same id and would be described in its place.
+        if self.award["id"] not in bloc.covenant.nodes:
             self.intro = f"{cr.rule_in_words(bloc, self.award['id'], language=language())}\n\n{self.intro}"
-        quota = self.award["quota"]
-        self.entries = {"quota": quota}
-        amounts = (("at_most", COUNT, _("Số lượng tối đa")), ("percent", PERCENT, _("Tỷ lệ phần trăm")))
-        for key, quantity, title in amounts:
-            if quota.get(key, "none") != "none":
-                self.fields[f"quota:{key}"] = ValueField(quantity, label=title, initial=quota[key], required=True)
-        if quota.get("at_most") == "none":
-            self.fields["places"] = ValueField(COUNT, label=_("Số lượng tối đa"))
-        if "ties" in quota:
-            self.fields["quota:ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), quota["ties"])
+        self.entries = {"quota": self.award["quota"]}
+        self._add_quota_fields(self.award["quota"])
         self.conditions = AwardConditions(self.draft.rules, self.award)
         # Programs of earlier releases send no conditions, and an absent box would read as unticked.
         self.fields["has_conditions"] = forms.BooleanField(widget=forms.HiddenInput, initial=True, required=False)
         self.add_section(_("Điều kiện"), self.conditions.fields)
         self._add_ballot_fields()
 
+    def _add_quota_fields(self, quota: dict[str, Any]) -> None:
+        """Add a field for each limit that the *quota* has, and for what happens on a tie."""
+        amounts = (("at_most", COUNT, _("Số lượng tối đa")), ("percent", PERCENT, _("Tỷ lệ phần trăm")))
+        for key, quantity, title in amounts:
+            if quota.get(key, "none") != "none":
+                self.fields[f"quota:{key}"] = ValueField(quantity, label=title, initial=quota[key], required=True)
+        if quota.get("at_most") == "none":  # it has no limit yet, so offer one
+            self.fields["places"] = ValueField(COUNT, label=_("Số lượng tối đa"))
+        if "ties" in quota:
+            self.fields["quota:ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), quota["ties"])
+
     def _add_ballot_fields(self) -> None:
-        asked = list(values_under("passed", self.award))
-        ordering = self.award["quota"].get("ballot")
-        if not (asked or ordering):
+        """Add a section for each ballot of the award, or one for a new ballot if it has none."""
+        must_pass = list(values_under("passed", self.award))
+        ordering_ballot = self.award["quota"].get("ballot")
+        if not (must_pass or ordering_ballot):
             fields = _new_ballot_fields(self.draft)
-            fields["members"].required = bool(self.data.get("passes"))
+            fields["members"].required = bool(self.data.get("passes"))  # only if a ballot is chosen
             self.add_section(_("Bình xét"), fields)
         for position, ballot in enumerate(self.policy.get("ballots") or []):
-            if ballot["id"] not in (*asked, ordering):
+            if ballot["id"] not in (*must_pass, ordering_ballot):
                 continue
             entry = f"ballot-{position}"
             if self.is_bound and not any(name.startswith(f"{entry}:") for name in self.data):
-                continue  # earlier releases showed fewer ballots
+                continue  # the post lacks its fields, since earlier releases showed fewer ballots
             self.entries[entry] = ballot
             fields = {f"{entry}:members": _members_field(ballot["members"])}
-            if ballot["denominator"] == "members":
+            if ballot["denominator"] == "members":  # the choices are worded as shares of all members
                 fields[f"{entry}:passes"] = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
-            if ballot["id"] != ordering and {"passed": ballot["id"]} in conditions_of(self.award):
+            is_condition = {"passed": ballot["id"]} in conditions_of(self.award)
+            if is_condition and ballot["id"] != ordering_ballot:  # nothing else in the award needs it
                 fields[f"{entry}:remove"] = forms.BooleanField(label=_("Không bỏ phiếu"), required=False)
             self.add_section(spoken(ballot["title"]), fields)
 
     def edit(self) -> Draft:
-        """Write what was changed."""
+        """Write the changed fields into the award and its ballots."""
         typed = self.cleaned_data
         for field in self.changed_data:
             entry, _colon, key = field.partition(":")
             if key == "remove":
                 self._remove_ballot(self.entries[entry])
-            elif key:
+            elif key:  # fields without a colon are handled below
                 self.entries[entry][key] = typed[field]
         if "name" in self.changed_data:
             rename_decision(self.policy, self.award, typed["name"])
-        if typed.get("places"):
+        if typed.get("places"):  # an award without a limit gets one; people have no rank, so they go as listed
             order = "listed" if self.conditions.to_people else "rank"
             self.award["quota"] = {"at_most": typed["places"], "order": order, "ties": "undecided", "unused": "lost"}
         if typed["has_conditions"]:
             self.conditions.write(typed, self.policy)
-        if typed.get("passes"):
+        if typed.get("passes"):  # an award without a ballot gets one
             _add_ballot(self.policy, self.award, typed)
         return self.with_policy(self.policy)
 
     def _remove_ballot(self, ballot: dict[str, Any]) -> None:
-        """Free the award from a ballot, and remove the ballot unless something else needs it."""
+        """Free the award from a ballot, and remove the ballot with its votes unless something else needs it."""
         policy = self.policy
         replace_condition(self.award, {"passed": ballot["id"]}, None)
         if ballot["id"] not in (*values_under("passed", policy), *values_under("ballot", policy)):
@@ -197,23 +212,24 @@ class RemoveAwardForm(DraftForm):
 
 
 def rename_decision(policy: dict[str, Any], decision: dict[str, Any], name: str) -> None:
-    """Rename a written award or election, and its ballots and shares whose titles were made from its own."""
-    before = vietnamese(decision["title"])
+    """Rename an award or election of the *policy*, and its ballots and shares whose titles were made from its own."""
+    old_name = vietnamese(decision["title"])
     decision["title"] = retitled(decision["title"], name)
-    # The title of a shared ballot may end in the name of the other decision.
+    # A ballot that another decision uses too is left alone, since its title may be made from that one's name.
     others = [other for key in ("awards", "elections") for other in policy.get(key) or [] if other is not decision]
     own_ballots = _ballots_of(decision) - _ballots_of(others)
     for ballot in policy.get("ballots") or []:
         title = vietnamese(ballot["title"])
-        # A title made from a name is some opening words, such as “Bầu”, and then that name.
-        made = re.fullmatch(rf"(.* )?{re.escape(before)}", title, re.IGNORECASE)
-        has_new_name = len(name) > len(before) and title.casefold().endswith(name.casefold())
-        if ballot["id"] in own_ballots and made and not has_new_name:
-            ballot["title"] = retitled(ballot["title"], f"{made[1] or ''}{name}")
+        # A title made from a name is some opening words, such as “Bầu” (election of), and then that name.
+        made_from_name = re.fullmatch(rf"(.* )?{re.escape(old_name)}", title, re.IGNORECASE)
+        already_has_new_name = len(name) > len(old_name) and title.casefold().endswith(name.casefold())
+        if ballot["id"] in own_ballots and made_from_name and not already_has_new_name:
+            opening = made_from_name[1] or ""
+            ballot["title"] = retitled(ballot["title"], f"{opening}{name}")
     for share in policy.get("shares") or []:
         title = vietnamese(share["title"])
-        if as_list(share["of"]) == [decision["id"]] and title.startswith(f"{before}:"):
-            share["title"] = retitled(share["title"], name + title.removeprefix(before))
+        if as_list(share["of"]) == [decision["id"]] and title.startswith(f"{old_name}:"):
+            share["title"] = retitled(share["title"], name + title.removeprefix(old_name))
 
 
 def _ballots_of(decisions: Any) -> set[str]:
@@ -221,24 +237,29 @@ def _ballots_of(decisions: Any) -> set[str]:
 
 
 def without_decision(policy: dict[str, Any], name: str) -> dict[str, Any]:
-    """Return rules of awards without an award or election, and without what was there for it alone."""
-    ballots = {_ballot_id(name)}
-    ballots |= {election["ballot"] for election in policy.get("elections") or [] if election["id"] == name}
+    """Remove the award or election *name* from *policy*, and return that without its empty sections.
+
+    With it go the ballot that was added for it, the conditions that keep its holders from other decisions, the shares
+    of it alone, and the facts about it: who registered, who was proposed, and the votes.
+    """
+    own_ballots = {_ballot_id(name)}
+    own_ballots |= {election["ballot"] for election in policy.get("elections") or [] if election["id"] == name}
     for section in ("awards", "elections"):
         policy[section] = [entry for entry in policy.get(section) or [] if entry["id"] != name]
         for entry in policy[section]:
-            ballots.discard(entry.get("ballot", ""))
+            own_ballots.discard(entry.get("ballot", ""))  # another election still uses it
             if "when" in entry:
                 entry["when"] = [condition for condition in entry["when"] if condition != {"not": {"award": name}}]
-    policy["ballots"] = [ballot for ballot in policy.get("ballots") or [] if ballot["id"] not in ballots]
+    policy["ballots"] = [ballot for ballot in policy.get("ballots") or [] if ballot["id"] not in own_ballots]
     policy["shares"] = [share for share in policy.get("shares") or [] if as_list(share["of"]) != [name]]
-    for section, gone in (("registered", {name}), ("proposed", {name}), ("ballots", ballots)):
-        for key in gone:
+    for section, removed_ids in (("registered", {name}), ("proposed", {name}), ("ballots", own_ballots)):
+        for key in removed_ids:
             policy.get("facts", {}).get(section, {}).pop(key, None)
     return {key: value for key, value in policy.items() if value}
 
 
 def _new_ballot_fields(draft: Draft) -> dict[str, forms.Field]:
+    """Return the fields for the share of votes that passes, empty for no ballot, and for the number of voters."""
     return {
         "passes": keeping_choice(_("Số phiếu kín cần đạt"), {"": _("Không bỏ phiếu"), **SHARES}, ""),
         "members": _members_field(len(draft.rules.bloc.registrations)),

@@ -1,4 +1,9 @@
-"""The classes of a year, as a table of names and least points. What the table does not show, it keeps."""
+"""The classes of a year, as a table of names and least points. What the table does not show, it keeps.
+
+The form edits the *policy*, which is `awards.yaml` as plain values. An *entry* is one class in it, and its *band* is
+the range of totals that it covers, such as `70 ..< 90`. A class may also have a `quota`, `floors` (the share that each
+criterion must reach) and conditions under `when`.
+"""
 
 from __future__ import annotations
 
@@ -45,12 +50,13 @@ class ClassesForm(DraftForm):
     )
 
     def add_fields(self) -> None:
-        """Add the rows."""
+        """Add a row of fields for each class, and empty rows up to `MIN_ROWS`, but at least one."""
         self.policy = self.draft.rules.policy()
         loaded = self.draft.rules.bloc.awards
         pairs = zip(self.policy.get("classes") or [], loaded.classes if loaded else (), strict=True)
         self.stored = [ClassRow(entry, rule.points.low, rule.points) for entry, rule in pairs]
-        self.rows = [*self.stored, *(ClassRow({}, None) for _spare in range(max(1, MIN_ROWS - len(self.stored))))]
+        spare_rows = max(1, MIN_ROWS - len(self.stored))
+        self.rows = [*self.stored, *(ClassRow({}, None) for _spare in range(spare_rows))]
         for position, row in enumerate(self.rows):
             fields = {f"{name}-{position}": field for name, field in _row_fields(row).items()}
             self.add_section(_("Loại thứ {}").format(position + 1), fields, layout="inline wide-first")
@@ -58,22 +64,24 @@ class ClassesForm(DraftForm):
     def edit(self) -> Draft:
         """Write the classes, the best first."""
         rows = [row for row in map(self._typed_row, range(len(self.rows))) if row]
-        if _limits(rows) != _limits(self.stored):
+        if _least_points(rows) != _least_points(self.stored):  # else the stored bands stay as they are written
+            # By falling least points; the lowest class has none, and comes last.
             rows.sort(key=lambda row: (row.least is not None, row.least), reverse=True)
             _write_bands(rows)
         entries = [row.entry for row in rows]
         if self.has_changed():
-            self._connect(entries)
+            self._set_fallbacks(entries)
         put(self.policy, "classes", entries)
         return self.with_policy(self.policy)
 
     def _typed_row(self, position: int) -> ClassRow | None:
+        """Write the changed fields of a row into its entry, and return the row; None if its name is empty."""
         row = self.rows[position]
         entry = row.entry
         typed = {name: self.cleaned_data[f"{name}-{position}"] for name in _row_fields(row)}
         changed = {name for name in typed if f"{name}-{position}" in self.changed_data}
         if not typed["name"]:
-            if changed and not entry:
+            if changed and not entry:  # a new row was filled in, but not named
                 raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
             return None
         if "name" in changed:
@@ -81,34 +89,44 @@ class ClassesForm(DraftForm):
             entry.setdefault("id", new_id(f"loai {typed['name']}", taken))
             entry["title"] = retitled(entry.get("title"), typed["name"])
         if "percent" in changed:
-            quota = {**(entry.get("quota") or NEW_QUOTA), "percent": typed["percent"]}
-            put(entry, "quota", typed["percent"] and quota)
-            if quota["of"] == "ranked":  # who is not in the base takes none of its places
-                _require(entry, RANKED, is_required=bool(typed["percent"]))
+            _set_quota(entry, typed["percent"])
         if "floor" in changed:
             floors = entry.get("floors") or {}
             put(floors, "criteria", typed["floor"])
             put(entry, "floors", floors)
-        if "clean" in changed:
+        if "clean" in changed:  # the box “no violation”, which needs a list of violations among the facts
             _require(entry, NO_VIOLATION, is_required=typed["clean"])
             self.policy["facts"] = {"violations": [], **self.draft.rules.facts()}
         return evolve(row, least=Fraction(typed["least"]) if typed["least"] else None)
 
-    def _connect(self, entries: list[dict[str, Any]]) -> None:
-        """Say where those go who miss a condition or are struck by a veto, unless that is said already."""
-        known = {"none", *(entry["id"] for entry in entries)}
+    def _set_fallbacks(self, entries: list[dict[str, Any]]) -> None:
+        """Write which class a unit gets instead, unless the policy already names one that exists.
+
+        A unit that has the points but misses a condition gets the next class (`otherwise`). One that is struck by a
+        veto gets none (`vetoed`).
+        """
+        fallbacks = {"none", *(entry["id"] for entry in entries)}
         for entry in entries:
-            if not entry.keys() & {"quota", "floors", "when"}:
+            if not entry.keys() & {"quota", "floors", "when"}:  # it has no condition to miss
                 entry.pop("otherwise", None)
-            elif entry.get("otherwise") not in known:
+            elif entry.get("otherwise") not in fallbacks:
                 entry["otherwise"] = "none" if entry is entries[-1] else "next"
         if not entries:
             self.policy.pop("vetoed", None)
-        elif self.policy.get("vetoed") not in known:
+        elif self.policy.get("vetoed") not in fallbacks:
             self.policy["vetoed"] = "none"
 
 
+def _set_quota(entry: dict[str, Any], percent: str) -> None:
+    """Limit a class to a *percent* of the units; an empty one removes the limit."""
+    quota = {**(entry.get("quota") or NEW_QUOTA), "percent": percent}
+    put(entry, "quota", quota if percent else None)
+    if quota["of"] == "ranked":  # the places are a share of the ranked units, so no other unit may take one
+        _require(entry, RANKED, is_required=bool(percent))
+
+
 def _row_fields(row: ClassRow) -> dict[str, forms.Field]:
+    """Return the fields of a class: name, least points, quota, floor for each criterion, and “no violation”."""
     entry = row.entry
     quota = entry.get("quota") or {}
     return {
@@ -120,7 +138,7 @@ def _row_fields(row: ClassRow) -> dict[str, forms.Field]:
             PERCENT,
             label=_("Tỷ lệ tối đa (phần trăm)"),
             initial=quota.get("percent"),
-            disabled=bool(quota) and "percent" not in quota,
+            disabled=bool(quota) and "percent" not in quota,  # a quota of another kind is not edited here
         ),
         "floor": ValueField(
             PERCENT, label=_("Mỗi tiêu chí đạt từ (phần trăm)"), initial=(entry.get("floors") or {}).get("criteria")
@@ -132,26 +150,32 @@ def _row_fields(row: ClassRow) -> dict[str, forms.Field]:
 
 
 def _require(entry: dict[str, Any], condition: Any, *, is_required: bool) -> None:
+    """Add a *condition* to a class, or remove it."""
     others = [other for other in entry.get("when") or [] if other != condition]
     put(entry, "when", [*others, condition] if is_required else others)
 
 
-def _limits(rows: list[ClassRow]) -> list[tuple[str, Fraction | None]]:
+def _least_points(rows: list[ClassRow]) -> list[tuple[str, Fraction | None]]:
     return [(row.entry["id"], row.least) for row in rows]
 
 
 def _write_bands(rows: list[ClassRow]) -> None:
-    """Let each class reach from its least points to those of the class above."""
+    """Give each class the band from its least points up to those of the class above; *rows* has the best first.
+
+    Least points of 90, 70 and none give `>= 90`, `70 ..< 90` and `< 70`.
+    """
     if not rows:
         return
     best = rows[0]
-    if best.least is None or rows[-1].least is not None or len({row.least for row in rows}) < len(rows):
+    has_equal_limits = len({row.least for row in rows}) < len(rows)
+    if best.least is None or rows[-1].least is not None or has_equal_limits:
         raise forms.ValidationError(_("Cần từ hai loại, mỗi loại một mức điểm; riêng loại thấp nhất để trống ô điểm."))
     best.entry["points"] = f"{'>=' if best.includes_least else '>'} {stored_number(best.least)}"
     for above, row in pairwise(rows):
         high = stored_number(above.least)
-        if row.least is None:
+        if row.least is None:  # the lowest class
             row.entry["points"] = f"{'<' if above.includes_least else '<='} {high}"
-        else:
-            dots = f"{'' if row.includes_least else '<'}..{'<' if above.includes_least else ''}"
-            row.entry["points"] = f"{stored_number(row.least)} {dots} {high}"
+        else:  # a `<` beside the dots leaves that end out
+            low_end = "" if row.includes_least else "<"
+            high_end = "<" if above.includes_least else ""
+            row.entry["points"] = f"{stored_number(row.least)} {low_end}..{high_end} {high}"

@@ -1,4 +1,7 @@
-"""An office that the bloc fills by ballot, such as next year's head."""
+"""The form for an election: an office that the bloc fills by ballot, such as next year's head.
+
+It edits the *policy*, which is `awards.yaml` as plain values. There each election names one of the `ballots`.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +37,7 @@ class ElectionForm(DraftForm):
         self.elections = self.policy.setdefault("elections", [])
         self.ballots = self.policy.setdefault("ballots", [])
         self.is_new = not name
+        # The defaults of a new election, which an existing one replaces below.
         self.election: dict[str, Any] = {"title": "", "seats": "1", "ties": "undecided"}
         self.ballot: dict[str, Any] = {
             "members": str(len(draft.rules.bloc.registrations)),
@@ -52,7 +56,7 @@ class ElectionForm(DraftForm):
         super().__init__(data, files, draft)
 
     def add_fields(self) -> None:
-        """Fill the fields in."""
+        """Add the lists for the ballot's rules, and a box to remove the election or to exclude other winners."""
         ballot = self.ballot
         self.initial["name"] = vietnamese(self.election["title"])
         self.initial["seats"] = self.election["seats"]
@@ -65,7 +69,7 @@ class ElectionForm(DraftForm):
         self.fields["ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), self.election["ties"])
         if not self.is_new:
             self.fields["remove"] = forms.BooleanField(label=_("Bỏ cuộc bầu này"), required=False)
-        elif self.elections:
+        elif self.elections:  # a further election may exclude those who won another office
             self.fields["exclusive"] = forms.BooleanField(
                 label=_("Không bầu đơn vị đã trúng một chức danh khác"), required=False, initial=True
             )
@@ -83,16 +87,17 @@ class ElectionForm(DraftForm):
         self.ballot |= {key: typed[key] for key in ("members", "manner", "passes", "denominator")}
         if "quorum" in self.changed_data:
             self.ballot["quorum"] = {"share": typed["quorum"]}
-            if typed["quorum"] != "none":
+            if typed["quorum"] != "none":  # a quorum must say whom it counts
                 self.ballot["quorum"]["counts"] = "present"
         return self.with_policy(self.policy)
 
     def _add(self) -> None:
+        """Give the new election and its ballot their ids and titles, and add both to the policy."""
         title = self.cleaned_data["name"]
         name = new_id(title, self.draft.rules.names)
         self.ballot |= {"id": new_id(f"bau {name}", self.draft.rules.names), "title": f"Bầu {title}"}
         self.election |= {"id": name, "title": title, "ballot": self.ballot["id"]}
-        if self.cleaned_data.get("exclusive"):
+        if self.cleaned_data.get("exclusive"):  # who won one of the other offices cannot win this one
             self.election["when"] = [{"not": {"award": other["id"]}} for other in self.elections]
         self.elections.append(self.election)
         self.ballots.append(self.ballot)

@@ -1,4 +1,9 @@
-"""Ballots and the other facts of a year. What a form does not show, it keeps."""
+"""The forms for counted ballots and the other facts of a year. What a form does not show, it keeps.
+
+Facts stand under `facts` in the *policy*, which is `awards.yaml`. Each kind has a *section*, such as `violations`,
+which a page shows as a table of rows. In the section `ballots`, a ballot has its totals, such as how many were
+`present`, and either the `votes` for each candidate or a `stated` list of those who passed.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +58,11 @@ class BallotFields:
 
 
 class BallotsForm(forms.Form):
-    """The counts of all ballots: a field `@TOTAL:BALLOT` or `CANDIDATE:BALLOT` for each."""
+    """The counts of all ballots.
+
+    Each ballot has a field `@TOTAL:BALLOT` for each of the `TOTALS`, and a field `CANDIDATE:BALLOT` for each
+    candidate. So the ballot `flag` has `@present:flag` and `xa-a:flag`.
+    """
 
     def __init__(self, data: Any, rules: Rules) -> None:
         super().__init__(data, label_suffix="")
@@ -66,7 +75,7 @@ class BallotsForm(forms.Form):
         for ballot in self.ballots:
             count = self.counts.get(ballot.id) or {}
             for name, label in TOTALS.items():
-                if name != "written" or ballot.written:
+                if name != "written" or ballot.written:  # only some ballots allow votes sent in writing
                     self._add(f"@{name}", ballot, label, count.get(name))
             for candidate, title in self.candidates.items():
                 self._add(candidate, ballot, spoken(title), (count.get("votes") or {}).get(candidate))
@@ -90,26 +99,32 @@ class BallotsForm(forms.Form):
         pages = {}
         for section, page in (("awards", "edit_award"), ("elections", "edit_election")):
             for rule in self.policy.get(section) or []:
-                asked = values_under("passed", rule) if section == "awards" else ()
-                for ballot in (*asked, *values_under("ballot", rule)):
+                # An award's page edits the ballots that it must pass, and the one that orders its candidates.
+                must_pass = values_under("passed", rule) if section == "awards" else ()
+                for ballot in (*must_pass, *values_under("ballot", rule)):
                     pages[ballot] = (page, rule["id"])
         return pages
 
     def section(self) -> dict[str, Any]:
-        """Return `facts.ballots`. Counted votes replace a stated outcome."""
+        """Return the section `ballots` with the counts that were edited. A ballot that is left blank is removed."""
         section = dict(self.counts)
         for ballot, sent in self._edited_ballots():
             typed = {field.name.rpartition(":")[0]: self.cleaned_data[field.name] for field in sent}
-            count = dict(section.pop(ballot.id, None) or {})
-            count |= {name: typed[f"@{name}"] for name in TOTALS if f"@{name}" in typed}
-            count = {name: value for name, value in count.items() if value and name != "votes"}
-            votes = {candidate: typed[candidate] for candidate in self.candidates if typed[candidate]}
-            if votes or ("present" in count and "stated" not in count):
-                count.pop("stated", None)
-                count["votes"] = votes
-            if count.keys() - {"illustrative"}:
+            count = self._edited_count(section.pop(ballot.id, None) or {}, typed)
+            if count.keys() - {"illustrative"}:  # that key only marks a count as made up
                 section[ballot.id] = count
         return section
+
+    def _edited_count(self, stored: dict[str, Any], typed: dict[str, str]) -> dict[str, Any]:
+        """Return the *stored* count of one ballot with what was *typed*, such as `{"@present": "9", "xa-a": "7"}`."""
+        count = stored | {name: typed[f"@{name}"] for name in TOTALS if f"@{name}" in typed}
+        count = {name: value for name, value in count.items() if value and name != "votes"}
+        votes = {candidate: typed[candidate] for candidate in self.candidates if typed[candidate]}
+        # Counted votes replace a stated outcome. With a turnout but neither of them, nobody got a vote.
+        if votes or ("present" in count and "stated" not in count):
+            count.pop("stated", None)
+            count["votes"] = votes
+        return count
 
     def carried_over(self, rules: Rules) -> BallotsForm:
         """Return the form for newer *rules*: edited ballots as they were typed, the others as they are saved.
@@ -120,7 +135,8 @@ class BallotsForm(forms.Form):
         typed = {field.name: field.data or "" for _ballot, sent in self._edited_ballots() for field in sent}
         form = BallotsForm(saved | typed, rules)
         for name in typed.keys() & saved.keys():
-            if form[name].initial != self[name].initial and name in form.changed_data:
+            is_changed_by_another = form[name].initial != self[name].initial
+            if is_changed_by_another and name in form.changed_data:
                 form[name].help_text = _("Người khác vừa ghi: {}").format(saved[name] or "—")
         return form
 
@@ -136,6 +152,7 @@ class BallotsForm(forms.Form):
         return [field for field in self if field.name.endswith(f":{ballot.id}")]
 
     def _add(self, row: str, ballot: Any, label: object, value: str | None) -> None:
+        """Add the field of one total or candidate, which *row* names. All are counts but `@source`, a note."""
         attributes = {"aria-label": f"{label}: {spoken(ballot.title)}"}
         initial = " ".join((value or "").split())
         field: ValueField
@@ -186,7 +203,7 @@ class GroupField(ValueField):
         super().__init__(label=_("Nhóm"), required=True, help_text="; ".join(titles), widget=SuggestingInput(titles))
 
     def to_python(self, value: Any) -> str:
-        """Return the id of the group."""
+        """Return the id of the group whose title was typed, or else the typed text."""
         text = super().to_python(value)
         return next((group for group, title in self.choices.items() if title.casefold() == text.casefold()), text)
 
@@ -195,23 +212,29 @@ class FactForm(forms.Form):
     """A new row of one section of facts."""
 
     def __init__(self, data: Any, rules: Rules, name: str) -> None:
+        """Add a field for each column of the section *name*, which is also kept as the form's `prefix`."""
         super().__init__(data, prefix=name, label_suffix="")
         self.table = TABLES[name]
-        self.is_unused = name == "violations" and not any(violation_kinds(rules.policy()))
+        self.is_unused = name == "violations" and not any(violation_kinds(rules.policy()))  # no rule asks for them
         self.stored = rules.facts().get(name)
         fields = _fact_fields(rules, name)
         self.fields.update({column: fields[column] for column in self.table.columns})
-        if name == "decided":  # it names one of the two
+        if name == "decided":  # a decision names an award or a class, so neither field is required
             self.fields["award"].required = False
             self.fields["class"].required = False
-        self.taken = candidates(rules)
+        self.taken_ids = candidates(rules)
         self.rules = rules
+        # When a unit withdraws or is disqualified, do those below it move up? Ask if the policy does not say, and
+        # if some award depends on certain ranks.
         if name in MOVING_KEYS and not rules.policy().get(MOVING_KEYS[name]) and limits_ranks(rules.policy()):
             hint = _("Quy chế chưa nói điều này. Câu trả lời áp dụng cho mọi trường hợp ghi ở mục này.")
             self.fields["below"] = forms.ChoiceField(label=_("Các đơn vị xếp sau"), choices=BELOW, help_text=hint)
 
     def below(self) -> str:
-        """Return whether lower units move up, or nothing if the form adds no row that raises that question."""
+        """Return `move_up` or `stay` for the units below one that withdraws or is disqualified; else nothing.
+
+        The policy decides if it can, and otherwise the answer in this form.
+        """
         if not self.is_bound or self.prefix not in MOVING_KEYS:
             return ""
         stated = self.rules.policy().get(MOVING_KEYS[self.prefix])
@@ -234,25 +257,25 @@ class FactForm(forms.Form):
             )
 
     def rows(self) -> Iterator[list[str]]:
-        """Yield the stored rows, with titles for ids."""
+        """Yield the cells of each stored row for the page, with titles in place of ids."""
         titles = {column: dict(getattr(field, "choices", ())) for column, field in self.fields.items()}
         for column in titles.keys() & {"unit", "award"}:  # a stored row may name what is not offered
             titles[column] = titles_of(self.rules) | titles[column]
-        if "from" in titles:
+        if "from" in titles:  # a row that names no award, or `all`, gets the title of the empty choice: “All”
             titles["from"] |= dict.fromkeys((describe(None), "all"), titles["from"][""])
         for row in self.table.rows(self.stored):
             texts = {field.name: describe(row.get(field.name)) for field in self.visible_fields()}
             yield [titles[column].get(text, text) for column, text in texts.items()]
 
     def with_new_row(self) -> Any:
-        """Return the section with the row of this form, once."""
+        """Return the section with the row of this form added, unless it has that row already."""
         row: Row = {column: str(value) for column, value in self.cleaned_data.items() if value}
-        row.pop("below", None)
+        row.pop("below", None)  # that answer belongs to the policy, and is no column
         rows = self.table.rows(self.stored)
-        if "person" in self.fields and "person" not in row:  # an id is made of the name, once
-            if any(row.items() <= known.items() for known in rows):
+        if "person" in self.fields and "person" not in row:  # a new person, whose id is made from the name
+            if any(row.items() <= stored.items() for stored in rows):  # already listed with the same details
                 return self.stored
-            row = {"person": new_id(row["title"], self.taken), **row}
+            row = {"person": new_id(row["title"], self.taken_ids), **row}
         return self.table.section(rows if row in rows else [*rows, row], self.stored)
 
     def without_row(self, position: str) -> Any:
@@ -262,19 +285,19 @@ class FactForm(forms.Form):
 
 
 def _subject_field(rules: Rules, name: str) -> forms.ChoiceField:
-    """Return the list of those of whom a section can say something."""
+    """Return the field that picks the unit or person whom a row of the section *name* is about."""
     titles = candidates(rules)
     units = {registration.unit for registration in rules.bloc.registrations}
     offered = set(titles)
     if name in OF_UNITS_ONLY:
         offered = units
-    elif name == "proposed":
+    elif name == "proposed":  # only those who can be proposed for some award
         offered = {who for subjects in proposable(rules).values() for who in subjects}
     label = _("Đơn vị, cá nhân")
     hint: Any = ""
     if offered == units:
         label = _("Đơn vị")
-    elif offered.isdisjoint(units):
+    elif offered.isdisjoint(units):  # only persons
         label = _("Cá nhân")
         hint = _("Chưa có tên trong danh sách thì ghi vào “Cá nhân được xét” trước.")
     choices = choices_of({who: title for who, title in titles.items() if who in offered})
@@ -282,7 +305,10 @@ def _subject_field(rules: Rules, name: str) -> forms.ChoiceField:
 
 
 def _from_field(rules: Rules) -> forms.ChoiceField:
-    """Return the list of what a unit can decline or be barred from. Its blank covers the offices too."""
+    """Return the field that picks the award which a unit declines or is barred from.
+
+    The empty choice means all awards, and also the elected offices, which its label then says.
+    """
     awards = rules.bloc.awards.awards if rules.bloc.awards else ()
     everything: Any = _("Tất cả")
     hint: Any = ""
@@ -294,17 +320,18 @@ def _from_field(rules: Rules) -> forms.ChoiceField:
 
 
 def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
+    """Return a field for every column that any section has, with the choices that fit the section *name*."""
     policy = rules.bloc.awards
     awards = {award.id: award.title for award in (policy.awards if policy else ())}
     decisions = {decision.id: decision.title for decision in (policy.decisions if policy else ())}
     classes = {rule.id: rule.title for rule in (policy.classes if policy else ())}
     reports = {report.id: report.title for report in (policy.due if policy else ())}
-    if policy and name == "earlier":
+    if policy and name == "earlier":  # past years: those already listed, and this year's classes and awards
         awards = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()} | decisions
-    if name == "proposed":
+    if name == "proposed":  # only the awards for which somebody can be proposed
         awards = {award: awards[award] for award in proposable(rules)}
     kinds = []
-    if name == "violations":
+    if name == "violations":  # suggest the kinds that the conditions name
         kinds = sorted({VIOLATION_WORDS.get(kind, kind) for kind in violation_kinds(rules.policy())} - {"any"})
     return {
         "unit": _subject_field(rules, name),

@@ -1,4 +1,9 @@
-"""Fields that read what was typed with the library, as it reads files."""
+"""Form fields that read what was typed with the library, as it reads files.
+
+A cleaned value is a text in the spelling that is stored, such as `1200.5`. A *quantity* gives its unit of measure, its
+limits and its decimals. Vietnamese writes `1.200,5` where English writes `1,200.5`, so a number with exactly three
+digits after its only mark is ambiguous. On a Vietnamese page, these fields read it the Vietnamese way where it fits.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +24,8 @@ from covenant_rules_server.wording import language, spoken, written
 COUNT = cr.Quantity("count", low=0, high=1_000_000)
 AMOUNT = cr.Quantity("number", low=0, high=1_000_000, decimals=None)
 PERCENT = cr.Quantity("percent", low=0, high=100, decimals=None)
-THOUSANDS = re.compile(r"(-?[1-9][0-9]{0,2})\.([0-9]{3})([^0-9]*)")
-THREE_DECIMALS = re.compile(r"(-?[1-9][0-9]{0,2}),([0-9]{3})([^0-9]*)")
+THOUSANDS = re.compile(r"(-?[1-9][0-9]{0,2})\.([0-9]{3})([^0-9]*)")  # `1.200`, perhaps with a unit after it
+THREE_DECIMALS = re.compile(r"(-?[1-9][0-9]{0,2}),([0-9]{3})([^0-9]*)")  # `95,125`, likewise
 READ_AS_DECIMAL = "W164"
 GROUP = 3  # digits between two separators of thousands
 
@@ -35,23 +40,26 @@ class ValueField(forms.CharField):
         self.warning = ""  # about how the last value was read
 
     def to_python(self, value: Any) -> str:
-        """Return the value, or raise what the library says against it."""
+        """Return the value as it is stored, or raise what the library says against it."""
         text = (super().to_python(value) or "").replace("\r\n", "\n")
         self.run_validators(text)
         try:
             return self._as_thousands(text) or cr.read_value(text, self.quantity, title=self.unit_hint)
         except cr.CovenantError as error:
-            if number := self._as_decimal(text):
+            if number := self._as_decimal(text):  # the library refuses `95,125` as ambiguous
                 return number
             raise forms.ValidationError(explain(error.diagnostics)) from error
 
     def _as_decimal(self, text: str) -> str:
-        """Return `95,125` as a decimal on a Vietnamese page, if the quantity has three decimals; else nothing."""
+        """Return `95,125` as a decimal on a Vietnamese page, if the quantity has three decimals; else nothing.
+
+        It also sets `warning`, which tells the user how the number was read.
+        """
         match = THREE_DECIMALS.fullmatch(text)
         if not match or not self.quantity or language() != "vi" or (self.quantity.decimals or 0) < GROUP:
             return ""
         whole, decimals, unit = match.groups()
-        try:
+        try:  # with a fourth decimal, as in `95,1250`, it cannot be thousands
             number = cr.read_value(f"{whole},{decimals}0{unit}", self.quantity, title=self.unit_hint)
         except cr.CovenantError:
             return ""
@@ -63,22 +71,21 @@ class ValueField(forms.CharField):
         """Return `1.200` as 1200 on a Vietnamese page, for a count or an amount; else nothing."""
         match = THOUSANDS.fullmatch(text)
         quantity = self.quantity
-        # A stored decimal is shown with its point, and an untouched field sends it back.
-        if not match or not quantity or language() != "vi" or text == str(self.initial):
+        if not match or not quantity or language() != "vi" or not _may_have_thousands(quantity):
             return ""
-        is_amount = quantity.unit == "count" if quantity.decimals is None else quantity.decimals <= GROUP
-        if not is_amount or quantity.unit in ("percent", "percentage_point", "points", "level"):
+        if text == str(self.initial):  # a stored decimal is shown with its point, and an untouched field sends it back
             return ""
-        digits = match[1] + match[2]
+        thousands, rest, unit = match.groups()
+        digits = thousands + rest
         try:
-            number = cr.read_value(digits + match[3], quantity, title=self.unit_hint)
+            number = cr.read_value(digits + unit, quantity, title=self.unit_hint)
         except cr.CovenantError:
             return ""
         if number != digits:  # in another scale than the field's, as `1.200 tỷ` for đồng, decimals are likely
             return ""
-        if quantity.decimals == GROUP:
+        if quantity.decimals == GROUP:  # three decimals would be valid too, so say how it was read
             message = _("“{}” được đọc là {}. Nếu đó là số thập phân, hãy viết bằng dấu phẩy.")
-            self.warning = message.format(text, digits + match[3])
+            self.warning = message.format(text, digits + unit)
         return digits
 
     def prepare_value(self, value: Any) -> Any:
@@ -108,6 +115,15 @@ class StepField(ValueField):
         return super().to_python(value)
 
 
+def _may_have_thousands(quantity: cr.Quantity) -> bool:
+    """Say whether a quantity is a count or an amount with at most three decimals, and not a rate, points or a level."""
+    if quantity.unit in ("percent", "percentage_point", "points", "level"):
+        return False
+    if quantity.decimals is None:  # any number of decimals
+        return quantity.unit == "count"
+    return quantity.decimals <= GROUP
+
+
 def _has_percent_sign(value: Any) -> bool:
     return str(value).rstrip().endswith("%")
 
@@ -127,12 +143,16 @@ def choices_of(titles: Mapping[Any, cr.Text], blank: object = "") -> list[tuple[
 
 
 def keeping_choice(label: Any, choices: Mapping[str, Any], stored: str | None) -> forms.ChoiceField:
-    """Return a list that also offers the *stored* value, so that an untouched save keeps it."""
+    """Return a choice field that starts with the *stored* value and offers it, so that an untouched save keeps it."""
     stored = stored or ""
     options = {**choices, stored: choices.get(stored, stored)}
     return forms.ChoiceField(label=label, choices=options, initial=stored, required="" not in options)
 
 
 def stored_number(value: Fraction | None) -> str:
-    """Return a decimal number as the texts have it."""
+    """Return a number as a covenant writes it, and nothing for None.
+
+    >>> stored_number(Fraction(5, 2))
+    '2.5'
+    """
     return "" if value is None else f"{Decimal(value.numerator) / value.denominator:f}"

@@ -1,8 +1,13 @@
-"""The form of a unit. Only rows that differ from what it showed are read, so an untouched one never changes."""
+"""The form of a unit. Only rows that differ from what it showed are read, so an untouched one never changes.
+
+Each row asks a `Question`, which has a *key*, and takes an `Answer`: a value and a note. A page posts them as
+`value:KEY` and `note:KEY`. The row of a slot has several *cells*, each with a key of its own: a ready indicator
+(`use`), or else a `title` and a `unit` of measure, and the `target`.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Mapping, Sequence
 from itertools import count, takewhile
 from typing import Any
 
@@ -23,7 +28,8 @@ from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import AMOUNT, WAYS, own_title, slot_key
 from covenant_rules_server.wording import language, unpadded, written
 
-OF_CARRYING = ("W940", "W941")
+# An Excel form was made before the covenant was edited: an answer was not carried over, or was despite the edit.
+CARRYING_WARNINGS = ("W940", "W941")
 COEFFICIENT = cr.Quantity("number", low=0, high=1_000, decimals=None)
 
 
@@ -42,7 +48,7 @@ class TasksField(forms.Field):
     """A list of tasks, as the value of a figure."""
 
     def to_python(self, value: Any) -> str:
-        """Return the list with its numbers as they are stored."""
+        """Return the list with its numbers as they are stored, or raise an error for each wrong cell."""
         rows = [TaskForm(task) for task in tasks.load_tasks(value)]
         problems = [
             _("Dòng {}, {}: {}").format(position, tasks.COLUMNS[column], errors[0])
@@ -69,12 +75,12 @@ class RowsForm(forms.Form):
         return {name.partition(":")[2]: " ".join(map(str, errors)) for name, errors in self.errors.items()}
 
     def warnings(self) -> list[str]:
-        """Return how the values were read that could mean something else too."""
+        """Return how each ambiguous number, such as `1.200`, was read."""
         fields = (self.fields[f"value:{key}"] for key in self.changes())
         return [field.warning for field in fields if isinstance(field, ValueField) and field.warning]
 
     def changes(self) -> dict[str, Answer]:
-        """Return the rows that are right; one slip does not hold the others back."""
+        """Return the rows that are right; one mistake does not hold the others back."""
         wrong = self.problems()
         return {
             key: Answer(self.cleaned_data[f"value:{key}"], self.cleaned_data[f"note:{key}"])
@@ -89,25 +95,28 @@ class FiguresForm(RowsForm):
     def __init__(
         self, data: Mapping[str, Any], questions: Mapping[str, Question], answers: Answers, stage: str, prefix: str = ""
     ) -> None:
+        """Add a field for each row whose posted value or note differs from the stored one.
+
+        A page with the rows of several units puts a *prefix* before each key.
+        """
         typed = {}
         fields: dict[str, forms.Field] = {}
         for key, question in questions.items():
             name = f"{prefix}{key}"
             if f"value:{name}" not in data and f"note:{name}" not in data:
                 continue
-            parsed = Key.parse(key)
             stored = answers.shown(stage, key)
             shown = saved_value(question, stored.value)
-            value = _typed_tasks(data, name, shown) if question.kind == "tasks" else data.get(f"value:{name}", shown)
+            value = _posted_value(data, name, key, question, shown)
             note = data.get(f"note:{name}", stored.note)
-            if parsed.is_special and is_no(value) and not _is_same(value, shown):
-                value = ""
-            if _is_same(value, shown) or value in (stored.value, shown_value(question, stored.value)):
-                if _is_same(note, stored.note):
-                    continue
+            is_value_untouched = _is_same(value, shown) or value in (stored.value, shown_value(question, stored.value))
+            if is_value_untouched and _is_same(note, stored.note):
+                continue
+            parsed = Key.parse(key)
+            if is_value_untouched:  # only the note changed, so the stored value passes without being read again
                 value = stored.value
                 fields[f"value:{key}"] = forms.CharField(required=False)
-            elif (parsed.mark, parsed.part) == (Mark.SLOT, "target"):
+            elif parsed.mark == Mark.SLOT and parsed.part == "target":
                 fields[f"value:{key}"] = _target_field(question, data, answers, stage)
             else:
                 fields[f"value:{key}"] = _value_field(question)
@@ -117,7 +126,7 @@ class FiguresForm(RowsForm):
 
 
 class OpinionsForm(RowsForm):
-    """What a peer says of figures."""
+    """Another unit's opinions on figures: `yes` or `no` for each row that it answers, and a reason for each `no`."""
 
     def __init__(self, data: Mapping[str, Any], questions: Mapping[str, Question]) -> None:
         rows = {key: Answer(data.get(f"value:{key}", ""), data.get(f"note:{key}", "").strip()) for key in questions}
@@ -149,19 +158,19 @@ class ReportUploadForm(forms.Form):
         self.warnings = ""
 
     def clean_report(self) -> dict[str, Answer]:
-        """Return what the file says of the unit: its first stage for the unit itself, its last for the appraiser."""
+        """Return the unit's answers in the file, by key, and keep the library's warnings in `warnings`.
+
+        If the file has several stages, the unit itself gets the first, and the appraiser the last.
+        """
         upload = self.cleaned_data["report"]
-        name = f"{self.unit}.{upload.name.rpartition('.')[2]}"  # a table that names no unit is then this one's
+        # Read it under the unit's id, so that a table which names no unit is this one's. Messages get the real name.
+        extension = upload.name.rpartition(".")[2]
+        name = f"{self.unit}.{extension}"
         try:
             entries = cr.read_entries(self.bloc, upload.read(), name=name, carry=True)
         except cr.CovenantError as error:
             raise forms.ValidationError(explain(error.diagnostics, located=True).replace(name, upload.name)) from error
-        # No later page can name the answers that an edit touched, so their list is never cut short.
-        lines = [explain([warning], located=True) for warning in entries.warnings if warning.code in OF_CARRYING]
-        lines.append(
-            explain((warning for warning in entries.warnings if warning.code not in OF_CARRYING), located=True)
-        )
-        self.warnings = "\n".join(lines).strip().replace(name, upload.name)
+        self.warnings = _explain_file_warnings(entries.warnings).replace(name, upload.name)
         stages = [units[self.unit] for units in answers_in(entries, self.bloc).values() if self.unit in units]
         if not stages:
             problem = _("Tệp không có số liệu nào của đơn vị này.")
@@ -169,23 +178,39 @@ class ReportUploadForm(forms.Form):
         return stages[0] if self.stage == SELF else stages[-1]
 
 
+def _explain_file_warnings(warnings: Sequence[cr.Diagnostic]) -> str:
+    """Return the warnings about an uploaded file, as lines.
+
+    `explain` cuts a long list short. Those about answers that an edit of the covenant touched are given one by one,
+    since no later page can name these answers.
+    """
+    lines = [explain([warning], located=True) for warning in warnings if warning.code in CARRYING_WARNINGS]
+    lines.append(explain((warning for warning in warnings if warning.code not in CARRYING_WARNINGS), located=True))
+    return "\n".join(lines).strip()
+
+
 def with_row_reasons(
     data: Mapping[str, Any], questions: Mapping[str, Question], answers: Answers, stage: str, undecided: Container[str]
 ) -> dict[str, Any]:
-    """Return *data* with the one reason of each slot's row as the note of its changed and *undecided* cells."""
-    noted = dict(data.items())
+    """Return the posted *data* with each slot's reason copied into the notes of its changed and *undecided* cells.
+
+    The row of a slot has one field `reason:SLOT` for all its cells, but a note is stored for each cell.
+    """
+    with_notes = dict(data.items())
     slots = {question.slot for question in questions.values() if data.get(f"reason:{question.slot}", "").strip()}
     for slot in filter(None, slots):
         cells = {key: question for key, question in questions.items() if question.slot == slot}
         changed = FiguresForm(data, cells, answers, stage).typed
         keys = [key for key in cells if key in changed or key in undecided]
-        for key in keys or [slot_key(slot, "target")]:  # A reason alone confirms the number.
-            noted.setdefault(f"note:{key}", data[f"reason:{slot}"])
-    return noted
+        if not keys:  # a reason alone confirms the target
+            keys = [slot_key(slot, "target")]
+        for key in keys:
+            with_notes.setdefault(f"note:{key}", data[f"reason:{slot}"])
+    return with_notes
 
 
 def shown_value(question: Question, value: str) -> str:
-    """Return a stored value as its field shows it."""
+    """Return a value as its field shows it: a number with the reader's decimal mark, and any text on one line."""
     if question.kind == "tasks":
         rows = tasks.load_tasks(value)
         return tasks.dump_tasks(
@@ -195,42 +220,59 @@ def shown_value(question: Question, value: str) -> str:
 
 
 def saved_value(question: Question, value: str) -> str:
-    """Return a saved value as its field shows it. An untouched field is not read, so `38,116` needs no fourth digit."""
+    """Return a saved value as its field shows it, in Vietnamese without the zero that pads `38,1160`.
+
+    That zero only keeps a number from being read as thousands, and an untouched field is not read.
+    """
     shown = shown_value(question, value)
-    # `38.116` would become thousands if its reader switched to Vietnamese in another tab.
+    # English keeps it: `38.116` would become thousands if its reader switched to Vietnamese in another tab.
     return unpadded(shown) if question.quantity and language() == "vi" else shown
 
 
+def _posted_value(data: Mapping[str, Any], name: str, key: str, question: Question, shown: str) -> str:
+    """Return the value that was posted for the row *name*, or the *shown* one if the post has none."""
+    value: str = _typed_tasks(data, name, shown) if question.kind == "tasks" else data.get(f"value:{name}", shown)
+    # A new “no” withdraws a special row, such as an exemption, and that is stored as an empty value.
+    if Key.parse(key).is_special and is_no(value) and not _is_same(value, shown):
+        return ""
+    return value
+
+
 def _value_field(question: Question) -> forms.Field:
+    """Return the field that checks a value typed for *question*."""
     if question.kind == "tasks":
         return TasksField(required=False)
-    if question.cell == "way":  # under a slot's rule, the released `proportional` says that more is better
+    if question.cell == "way":
+        # How a slot's target is scored. All ways are accepted: under a slot's rule, the `proportional` that earlier
+        # releases send says that more is better.
         return forms.ChoiceField(choices=WAYS, required=False)
-    if question.choices and question.kind == "measure" and not question.quantity:
+    if question.choices and question.kind == "measure" and not question.quantity:  # a measure with named answers
         return forms.ChoiceField(choices=question.choices, required=False)
     key = Key.parse(question.key)
-    if (key.mark, key.part) == (Mark.SLOT, "per"):
+    if key.mark == Mark.SLOT and key.part == "per":  # the step of a slot's bonus
         return StepField(question.quantity)
-    if key.mark in (Mark.SLOT, Mark.TARGET):
+    if key.mark in (Mark.SLOT, Mark.TARGET):  # anything else that a unit registers
         return TargetField(question.quantity, unit_hint=question.unit_hint)
     return ValueField(question.quantity, unit_hint=question.unit_hint)
 
 
 def _target_field(question: Question, data: Mapping[str, Any], answers: Answers, stage: str) -> forms.Field:
-    """Return the field of a slot's target. The rest of its row says what that is counted in."""
+    """Return the field for a slot's target. The other cells of its row say what that target is counted in."""
 
-    def typed(part: str) -> str:
+    def cell(part: str) -> str:
+        """Return another cell of the row as it was posted, or else as it is stored."""
         key = slot_key(Key.parse(question.key).name, part)
         return str(data.get(f"value:{key}", answers.shown(stage, key).value))
 
-    if indicator := ready_indicators().get(typed("use")):
+    if indicator := ready_indicators().get(cell("use")):  # the unit chose one of a sector's indicators
         (target,) = cr.describe_targets(indicator.ready)
         return TargetField(target.quantity, unit_hint=target.figure.vi)
-    if not typed("title"):
+    if not cell("title"):  # it gives only a number, for the indicator that it already has
         return _value_field(question)
-    kind = "percent" if typed("unit").strip() == "%" else "number"
-    quantity = cr.Quantity(kind, low=0, high=AMOUNT.high, decimals=decimals_of(typed("unit")))
-    return TargetField(quantity, unit_hint=own_title(typed("title"), typed("unit")))
+    # It typed an indicator of its own.
+    kind = "percent" if cell("unit").strip() == "%" else "number"
+    quantity = cr.Quantity(kind, low=0, high=AMOUNT.high, decimals=decimals_of(cell("unit")))
+    return TargetField(quantity, unit_hint=own_title(cell("title"), cell("unit")))
 
 
 def _is_same(typed: str, shown: str) -> bool:
@@ -238,6 +280,10 @@ def _is_same(typed: str, shown: str) -> bool:
 
 
 def _typed_tasks(data: Mapping[str, Any], name: str, shown: str) -> str:
+    """Return the posted list of tasks as one value, without its empty rows; the *shown* one if none was posted.
+
+    Its cells are posted as `COLUMN:NAME:POSITION`, with positions from 0.
+    """
     positions = takewhile(lambda position: f"task:{name}:{position}" in data, count())
     rows = [
         {column: data.get(f"{column}:{name}:{position}", "").strip() for column in tasks.COLUMNS}

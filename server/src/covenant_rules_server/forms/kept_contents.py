@@ -16,7 +16,10 @@ SETTINGS = ("combine", "weight", "not_applicable", "when_missing", "source")
 
 
 def keep_content_settings(old: Mapping[str, Any], imported: dict[str, Any]) -> list[str]:
-    """Give the contents of an *imported* covenant the settings of their namesakes; return what the head is told."""
+    """Copy the settings of the *old* contents to their namesakes in the *imported* covenant.
+
+    Return a notice for each setting that the table does not state, which says whether it was kept or dropped.
+    """
     pairs = cr.pair_by_title(_titles(old), _titles(imported))
     contents = {content["id"]: content for content in imported["contents"]}
     notices = []
@@ -24,7 +27,7 @@ def keep_content_settings(old: Mapping[str, Any], imported: dict[str, Any]) -> l
         content = contents.get(pairs.get(before["id"]))
         for path, value in _settings(before).items():
             if content and path in _settings(content):
-                continue
+                continue  # the table states this setting itself
             if content and _add_if_valid(imported, content, path, value):
                 message = _("{}: bảng không ghi “{}”, nên thiết lập này được giữ như cũ.")
             else:
@@ -38,20 +41,20 @@ def _titles(covenant: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _settings(content: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the settings of a written content, by the paths of their labels."""
+    """Return a content's settings by the paths of their labels, such as `limits.bonus` or `contents.weight`."""
     limits = {f"limits.{key}": value for key, value in (content.get("limits") or {}).items()}
     return limits | {f"contents.{key}": content[key] for key in SETTINGS if key in content}
 
 
 def _add_if_valid(covenant: dict[str, Any], content: dict[str, Any], path: str, value: Any) -> bool:
     """Add a setting to a *content*, unless its covenant would then be refused; say whether it was added."""
-    holder, key = path.split(".")
+    holder, key = path.split(".")  # `limits.bonus` stands under the content's `limits`, `contents.weight` on itself
     setting = {key: value}
     if holder == "limits":
         setting = {"limits": content.get("limits", {}) | setting}
     contents = [other | setting if other is content else other for other in covenant["contents"]]
     try:
-        without_references(covenant | {"contents": contents})
+        without_references(covenant | {"contents": contents})  # loads it, only to see whether it is valid
     except cr.CovenantError:
         return False
     content.update(setting)

@@ -1,4 +1,9 @@
-"""The criteria with targets, which stay when the scoring table is uploaded again, since no table states them fully."""
+"""Keeping the criteria with targets when the scoring table is uploaded again, since no table states them fully.
+
+Those are the slots, and the *assigned targets*, which have one indicator for all units and a level for each. The ids
+of an imported table are its row numbers, so old and new criteria are *paired* by their titles.
+A *node* is a criterion as a dict of the covenant's YAML.
+"""
 
 from __future__ import annotations
 
@@ -11,12 +16,12 @@ from typing import Any
 import covenant_rules as cr
 from attrs import field, frozen
 
-from covenant_rules_server.forms.assigned_target import Assigned, in_force, proposed
+from covenant_rules_server.forms.assigned_target import AssignedTarget, proposed_target, target_in_force
 from covenant_rules_server.forms.drafts import outline
 from covenant_rules_server.state.references import without_references
 from covenant_rules_server.state.rules import Rules
 
-PRINTED_KEYS = ("id", "title", "points", "wording", "documents")
+PRINTED_KEYS = ("id", "title", "points", "wording", "documents")  # what a table does state
 SOURCE_KEYS = ("from", "figure")  # under these, a text may be the id of a measure
 
 
@@ -38,58 +43,81 @@ class Kept:
 
 
 def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
-    """Put into an *imported* covenant the slots and assigned indicators that it has under the same titles."""
+    """Put the criteria with targets of *rules* into the *imported* covenant, in the place of their namesakes."""
     old = rules.definition("covenant")
     old_nodes = {node["id"]: node for node, _siblings in outline(old["contents"])}
     new_nodes = {node["id"]: node for node, _siblings in outline(imported["contents"])}
     table = without_references(imported).bloc.covenant
-    pairs = cr.pair_by_title(_descriptions(rules.bloc.covenant, of_table=False), _descriptions(table, of_table=True))
-    unsure = cr.pair_by_title(_in_order(rules.bloc.covenant, pairs), _in_order(table, set(pairs.values())))
-    pairs |= unsure
+    pairs, paired_by_order = _pair_criteria(rules.bloc.covenant, table)
     targeted = [criterion for criterion in rules.bloc.covenant.criteria if _has_target(criterion)]
     kept = Kept(
         new_ids={criterion.id: pairs[criterion.id] for criterion in targeted if criterion.id in pairs},
         lost=[criterion.title.vi for criterion in targeted if criterion.id not in pairs],
-        unsure=set(unsure),
+        unsure=paired_by_order,
     )
 
     measures = imported.setdefault("measures", {})
+    _drop_replaced_measures(measures, table, kept)
+    carrier = _MeasureCarrier(old.get("measures") or {}, measures)
+    _carry_measures_of_slots(rules, kept, carrier)
+    for old_id, new_id in kept.new_ids.items():
+        old_node = _with_measures(old_nodes[old_id], carrier.carry)
+        node = new_nodes[new_id]
+        if "like" in old_node:  # it copies another criterion, whose id may have changed too
+            old_node["like"] = pairs.get(old_node["like"], old_node["like"])
+        has_new_words = "wording" in node and _words(node) != _words(old_node)
+        if has_new_words or Fraction(node["points"]) != rules.bloc.covenant.nodes[old_id].points:
+            old_node.pop("review", None)  # it vouched for other words or points
+        is_slot_without_rule = "registered" in old_node and "with" not in (old_node["registered"] or {})
+        may_contradict_rule = has_new_words and not is_slot_without_rule
+        if may_contradict_rule or _has_new_unit(target_in_force(old, old_nodes[old_id]), proposed_target(node)):
+            kept.reworded[new_id] = node["title"]
+        _restore_rule(node, old_node)
+    return kept
+
+
+def _pair_criteria(old: cr.Covenant, table: cr.Covenant) -> tuple[dict[str, str], set[str]]:
+    """Return the new id of each old criterion that the *table* has, and the old ids that only their order paired."""
+    by_title = cr.pair_by_title(_descriptions(old, of_table=False), _descriptions(table, of_table=True))
+    by_order = cr.pair_by_title(_in_order(old, by_title), _in_order(table, set(by_title.values())))
+    return by_title | by_order, set(by_order)
+
+
+def _drop_replaced_measures(measures: dict[str, Any], table: cr.Covenant, kept: Kept) -> None:
+    """Remove the *measures* that the table declares only for criteria which get their old rules back."""
     others = [criterion for criterion in table.criteria if criterion.id not in kept.new_ids.values()]
     for name in set(_measures_of(table.criteria)) - set(_measures_of(others)):
         measures.pop(name, None)
-    carrier = _MeasureCarrier(old.get("measures") or {}, measures)
+
+
+def _carry_measures_of_slots(rules: Rules, kept: Kept, carrier: _MeasureCarrier) -> None:
+    """Copy the measures that units report for the kept slots, which a workbook declares in the covenant."""
     for registration in rules.bloc.registrations:
         for name in _measures_of(filling for slot, filling in registration.slots.items() if slot in kept.new_ids):
-            if name not in measures:  # a workbook declares in the covenant what units report for their slots
+            if name not in carrier.new:
                 carrier.carry(name)
-    for old_id, new_id in kept.new_ids.items():
-        before = _with_measures(old_nodes[old_id], carrier.carry)
-        node = new_nodes[new_id]
-        printed = {key: node[key] for key in PRINTED_KEYS if key in node}
-        if isinstance(before.get("title"), dict):
-            printed["title"] = {**before["title"], "vi": node["title"]}
-        if "like" in before:
-            before["like"] = pairs.get(before["like"], before["like"])
-        has_new_words = "wording" in node and _words(node) != _words(before)
-        if has_new_words or Fraction(node["points"]) != rules.bloc.covenant.nodes[old_id].points:
-            before.pop("review", None)  # it vouched for other words or points
-        has_rule = "registered" not in before or "with" in (before["registered"] or {})
-        if (has_new_words and has_rule) or _has_new_unit(in_force(old, old_nodes[old_id]), proposed(node)):
-            kept.reworded[new_id] = node["title"]
-        node.clear()
-        node.update(before | printed)
-    return kept
+
+
+def _restore_rule(node: dict[str, Any], old_node: dict[str, Any]) -> None:
+    """Replace an imported *node* by *old_node* in place, but keep what the table prints, such as title and points."""
+    printed = {key: node[key] for key in PRINTED_KEYS if key in node}
+    if isinstance(old_node.get("title"), dict):  # an English title stays
+        printed["title"] = {**old_node["title"], "vi": node["title"]}
+    node.clear()
+    node.update(old_node | printed)
 
 
 def _has_target(criterion: Any) -> bool:
     return bool(criterion.slot) or any(role == "target" for line in criterion.lines for role, _key in line.roles)
 
 
-def _has_new_unit(old: Assigned | None, new: Assigned | None) -> bool:
+def _has_new_unit(old: AssignedTarget | None, new: AssignedTarget | None) -> bool:
+    """Say whether the table counts a target in another unit of measure, such as m² for ha."""
     return bool(old and new and new.unit and new.unit.casefold() != old.unit.casefold())
 
 
 def _words(node: Mapping[str, Any]) -> list[str]:
+    """Return the words of a criterion's wording, to compare them without case, spacing or a final stop."""
     return str(node.get("wording") or "").casefold().rstrip(". ").split()
 
 
@@ -98,7 +126,11 @@ def _measures_of(criteria: Any) -> Iterator[str]:
 
 
 def _descriptions(covenant: cr.Covenant, *, of_table: bool) -> dict[str, list[tuple[str, ...]]]:
-    """Describe each criterion. Slots of one title go by their order, since what fills them has a name of its own."""
+    """Return, by id, the descriptions by which `pair_by_title` may recognise a criterion, the fullest first.
+
+    Slots of one title also go by their order, as in `("Own target", "2")`, since what fills them has a name of its
+    own. A table does not show which rows are slots, so there every criterion gets that description.
+    """
     descriptions = {}
     seen: Counter[str] = Counter()
     for content in covenant.contents:
@@ -137,7 +169,9 @@ class _MeasureCarrier:
         if name not in self.old:
             return name
         if name not in self.new_ids:
-            numbered = (f"{name.rpartition('-')[0] or name}-{number}" for number in count(1))
+            # It keeps its id if that is free. Else `rate-3` becomes the first of `rate-1`, `rate-2`… that neither has.
+            stem = name.rpartition("-")[0] or name
+            numbered = (f"{stem}-{number}" for number in count(1))
             unused = (other for other in numbered if other not in self.old)
             new_id = next(other for other in chain([name], unused) if other not in self.new)
             self.new_ids[name] = new_id
@@ -147,7 +181,10 @@ class _MeasureCarrier:
 
 
 def _with_measures(value: Any, rename: Callable[[str], str], *, is_source: bool = False) -> Any:
-    """Return a written criterion or measure in which the measures that it reads are renamed."""
+    """Return a copy of a criterion or measure in plain values, in which the measures that it reads are renamed.
+
+    *is_source* says that *value* stands under one of the `SOURCE_KEYS`, as `rate` does in `from: {actual: rate}`.
+    """
     if isinstance(value, dict):
         return {
             key: _with_measures(member, rename, is_source=is_source or key in SOURCE_KEYS)

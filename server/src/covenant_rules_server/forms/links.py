@@ -1,4 +1,9 @@
-"""What a year takes from other bloc-years: keep, update or end it."""
+"""The forms that edit what a year takes from other years or blocs: keep, update or end it.
+
+They edit `self.links`, the year's `links.yaml` as plain values. Its `sources` are published results, each under a
+name, and `self.records` holds their records. A source's `match` says which units there stand for a unit here.
+A *link* under `figures` or `groups` takes something `from` sources, and `earlier` lists those that count as past years.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +37,10 @@ class LinkingForm(DraftForm):
         super().__init__(data, files, draft)
 
     def use_publication(self, name: str, publication: Publication) -> dict[str, Any]:
-        """Let a source be a publication, and return its entry. A path, stage or hash was of the source before."""
+        """Make *publication* the source called *name*, and return that source's entry in the links.
+
+        The entry keeps how units are matched and merged. Its path, stage or hash described the old source, and goes.
+        """
         recorded_standings(bytes(publication.record))  # refuses one that does not verify
         before = self.links["sources"].get(name) or {}
         entry = {key: before[key] for key in ("match", "mergers") if key in before}
@@ -46,6 +54,7 @@ class LinkingForm(DraftForm):
         used = used_sources(self.links)
         self.links["sources"] = used
         parts["links"] = {section: content for section, content in self.links.items() if content}
+        # A linked bloc's new publication may have dropped a unit, or changed whether one is ranked.
         registrations = parts.get("registrations", rules.definition("registrations"))
         parts["registrations"] = follow_blocs(rules, registrations, self.links, self.records)
         changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
@@ -54,7 +63,10 @@ class LinkingForm(DraftForm):
 
 
 class LinksForm(LinkingForm):
-    """A list for each source, and a box for each thing that is taken."""
+    """A list for each source, to exchange it, and a box for each thing that is taken, to end it.
+
+    The fields are named `source:NAME`, `earlier:NAME`, `figures:MEASURE` and `groups:GROUP`.
+    """
 
     title = _("Kết quả lấy từ nơi khác")
     template = "links.html"
@@ -87,15 +99,16 @@ class LinksForm(LinkingForm):
         return self.with_links() if self.has_changed() else self.draft
 
     def _uses(self) -> Iterator[tuple[str, str]]:
+        """Yield the field name and the label, “WHAT ← SOURCE”, of each thing that the year takes from a source."""
         bloc = self.draft.rules.bloc
         labels = {name: spoken(label) for name, label in self.draft.rules.source_labels.items()}
-        labels |= dict.fromkeys(self.draft.rules.own_sources, self.year.title)
+        labels |= dict.fromkeys(self.draft.rules.own_sources, self.year.title)  # a year may be its own source
         for name in as_list(self.links.get("earlier")):
             earlier = _("Khen thưởng các năm trước")  # `makemessages` does not look into f-strings
             yield f"earlier:{name}", f"{earlier} ← {labels[name]}"
         for section in LINK_SECTIONS:
             for name, link in (self.links.get(section) or {}).items():
-                measure, _at, period = name.partition("@")
+                measure, _at, period = name.partition("@")  # `rate@q1` is a figure of one period
                 title = group_title(name) if section == "groups" else spoken(bloc.covenant.measures[measure].title)
                 origins = "; ".join(labels[source] for source in as_list(link["from"]))
                 yield f"{section}:{name}", f"{title} {period} ← {origins}"

@@ -1,4 +1,9 @@
-"""A province ranks the units of several blocs by what those published."""
+"""The form in which a province chooses the blocs whose units it ranks together, by what those blocs published.
+
+Each *member* bloc is a *source* in `self.links`, the year's `links.yaml`, and is listed there under `units`.
+A *link* takes a figure or a group `from` sources. A source's `match` maps a unit's id here to its id there, where the
+two differ.
+"""
 
 from __future__ import annotations
 
@@ -27,23 +32,17 @@ class MemberBlocsForm(LinkingForm):
     intro = _("Đơn vị của các khối được chọn sẽ có mặt ở đây, với kết quả tổng kết mới nhất mà khối đã công bố.")
 
     def add_fields(self) -> None:
-        """Add a box for each bloc of this year, and ask where their totals go unless that is settled."""
+        """Add a box for each bloc of this year, and ask which measure takes their totals unless a link says so."""
         rules = self.draft.rules
         self.members = as_list(self.links.get("units"))
-        names = source_rounds(self.year, rules)
-        self.offered: dict[str, Publication] = {}
-        for publication in self.publications.values():
-            theirs = publication.round.year
-            if is_year_end(publication) and theirs.edition == self.year.edition:
-                name = names.get(publication.round_id) or new_id(theirs.title, {*self.links["sources"], *self.offered})
-                self.offered[name] = publication
+        self.offered = self._year_end_publications()
         labels = {name: spoken(rules.source_labels[name]) for name in self.members}
         labels |= {name: publication_title(publication) for name, publication in self.offered.items()}
         for name, label in labels.items():
             self.fields[f"bloc:{name}"] = forms.BooleanField(label=label, required=False, initial=name in self.members)
         if not labels:
             self.intro = _("Chưa có khối nào bạn xem được đã công bố kết quả tổng kết của năm này.")
-        elif not any(map(self._is_shared, (self.links.get("figures") or {}).values())):
+        elif not any(map(self._is_from_all_members, (self.links.get("figures") or {}).values())):
             measures = {name: measure.title for name, measure in rules.bloc.covenant.measures.items()}
             self.fields["take"] = forms.ChoiceField(label=_("So sánh theo"), choices=BASES)
             self.fields["into"] = forms.ChoiceField(
@@ -53,18 +52,31 @@ class MemberBlocsForm(LinkingForm):
                 initial=next(iter(measures)) if len(measures) == 1 else "",
             )
 
+    def _year_end_publications(self) -> dict[str, Publication]:
+        """Return the year-end publications of this same year, by the name that each has or would get as a source."""
+        source_names = source_rounds(self.year, self.draft.rules)
+        publications: dict[str, Publication] = {}
+        for publication in self.publications.values():
+            their_year = publication.round.year
+            if is_year_end(publication) and their_year.edition == self.year.edition:
+                name = source_names.get(publication.round_id)
+                name = name or new_id(their_year.title, {*self.links["sources"], *publications})
+                publications[name] = publication
+        return publications
+
     def edit(self) -> Draft:
-        """Take the ticked blocs; what was taken from all blocs before is taken from these."""
+        """Make the ticked blocs the members. Each link that drew on all old members now draws on these."""
         typed = self.cleaned_data
         chosen = [field.removeprefix("bloc:") for field in typed if field.startswith("bloc:") and typed[field]]
         if not chosen:
             raise forms.ValidationError(_("Xin chọn một mục."))
-        for link in filter(self._is_shared, all_links(self.links)):
+        for link in filter(self._is_from_all_members, all_links(self.links)):
             link["from"] = chosen
         self.links["units"] = chosen
-        if typed.get("into"):
+        if typed.get("into"):  # the measure that takes each unit's total in its bloc
             link = {"from": chosen, "take": typed["take"], "rounding": "half_up"}
             self.links.setdefault("figures", {})[typed["into"]] = link
+        # The units that rank first in their blocs form a group.
         self.links.setdefault("groups", {}).setdefault(LEADERS, {"from": chosen, "take": "rank", "is": "1"})
         for name in chosen:
             if name in self.offered:
@@ -72,33 +84,39 @@ class MemberBlocsForm(LinkingForm):
         registrations = self._register(chosen)
         return self.with_links(registrations=registrations, awards=self.draft.rules.policy_with_group(LEADERS))
 
-    def _is_shared(self, link: dict[str, Any]) -> bool:
+    def _is_from_all_members(self, link: dict[str, Any]) -> bool:
         return set(as_list(link["from"])) == set(self.members)
 
     def _register(self, chosen: list[str]) -> dict[str, Any]:
-        """Return the registrations. A unit whose id another one has gets its own, and its bloc in its name."""
+        """Return the registrations for the *chosen* blocs, and update the `match` of their sources.
+
+        A unit needs no entry, since it comes from its bloc, unless another unit already has its id. Then it gets a
+        new id, and its bloc's title after its name.
+        """
         registrations = self.draft.rules.registrations_with()
         entries = {entry["unit"]: entry for entry in registrations["units"]}
-        for name in set(self.members) - set(chosen):
+        for name in set(self.members) - set(chosen):  # a bloc that leaves takes such entries with it
             for unit in self._match(name):
                 entries.pop(unit, None)
-        taken: set[str] = set()
+        taken_ids: set[str] = set()
         for name in chosen:
-            source = recorded_standings(self.records[name].encode())
+            standings = recorded_standings(self.records[name].encode())
             match = self._match(name)
-            renamed = {unit for units in match.values() for unit in as_list(units)}
-            for result in source:
-                if result.unit in renamed:
+            already_renamed = {unit for units in match.values() for unit in as_list(units)}
+            for result in standings:
+                if result.unit in already_renamed:
                     continue
-                own = entries.get(result.unit)
-                is_another = own and name not in self.members and vietnamese(own["title"]) != result.title.vi
-                if result.unit in taken or is_another:
-                    unit = new_id(f"{result.unit} {name}", taken)
-                    entries.setdefault(unit, {"unit": unit, "title": f"{result.title.vi} ({source.covenant.title.vi})"})
+                # A bloc that is new here may use the id of a registered unit with another name.
+                entry = entries.get(result.unit)
+                clashes = entry and name not in self.members and vietnamese(entry["title"]) != result.title.vi
+                if result.unit in taken_ids or clashes:
+                    unit = new_id(f"{result.unit} {name}", taken_ids)
+                    title = f"{result.title.vi} ({standings.covenant.title.vi})"
+                    entries.setdefault(unit, {"unit": unit, "title": title})
                     match[unit] = result.unit
                 else:
-                    taken.add(result.unit)
-            taken.update(match)
+                    taken_ids.add(result.unit)
+            taken_ids.update(match)
             put(self.links["sources"][name], "match", match)
         return {**registrations, "units": list(entries.values())} if entries else {}
 

@@ -1,4 +1,8 @@
-"""Which units were merged into one during the year, and how their figures are put together."""
+"""The form that says which units were merged into one during the year, and how their figures are put together.
+
+The *successor* is the unit that the page is about, and `self.entry` is its dict in the registrations. Its predecessors,
+the *former* units, lose their entries and stand under its `merged_from`, with a *share* if only part of one joined.
+"""
 
 from __future__ import annotations
 
@@ -28,9 +32,14 @@ class MergerForm(RegistrationForm):
 
     def add_fields(self) -> None:
         """Add a row for each other unit, and a list for each measure that can be put together."""
+        self.title = _("Sáp nhập vào {}").format(spoken(self.registration.title))
+        self._add_former_units()
+        self._add_measures()
+
+    def _add_former_units(self) -> None:
+        """Add a box and a share for each other unit that is not itself the result of a merger."""
         rules = self.draft.rules
         successor = self.registration
-        self.title = _("Sáp nhập vào {}").format(spoken(successor.title))
         shares = self.entry.get("shares") or {}
         successors = {unit for unit, entry in self.entries.items() if entry.get("merged_from")}
         self.others = [unit for unit in rules.titles if unit != successor.unit and unit not in successors]
@@ -43,7 +52,10 @@ class MergerForm(RegistrationForm):
                 PERCENT, label=_("Phần trăm, nếu chỉ nhập một phần"), initial=shares.get(unit)
             )
         self.add_section(_("Các đơn vị cũ"), fields, layout="pairs")
-        self.covenant = rules.definition("covenant")
+
+    def _add_measures(self) -> None:
+        """Add a list for each numeric measure that units report themselves: no juror's mark, and no computed one."""
+        self.covenant = self.draft.rules.definition("covenant")
         declared = {**(self.covenant.get("measures") or {}), **(self.registrations.get("measures") or {})}
         self.measures = {
             f"merge:{name}": measure
@@ -65,18 +77,19 @@ class MergerForm(RegistrationForm):
 
     def edit(self) -> Draft:
         """Move the ticked units under their successor, and give the others their own place back."""
-        for name, measure in self.measures.items():
+        for name, measure in self.measures.items():  # how its figures are put together, such as `sum`
             put(measure, "merge", self.cleaned_data[name])
-        has_other_units = bool(set(self.changed_data) - self.measures.keys())
-        units = self._merged_entries() if has_other_units else self.registrations["units"]
+        are_units_changed = bool(set(self.changed_data) - self.measures.keys())
+        units = self._merged_entries() if are_units_changed else self.registrations["units"]
         return self.with_units(units, covenant=self.covenant)
 
     def _merged_entries(self) -> list[dict[str, Any]]:
+        """Return the entries of all units after the merger; a predecessor that was unticked gets its own back."""
         entry = self.entry
         titles = self.draft.rules.titles
         typed = self.cleaned_data
         formers = [unit for unit in self.others if typed[f"former:{unit}"]]
-        for unit in self.others:
+        for unit in self.others:  # refuse a share that was typed beside an unticked unit
             if unit not in formers and typed[f"share:{unit}"] and f"share:{unit}" in self.changed_data:
                 raise forms.ValidationError({f"share:{unit}": _("Đánh dấu đơn vị này, hoặc xóa ô này.")})
         put(entry, "merged_from", formers)

@@ -1,4 +1,10 @@
-"""Take something from one publication: its awards as history, or one of its results as a figure or a group."""
+"""The form that takes something from a publication: its awards as history, or a result as a figure or a group.
+
+The publication becomes a *source* in `self.links`, the year's `links.yaml`, under `self.name`. `self.records` has the
+sources that the year already uses. The field `take` says which result is taken, as `KIND:ID` (`rank:`, `points:1.2`),
+and `into` where it goes, as `figures:MEASURE` or `groups:GROUP`.
+A source's `match` lists, for a unit here, the units there that stand for it. Without an entry, the same id does.
+"""
 
 from __future__ import annotations
 
@@ -64,39 +70,44 @@ class NewLinkForm(LinkingForm):
     def edit(self) -> Draft:
         """Add the source and the link."""
         typed = self.cleaned_data
-        if bool(typed["take"]) != bool(typed["into"]):
+        if bool(typed["take"]) != bool(typed["into"]):  # each needs the other
             raise forms.ValidationError({"into" if typed["take"] else "take": _("Xin chọn một mục.")})
-        if not (typed["take"] or typed["earlier"] or self.name in self.records):
+        if not (typed["take"] or typed["earlier"] or self.name in self.records):  # nothing would use a new source
             raise forms.ValidationError({"take": _("Xin chọn một mục.")})
         put(self.use_publication(self.name, self.publication), "match", self._typed_matches())
-        if typed["earlier"]:
+        if typed["earlier"]:  # its classes and awards count as those of past years
             self.links["earlier"] = list(dict.fromkeys([*as_list(self.links.get("earlier")), self.name]))
         if not typed["take"]:
             return self.with_links()
         section, _colon, target = typed["into"].partition(":")
-        target = target or new_id(self.results[typed["take"]], self.draft.rules.facts().get("groups") or ())
+        if not target:  # a new group, named after the result that is taken
+            target = new_id(self.results[typed["take"]], self.draft.rules.facts().get("groups") or ())
         self.links.setdefault(section, {})[target] = self._link(is_group=section == "groups")
         if section == "groups":
             return self.with_links(awards=self.draft.rules.policy_with_group(target))
         return self.with_links()
 
     def _new_name(self) -> str:
-        """Name last year as "Copy to next year" does, which then carries its links on."""
+        """Return a name for a new source, made from its title.
+
+        The bloc's own last year gets the name that "Copy to next year" uses, so that its links are carried on.
+        """
         theirs = self.publication.round.year
         is_before = theirs.edition.isdecimal() and str(int(theirs.edition) + 1) == self.year.edition
         is_last_year = is_before and theirs.title == self.year.title and is_year_end(self.publication)
         return new_id(LAST_YEAR if is_last_year else theirs.title, self.links["sources"])
 
     def _link(self, *, is_group: bool) -> dict[str, Any]:
+        """Return the typed link as the file has it, such as `{"from": NAME, "take": "points", "of": "1.2"}`."""
         typed = self.cleaned_data
         take, _colon, subject = typed["take"].partition(":")
         link: dict[str, Any] = {"from": self.name, "take": take}
         if take == "first":
             link |= {"take": "rank", "is": "1"}
-        elif is_group and take not in ("class", "award"):
+        elif is_group and take not in ("class", "award"):  # a group needs a yes or no, and the others are numbers
             raise forms.ValidationError({"into": _("Nhóm chỉ lập được từ hạng nhất, xếp loại hoặc khen thưởng.")})
         put(link, "of", subject)
-        put(link, "over", typed["over"])
+        put(link, "over", typed["over"])  # how several units there make one value here
         if typed["rounds"] and not is_group:
             link["rounding"] = "half_up"
         if take == "figure" and is_year_end(self.publication):
@@ -104,33 +115,41 @@ class NewLinkForm(LinkingForm):
         return link
 
     def _add_matches(self) -> None:
-        """Ask about each unit without a namesake. Ids say nothing here: Tân Thạnh and Tân Thành get the same."""
-        theirs = {registration.unit: registration.title for registration in self.source.registrations}
-        times = Counter(name_key(title.vi) for title in theirs.values())
-        namesakes = {name_key(title.vi): [unit] for unit, title in theirs.items() if times[name_key(title.vi)] == 1}
+        """Set `matches` to the units there that stand for each unit here, and ask wherever that is not its namesake.
+
+        A new source is matched by names. Ids say nothing here: Tân Thạnh and Tân Thành get the same.
+        """
+        their_titles = {registration.unit: registration.title for registration in self.source.registrations}
+        times = Counter(name_key(title.vi) for title in their_titles.values())
+        by_name = {name_key(title.vi): [unit] for unit, title in their_titles.items() if times[name_key(title.vi)] == 1}
         stored = (self.links["sources"].get(self.name) or {}).get("match") or {}
-        same_ids = theirs.keys() - {as_list(names)[0] for names in stored.values() if len(as_list(names)) == 1}
-        choices = {"": _("Không có"), ALL_UNITS: _("Tất cả"), **{unit: spoken(theirs[unit]) for unit in theirs}}
+        # An id there that the stored match gives to one unit here no longer stands for the unit with the same id.
+        claimed_ids = {as_list(names)[0] for names in stored.values() if len(as_list(names)) == 1}
+        free_ids = their_titles.keys() - claimed_ids
+        choices: dict[str, Any] = {"": _("Không có"), ALL_UNITS: _("Tất cả")}
+        choices |= {unit: spoken(title) for unit, title in their_titles.items()}
         self.matches: dict[str, list[str]] = {}
         fields = {}
         for registration in self.draft.rules.bloc.registrations:
             unit = registration.unit
-            namesake = namesakes.get(name_key(registration.title.vi), [])
+            namesake = by_name.get(name_key(registration.title.vi), [])
             matched = namesake
-            if self.name in self.records:
-                matched = as_list(stored.get(unit, unit if unit in same_ids else None))
+            if self.name in self.records:  # a source that is already in use keeps its matches
+                matched = as_list(stored.get(unit, unit if unit in free_ids else None))
             self.matches[unit] = matched
             if not matched or matched != namesake:
-                several = {UNCHANGED: _("Giữ nguyên")} if len(matched) > 1 else {}
+                # The list picks one unit, so a match with several can only be kept.
+                keep_choice = {UNCHANGED: _("Giữ nguyên")} if len(matched) > 1 else {}
                 fields[f"match:{unit}"] = forms.ChoiceField(
                     label=spoken(registration.title),
-                    choices=choices | several,
-                    initial=UNCHANGED if several else "".join(matched),
+                    choices=choices | keep_choice,
+                    initial=UNCHANGED if keep_choice else "".join(matched),
                     required=False,
                 )
         self.add_section(_("Các đơn vị không trùng tên ứng với đơn vị nào ở đó"), fields)
 
     def _typed_matches(self) -> dict[str, list[str]]:
+        """Return the source's `match` as chosen. A unit is left out if it alone is matched to its own id there."""
         matches = dict(self.matches)
         for unit in matches:
             chosen = self.cleaned_data.get(f"match:{unit}", UNCHANGED)
@@ -141,7 +160,7 @@ class NewLinkForm(LinkingForm):
 
 
 def _results_of(source: cr.Bloc) -> dict[str, str]:
-    """Return the title of each result of a source, by `TAKE:OF`."""
+    """Return the choices of the field `take`: the title of each result of a source, by `KIND:ID`."""
     covenant = source.covenant
     results = {"": "", "points:": _("Tổng điểm"), "rank:": _("Hạng"), "first:": _("Xếp hạng nhất")}
     if covenant.scale:
@@ -151,6 +170,7 @@ def _results_of(source: cr.Bloc) -> dict[str, str]:
         results |= {f"award:{rule.id}": spoken(rule.title) for rule in policy.awards if not rule.to_people}
     for name, node in covenant.nodes.items():
         results[f"points:{name}"] = _("Điểm của {} {}").format(printed_number(name), spoken(node.title))
+    # A figure is offered for each period, as in `figure:rate@q1`, or once if the covenant has no periods.
     periods = {f"@{period.id}": f", {spoken(period.title)}" for period in covenant.periods} or {"": ""}
     for name, measure in covenant.measures.items():
         for suffix, period in periods.items():

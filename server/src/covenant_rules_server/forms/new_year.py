@@ -1,4 +1,8 @@
-"""The first year of a bloc: from its own table, or from rules that come with the server."""
+"""The forms that open the first year of a bloc: from its own table, or from a *starter*, which comes with the server.
+
+A year's *edition* is its name, such as `2026`. Its *rhythm* says which periods are scored: `q` for quarters, `t` for
+months (tháng), or nothing for only a mid-year review and a year-end.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,7 @@ from covenant_rules_server.state.rules import load_rules
 PROVINCE = "toan-tinh"
 STARTERS = {"nghi-dinh-335": _("Đánh giá công chức theo Nghị định 335"), PROVINCE: _("Xét chung các khối")}
 RHYTHMS = {"": _("Sơ kết và tổng kết"), "q": _("Từng quý"), "t": _("Từng tháng")}
-PERIODS = {"q": (3, "Quý", "Quarter"), "t": (1, "Tháng", "Month")}  # by the prefix of their ids
+PERIODS = {"q": (3, "Quý", "Quarter"), "t": (1, "Tháng", "Month")}  # by rhythm: months in a period, and its titles
 
 
 class NewYearForm(forms.Form):
@@ -55,21 +59,12 @@ class NewYearForm(forms.Form):
         if edition not in title:  # papers are headed by the title alone
             title = {"vi": f"{title} năm {edition}", "en": f"{title}, {edition}"}
         identity: dict[str, Any] = {"edition": edition, "title": title}
-        if re.fullmatch("(19|20)[0-9]{2}", edition):
+        if re.fullmatch("(19|20)[0-9]{2}", edition):  # a calendar year, so its dates are known
             identity["year"] = _months(int(edition), 1, 12)
         elif rhythm:
             raise forms.ValidationError({"edition": _("Chấm theo tháng, quý thì ghi năm bằng bốn chữ số.")})
         if rhythm:
-            length, vietnamese, english = PERIODS[rhythm]
-            identity["periods"] = [
-                {
-                    "id": f"{rhythm}{number}",
-                    "title": {"vi": f"{vietnamese} {number}", "en": f"{english} {number}"},
-                    "weight": 1,
-                    "valid": _months(int(edition), first, first + length - 1),
-                }
-                for number, first in enumerate(range(1, 13, length), start=1)
-            ]
+            identity["periods"] = _periods(int(edition), rhythm)
         return identity
 
 
@@ -88,16 +83,20 @@ class TableYearForm(TableFields, NewYearForm):
     field_order = ("title", "edition", "covenant", "rhythm", "rates_persons", "first_day", "last_day")
 
     def read_draft(self) -> Draft:
-        """Read the files."""
+        """Return the rules in the uploaded files, with the typed periods, or the dates of a themed movement.
+
+        A movement is a contest on one theme, with dates of its own in place of a calendar year.
+        """
         rhythm = self.cleaned_data["rhythm"]
         movement = self._movement()
         identity = {"covenant": new_id(self.cleaned_data["title"]), **self.identity(rhythm)}
         if movement:
-            identity["title"] = self.cleaned_data["title"]  # its papers give its dates
+            identity["title"] = self.cleaned_data["title"]  # without the year, since its papers give its dates
         parts, open_rows = self.read_parts(identity)
         rules = load_rules(parts, {})
         if movement:
             rules = rules.replace(covenant=rules.definition("covenant") | movement)
+        # Only an imported table took the identity. A YAML file or workbook gets the periods here, if it has none.
         if rhythm and not rules.bloc.covenant.periods:
             if rules.bloc.covenant.themed:
                 message = _("Phong trào có thời gian riêng; muốn chia kỳ, hãy ghi các kỳ trong tệp giao ước.")
@@ -127,9 +126,25 @@ class StarterYearForm(NewYearForm):
     def read_draft(self) -> Draft:
         """Give the rules this name and year."""
         rules = load_rules({file.name.removesuffix(".yaml"): file.read_bytes() for file in self.folder.iterdir()}, {})
+        # A starter with periods is scored by month.
         identity = self.identity("t" if rules.bloc.covenant.periods else "")
         return Draft(rules.replace(covenant=rules.definition("covenant") | identity), [])
 
 
+def _periods(year: int, rhythm: str) -> list[dict[str, Any]]:
+    """Return the quarters `q1` to `q4`, or the months `t1` to `t12`, as a covenant writes them."""
+    length, vietnamese, english = PERIODS[rhythm]
+    return [
+        {
+            "id": f"{rhythm}{number}",
+            "title": {"vi": f"{vietnamese} {number}", "en": f"{english} {number}"},
+            "weight": 1,
+            "valid": _months(year, first_month, first_month + length - 1),
+        }
+        for number, first_month in enumerate(range(1, 13, length), start=1)
+    ]
+
+
 def _months(year: int, first: int, last: int) -> dict[str, date]:
+    """Return the dates from the start of the *first* month to the end of the *last*."""
     return {"from": date(year, first, 1), "to": date(year, last, monthrange(year, last)[1])}

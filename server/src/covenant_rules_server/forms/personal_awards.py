@@ -1,4 +1,7 @@
-"""An award for people of the units, who are proposed for it by name."""
+"""The form that adds an award for people of the units, who are proposed for it by name.
+
+It edits the *policy*, which is `awards.yaml` as plain values.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +45,7 @@ class PersonalAwardForm(DraftForm):
         self.award |= {"id": name, "title": typed["name"], "quota": self._quota()}
         self.conditions.write(typed, policy)
         policy["awards"] = [*(policy.get("awards") or []), self.award]
+        # Declare the two lists that such an award needs: the people, and who is proposed for what.
         facts = policy.setdefault("facts", {})
         facts.setdefault("people", [])
         facts.setdefault("proposed", {})
@@ -51,12 +55,13 @@ class PersonalAwardForm(DraftForm):
                 "title": f"{typed['name']}: tỷ lệ người không giữ chức vụ",
                 "of": [name],
                 "non_leaders": f">= {typed['non_leaders']} %",
-                "missed": "report",
+                "missed": "report",  # a shortfall is only reported
             }
             policy["shares"] = [*(policy.get("shares") or []), share]
         return self.with_policy(policy)
 
     def _quota(self) -> dict[str, Any]:
+        """Return how many people may get it, in all or in each unit. They are taken in the order of the proposals."""
         typed = self.cleaned_data
         if not typed["places"]:
             if typed["per_unit"]:

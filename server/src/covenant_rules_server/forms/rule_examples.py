@@ -30,7 +30,7 @@ class Example:
 
 
 def worked_examples(rule: Mapping[str, str], points: Fraction) -> Iterator[Example]:
-    """Yield examples of a stored *rule* for a criterion of so many standard *points*."""
+    """Yield what each of the `CASES` earns under a *rule*, in a made-up criterion of so many standard *points*."""
     for better, unit, target, results in CASES:
         measure = cr.Measure("x", "percent" if unit == "%" else "number", low=0, high=1_000, decimals=2)
         indicator = model.Indicator("x", better)

@@ -1,4 +1,7 @@
-"""Whose results count for a leader, or for a body with units under it."""
+"""The form that lists the *staff* of a superior: those whose results count for a leader, or for a body above units.
+
+That works by a link whose source is the year itself (an *own source*). Its `match` lists the staff of each superior.
+"""
 
 from __future__ import annotations
 
@@ -30,17 +33,18 @@ class StaffForm(RegistrationForm):
     intro = _("Kết quả của cấp dưới được tự động tính vào phiếu của cấp trên.")
 
     def add_fields(self) -> None:
-        """Tick the present staff."""
+        """Add a box for each other unit, ticked for the present staff."""
         rules = self.draft.rules
         if not counts_staff(rules):
             raise Http404
         superior = self.registration
         self.title = f"{_('Cấp dưới')}: {spoken(superior.title)}"
         self.links = rules.definition("links")
-        if not rules.own_sources:
+        if not rules.own_sources:  # a year of Decree 335 gets its link now: it counts the staff below 50 points
             self.links.setdefault("sources", {})[STAFF] = {"path": "."}
             self.links.setdefault("figures", {})["failing"] = dict(FAILING)
-        self.match = self.links["sources"][next(iter(rules.own_sources), STAFF)].setdefault("match", {})
+        source = next(iter(rules.own_sources), STAFF)
+        self.match = self.links["sources"][source].setdefault("match", {})
         staff = as_list(self.match.get(superior.unit))
         self.others = [other.unit for other in rules.bloc.registrations if other.unit != superior.unit]
         for unit in self.others:

@@ -18,7 +18,8 @@ AMOUNTS = ("money", "number", "km2", "min", "hour", "day")  # counts always add 
 
 
 def sum_fields(bloc: cr.Bloc, written: Mapping[str, Any], criterion_id: str) -> dict[str, forms.Field]:
-    """Return a field for each amount that the *written* covenant declares and the criterion scores."""
+    """Return a field `merge:MEASURE` for each amount that the criterion scores, in the *written* covenant's values."""
+    # The lines are those of the criterion, and for a slot those of what each unit registered in it.
     holders: list[Any] = [criterion for criterion in bloc.covenant.criteria if criterion.id == criterion_id]
     holders += [unit.slots[criterion_id] for unit in bloc.registrations if criterion_id in unit.slots]
     scored = {name for holder in holders for line in holder.lines for name in line.measures}

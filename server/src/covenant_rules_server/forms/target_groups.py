@@ -1,4 +1,11 @@
-"""Which assigned targets share a rule. Nothing stores that: it is seen from their settings."""
+"""Which assigned targets share a rule. Nothing stores that: it is seen from their settings.
+
+An *assigned target* is a criterion with one indicator for all units, and a level for each. Its *rule* says what a
+miss earns (`below`), and the bonus for exceeding it. The bonus has two *amounts*: `each` for a step, and `most` in all.
+An office may state them in per cent of the standard points although they are stored in points, so the library works
+out the *stated* amounts: 1 point of 50 and 0.6 of 30 are both 2 %.
+A *row* is a criterion on the page of the shared rule. It is *waiting* while its target is only proposed by an import.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +18,7 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.forms.assigned_target import Assigned, in_force, proposed
+from covenant_rules_server.forms.assigned_target import AssignedTarget, proposed_target, target_in_force
 from covenant_rules_server.forms.drafts import outline, vietnamese
 from covenant_rules_server.forms.fields import THOUSANDS, stored_number
 from covenant_rules_server.forms.open_rows import reworded_criteria
@@ -21,7 +28,7 @@ from covenant_rules_server.wording import printed_number
 
 AMOUNTS = ("each", "most")  # in points, or in per cent of a row's points
 USUAL_STEP = {"per": "1", "steps_of": "part"}
-OTHER_KINDS = ("criteria", "use", "registered", "like")
+OTHER_KINDS = ("criteria", "use", "registered", "like")  # a heading, a ready criterion, a slot, a copy of another
 
 
 @frozen(eq=False)
@@ -29,7 +36,7 @@ class TargetRow:
     """A written criterion that is an assigned target, *is_waiting* to become one, or could be made one."""
 
     node: dict[str, Any]
-    known: Assigned
+    target: AssignedTarget
     is_waiting: bool = False
 
     @property
@@ -40,7 +47,7 @@ class TargetRow:
     @property
     def title(self) -> str:
         """Its number and title."""
-        return f"{printed_number(self.id)} {vietnamese(self.node.get('title') or self.known.name)}".strip()
+        return f"{printed_number(self.id)} {vietnamese(self.node.get('title') or self.target.name)}".strip()
 
     @property
     def points(self) -> Fraction:
@@ -54,8 +61,8 @@ class TargetRow:
 
     @property
     def amounts(self) -> dict[str, str]:
-        """Those of its bonus, as they are stored."""
-        return {name: self.known.rule[name] for name in AMOUNTS if name in self.known.rule}
+        """The amounts of its bonus as they are stored, such as `{"each": "1", "most": "3"}`."""
+        return {name: self.target.rule[name] for name in AMOUNTS if name in self.target.rule}
 
     @property
     def has_percent(self) -> bool:
@@ -76,33 +83,38 @@ def target_rows(covenant: Mapping[str, Any]) -> Iterator[TargetRow]:
     for node, _siblings in outline(covenant["contents"]):
         if not node.keys().isdisjoint(OTHER_KINDS) or node["points"] == "0":
             continue
-        if known := proposed(node):
-            yield TargetRow(node, known, is_waiting=True)
-        elif known := in_force(covenant, node):
-            left_to_units = [name for name, value in known.rule.items() if value == LEFT_TO_UNITS]
-            if left_to_units == ["target"] and "against" not in known.rule:
-                yield TargetRow(node, known)
-        elif "indicator" not in node:
-            yield TargetRow(node, Assigned(vietnamese(node["title"])))
+        if target := proposed_target(node):
+            yield TargetRow(node, target, is_waiting=True)
+        elif target := target_in_force(covenant, node):
+            # The page has no field for `against`, nor for a setting besides the target that each unit gives.
+            left_to_units = [name for name, value in target.rule.items() if value == LEFT_TO_UNITS]
+            if left_to_units == ["target"] and "against" not in target.rule:
+                yield TargetRow(node, target)
+        elif "indicator" not in node:  # an ordinary criterion, which the head may turn into an assigned target
+            yield TargetRow(node, AssignedTarget(vietnamese(node["title"])))
 
 
 def groups_of(rows: Sequence[TargetRow]) -> list[Group]:
-    """Return the groups among *rows*: first those with a waiting row, then the largest."""
-    rules = {row: _whole_rule(row, amounts) for row, amounts in _stated_bonuses(rows).items()}
-    members: dict[frozenset[tuple[str, str]], list[TargetRow]] = {}
-    unstated: dict[str, list[TargetRow]] = {}
+    """Return the groups of rows with the same rule: first those with a waiting row, then the largest.
+
+    A waiting row without a rule joins the commonest rule among the rows with its wording. If there is none, it forms
+    a group with the other such rows of that wording.
+    """
+    rules = {row: _comparable_rule(row, amounts) for row, amounts in _stated_bonuses(rows).items()}
+    rows_by_rule: dict[frozenset[tuple[str, str]], list[TargetRow]] = {}
+    waiting_by_wording: dict[str, list[TargetRow]] = {}
     for row in rows:
         if row in rules:
-            members.setdefault(rules[row], []).append(row)
+            rows_by_rule.setdefault(rules[row], []).append(row)
         elif row.is_waiting:
-            # Its paragraph may already have been stated for other rows.
-            stated = Counter(rule for other, rule in rules.items() if other.wording == row.wording)
-            if row.wording and stated:
-                members.setdefault(stated.most_common(1)[0][0], []).append(row)
+            rules_of_wording = Counter(rule for other, rule in rules.items() if other.wording == row.wording)
+            if row.wording and rules_of_wording:
+                commonest, _count = rules_of_wording.most_common(1)[0]
+                rows_by_rule.setdefault(commonest, []).append(row)
             else:
-                unstated.setdefault(row.wording, []).append(row)
-    groups = [Group(waiting, {}) for waiting in unstated.values()]
-    groups += [Group(followers, dict(rule)) for rule, followers in members.items()]
+                waiting_by_wording.setdefault(row.wording, []).append(row)
+    groups = [Group(waiting, {}) for waiting in waiting_by_wording.values()]
+    groups += [Group(members, dict(rule)) for rule, members in rows_by_rule.items()]
     return sorted(groups, key=lambda group: (not any(row.is_waiting for row in group.rows), -len(group.rows)))
 
 
@@ -110,26 +122,31 @@ def reworded_targets(draft: Draft) -> list[str]:
     """Return the ids of the targets for which an uploaded table has other words, if there are several."""
     reworded = reworded_criteria(draft)
     rows = target_rows(draft.rules.definition("covenant")) if reworded else ()
-    ids = [row.id for row in rows if row.id in reworded and row.known.measure]
+    ids = [row.id for row in rows if row.id in reworded and row.target.measure]
     return ids if len(ids) > 1 else []
 
 
 def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]) -> list[str]:
-    """Let a per cent that is stored as points follow the new points of its row; return what the head is told.
+    """Let bonuses that were stated in per cent but stored in points follow new standard points; return the notices.
+
+    A bonus of 1 that stands for 2 % of 50 becomes 1.2 when the row gets 60 points.
 
     Args:
         old: the covenant before the edit.
-        edited: the written criteria after it, by their old ids.
+        edited: the criteria after it, by their old ids. They are changed in place.
     """
     notices = []
-    for row, amounts in _stated_bonuses(list(target_rows(old))).items():
-        if row.id not in edited or row.is_waiting or not row.amounts or row.has_percent:
+    for row, stated in _stated_bonuses(list(target_rows(old))).items():
+        has_bonus_in_points = row.amounts and not row.has_percent
+        if row.id not in edited or row.is_waiting or not has_bonus_in_points:
             continue
-        after = TargetRow(edited[row.id], row.known)
-        if after.points == row.points or after.node["with"] != row.known.rule:
+        after = TargetRow(edited[row.id], row.target)
+        only_points_changed = after.points != row.points and after.node["with"] == row.target.rule
+        if not only_points_changed:
             continue
-        percents = {name: amount for name, amount in amounts.items() if amount.endswith("%")}
-        if amounts.keys() != row.amounts.keys() or not after.points:
+        percents = {name: amount for name, amount in stated.items() if amount.endswith("%")}
+        is_unclear = stated.keys() != row.amounts.keys()  # nothing shows whether points or a per cent were meant
+        if is_unclear or not after.points:  # the bonus stays, and the head is told so
             message = _(
                 "{}: điểm chuẩn đã đổi, còn số điểm thưởng vẫn như cũ. "
                 "Nếu thưởng theo phần trăm điểm chuẩn, hãy ghi lại mức ấy ở “Quy tắc chung của các chỉ tiêu”."
@@ -144,24 +161,26 @@ def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]
 
 
 def _stated_bonuses(rows: Sequence[TargetRow]) -> dict[TargetRow, dict[str, str]]:
-    ruled = [row for row in rows if row.known.rule]
-    stated = cr.stated_bonuses({**row.node, "with": row.known.rule} for row in ruled)
-    return dict(zip(ruled, stated, strict=True))
+    """Return the stated amounts of each row that has a rule, such as `{"each": "2%", "most": "3"}`."""
+    rows_with_rule = [row for row in rows if row.target.rule]
+    stated = cr.stated_bonuses({**row.node, "with": row.target.rule} for row in rows_with_rule)
+    return dict(zip(rows_with_rule, stated, strict=True))
 
 
-def _whole_rule(row: TargetRow, amounts: Mapping[str, str]) -> frozenset[tuple[str, str]]:
-    """Return the settings of a row with its stated *amounts*, so that equal rules are equal values."""
-    rule = {"below": "nothing", **row.known.rule, **amounts}
-    if "each" in rule:
+def _comparable_rule(row: TargetRow, amounts: Mapping[str, str]) -> frozenset[tuple[str, str]]:
+    """Return a row's settings with its stated *amounts*, equal for equal rules whether or not they write defaults."""
+    rule = {"below": "nothing", **row.target.rule, **amounts}
+    if "each" in rule:  # it has a bonus
         rule = USUAL_STEP | rule
-    if rule.get("counted") == "points":
+    if rule.get("counted") == "points":  # the default
         del rule["counted"]
     return frozenset(rule.items())
 
 
 def _in_points(percent: str, points: Fraction) -> str:
+    """Return a per cent of *points* as a covenant writes it: `2%` of 60 is `1.2`."""
     number = points * Fraction(percent.removesuffix("%")) / 100
     decimal = stored_number(number)
-    if Fraction(decimal) != number:
+    if Fraction(decimal) != number:  # no decimal is exact, so it stays a fraction such as `2/3`
         return str(number)
     return f"{decimal}0" if THOUSANDS.fullmatch(decimal) else decimal  # `1.125` could be read as 1125

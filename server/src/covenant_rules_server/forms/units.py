@@ -1,4 +1,8 @@
-"""The units of a year: paste new ones, and correct or remove one."""
+"""The forms for the units of a year: paste new ones, and correct or remove one.
+
+A unit's *entry* is its dict in the registrations. A *post* says which parts of the covenant apply to a unit or person,
+and a *profile* is a sector's ready set of targets, which fills a unit's slots.
+"""
 
 from __future__ import annotations
 
@@ -77,24 +81,18 @@ class RegistrationForm(DraftForm):
         super().__init__(data, files, draft)
 
     def with_units(self, units: list[dict[str, Any]], **parts: Any) -> Draft:
-        """Return the draft with these entries of units, and without what facts and links say of the others."""
-        gone = self.entries.keys() - {entry["unit"] for entry in units}
+        """Return the draft with just these entries of *units*; facts, links and cross-scores forget the others."""
+        removed = self.entries.keys() - {entry["unit"] for entry in units}
         awards = self.draft.rules.definition("awards")
-        if gone and awards.get("facts"):
-            awards["facts"] = rename_units(awards["facts"], lambda unit: None if unit in gone else unit)
-        links = self.draft.rules.definition("links")
-        for name, source in links.get("sources", {}).items():
-            match = {unit: others for unit, others in source.get("match", {}).items() if unit not in gone}
-            if gone and name in self.draft.rules.own_sources:
-                match = {
-                    unit: [other for other in as_list(staff) if other not in gone] for unit, staff in match.items()
-                }
-            put(source, "match", match)
+        if removed and awards.get("facts"):
+            awards["facts"] = rename_units(awards["facts"], lambda unit: None if unit in removed else unit)
+        links = _links_without(self.draft.rules, removed)
         registrations = {**self.registrations, "units": units} if units else {}
         covenant = parts.get("covenant") or self.draft.rules.definition("covenant")
-        parts["covenant"] = _without_jurors(covenant, gone)
+        parts["covenant"] = _without_jurors(covenant, removed)
         edited = self.with_parts(registrations=registrations, awards=awards, links=links, **parts)
-        if any(registration.unit in gone for registration in edited.rules.bloc.registrations):
+        # A unit that is still there without an entry comes from a linked bloc, and cannot be removed here.
+        if any(registration.unit in removed for registration in edited.rules.bloc.registrations):
             raise forms.ValidationError(_("Đơn vị này đến từ một khối khác: hãy ghi lý do không xếp hạng."))
         return edited
 
@@ -119,7 +117,7 @@ class UnitForm(RegistrationForm):
         self.fields.update(_profile_field(self.draft.rules, self.entry.get("profile")))
         if posts := _posts(self.draft.rules):
             periods = {str(period.id): spoken(period.title) for period in self.draft.rules.bloc.covenant.periods}
-            for period, title in (periods or {"": ""}).items():
+            for period, title in (periods or {"": ""}).items():  # without periods, one field `post:` is for the year
                 self.fields[f"post:{period}"] = forms.ChoiceField(
                     label=f"{_('Vị trí')} {title}",
                     choices=posts,
@@ -139,26 +137,46 @@ class UnitForm(RegistrationForm):
             changes["title"] = retitled(entry["title"], typed["name"])
         if {"first", "last"} & set(self.changed_data):
             changes["active"] = {key: day for key, day in (("from", typed["first"]), ("to", typed["last"])) if day}
-        if "because" in self.changed_data:
+        if "because" in self.changed_data:  # a reason makes the unit unranked, and clearing it ranks the unit again
             changes |= {"ranked": "false" if typed["because"] else "", "because": typed["because"]}
         if any(name.startswith("post:") for name in self.changed_data):
-            posts = {name[len("post:") :]: post for name, post in typed.items() if name.startswith("post:") and post}
-            changes["post"] = posts.get("", posts)
+            changes["post"] = self._typed_post()
         if "profile" in self.changed_data:
             changes["profile"] = typed["profile"]
         for key, value in changes.items():
             put(entry, key, value)
         return self.with_parts(registrations=self.registrations)
 
+    def _typed_post(self) -> str | dict[str, str]:
+        """Return the post for the whole year, or the posts by period if the year has periods."""
+        by_period: dict[str, str] = {
+            name.removeprefix("post:"): post
+            for name, post in self.cleaned_data.items()
+            if name.startswith("post:") and post
+        }
+        return by_period.get("", by_period)
 
-def _without_jurors(covenant: dict[str, Any], gone: Container[str]) -> dict[str, Any]:
-    """Return a covenant without the marks of units that left, so that the mean is taken of the others."""
+
+def _links_without(rules: Rules, removed: set[str]) -> dict[str, Any]:
+    """Return the links without the *removed* units in any source's `match`, which pairs units here with units there."""
+    links = rules.definition("links")
+    for name, source in links.get("sources", {}).items():
+        match = {unit: others for unit, others in source.get("match", {}).items() if unit not in removed}
+        if removed and name in rules.own_sources:  # the source is this year, so they also leave each superior's staff
+            match = {unit: [other for other in as_list(staff) if other not in removed] for unit, staff in match.items()}
+        put(source, "match", match)
+    return links
+
+
+def _without_jurors(covenant: dict[str, Any], removed: Container[str]) -> dict[str, Any]:
+    """Return a covenant without the marks that the *removed* units gave, so that the mean is taken of the others."""
     measures = covenant.get("measures") or {}
-    marks = [name for name, measure in measures.items() if measure.get("juror") in gone]
+    marks = [name for name, measure in measures.items() if measure.get("juror") in removed]
     for name in marks:
         del measures[name]
 
     def strip(value: Any, *, is_source: bool) -> Any:
+        """Copy *value* without those marks in any list under a key `from`, such as `{"actual": {"mean": [...]}}`."""
         if isinstance(value, dict):
             return {key: strip(member, is_source=is_source or key == "from") for key, member in value.items()}
         if isinstance(value, list):
@@ -169,7 +187,7 @@ def _without_jurors(covenant: dict[str, Any], gone: Container[str]) -> dict[str,
 
 
 def _profile_field(rules: Rules, stored: str | None) -> dict[str, forms.Field]:
-    """Return the list of the installed sectors' ready targets that fit the covenant, if any do."""
+    """Return the field `profile` by its name, or nothing if the covenant has no slots or no profile fits them."""
     covenant = rules.bloc.covenant
     slots = sum(bool(criterion.slot) for criterion in covenant.criteria)
     if not slots:
@@ -177,7 +195,8 @@ def _profile_field(rules: Rules, stored: str | None) -> dict[str, forms.Field]:
     titles = {}
     for sector in cr.Registry.discover().sectors.values():
         for profile in sector.profiles.values():
-            name = stored if stored == profile.id else f"{sector.id}.{profile.id}"
+            name = stored if stored == profile.id else f"{sector.id}.{profile.id}"  # a file may omit the sector
+            # Offer the stored one, and each that has room in the slots and has not expired before this year.
             if name == stored or (len(profile.slots) <= slots and not covenant.year.after(profile.until)):
                 titles[name] = spoken(profile.title)
     if not titles:

@@ -1,4 +1,9 @@
-"""A year from uploaded files: a scoring table of Word or Excel, a `covenant.xlsx`, or the YAML files."""
+"""A year from uploaded files: a scoring table of Word or Excel, a `covenant.xlsx`, or the YAML files.
+
+The *parts* of a year are its `covenant`, `registrations`, `awards` and so on. A scoring table is an office's own
+document, from which the library imports only a covenant, with the row numbers as ids. An *open row* is a row of it
+about which the import has questions for the head. A *workbook* is the library's own `covenant.xlsx`.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,7 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import DraftForm, outline
 from covenant_rules_server.forms.kept_contents import keep_content_settings
-from covenant_rules_server.forms.kept_criteria import keep_criteria
+from covenant_rules_server.forms.kept_criteria import Kept, keep_criteria
 from covenant_rules_server.forms.open_rows import NEW_WORDS
 from covenant_rules_server.forms.target_groups import rescale_bonuses, reworded_targets
 from covenant_rules_server.services.editions import Draft
@@ -64,16 +69,19 @@ class TableFields(forms.Form):
         return [field for field in super().visible_fields() if field.name not in SELDOM]
 
     def seldom_fields(self) -> list[forms.BoundField]:
-        """Return the others, which the page collapses."""
+        """Return the fields that few tables need, which the page collapses."""
         return [self[name] for name in SELDOM]
 
     def cell_warnings(self, rules: Rules) -> list[cr.Diagnostic]:
-        """Return the warnings about an uploaded workbook that its *rules* do not repeat, since they are only texts."""
+        """Return the warnings that only the uploaded workbook gave, and that the *rules* stored from it do not."""
         lasting = {warning.code for warning in rules.bloc.warnings}
         return [warning for warning in self.workbook_warnings if warning.code not in lasting]
 
     def read_parts(self, identity: dict[str, Any]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
-        """Return the uploaded parts, and the rows that an imported table leaves open; it gets this *identity*."""
+        """Return the uploaded parts by name, and the open rows if the covenant came as a scoring table.
+
+        *identity* has the keys of a covenant that no table states, such as its title and year.
+        """
         parts = {part: self.cleaned_data[part].read() for part in PARTS if self.cleaned_data.get(part)}
         name = self.cleaned_data["covenant"].name if "covenant" in parts else ""
         suffix = PurePath(name).suffix.lower()
@@ -82,14 +90,21 @@ class TableFields(forms.Form):
         if suffix == ".xlsx" and (workbook := _load_workbook(parts["covenant"])) is not None:
             self.workbook_warnings = workbook.warnings
             del parts["covenant"]
-            return _workbook_parts(workbook) | parts, []
+            return _workbook_parts(workbook) | parts, []  # a YAML file sent with it replaces the workbook's part
+        covenant, open_rows = self._import_table(parts["covenant"], name, identity)
+        return {**parts, "covenant": covenant}, open_rows
+
+    def _import_table(
+        self, data: bytes, name: str, identity: dict[str, Any]
+    ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
+        """Return the covenant that a scoring table states, with the keys of *identity* added, and its open rows."""
         tables = [int(number) for number in self.cleaned_data["tables"].replace(",", " ").split()]
         columns = cr.TableColumns(
             text=self.cleaned_data["text_column"] or 0, points=self.cleaned_data["points_column"] or 0
         )
-        imported = cr.import_table(
-            parts["covenant"], name=name, tables=tables, columns=columns, rules=not self.cleaned_data["entered"]
-        )
+        reads_rules = not self.cleaned_data["entered"]  # else units type in their points for every criterion
+        imported = cr.import_table(data, name=name, tables=tables, columns=columns, rules=reads_rules)
+        # A warning that belongs to no row becomes an open row under the name of the file.
         open_rows = [
             {"row": "", "title": name, "questions": [warning.to_dict()["message"]]}
             for warning in imported.diagnostics
@@ -101,9 +116,10 @@ class TableFields(forms.Form):
             if content["title"] == covenant["title"]:  # a table without sections is named after its file
                 content["title"] = {"vi": "Các tiêu chí", "en": "Criteria"}
         covenant |= identity
-        if not covenant.get("scale") and imported.perfect_total:  # a province compares shares of it
+        # A table may print no total, but a province needs one to compare blocs by their shares of it.
+        if not covenant.get("scale") and imported.perfect_total:
             covenant["scale"] = imported.perfect_total
-        return {**parts, "covenant": covenant}, open_rows
+        return covenant, open_rows
 
 
 class UploadForm(TableFields, DraftForm):
@@ -117,13 +133,14 @@ class UploadForm(TableFields, DraftForm):
         self.fields["covenant"].required = False
 
     def edit(self) -> Draft:
-        """Read the files."""
+        """Return the draft with the uploaded parts. A new covenant also replaces the open rows."""
         covenant = self.draft.rules.definition("covenant")
         parts, open_rows = self.read_parts({key: covenant[key] for key in KEPT_KEYS if key in covenant})
-        if isinstance(parts.get("covenant"), dict):
+        is_scoring_table = isinstance(parts.get("covenant"), dict)  # YAML and workbooks give texts
+        if is_scoring_table:
             return self._with_table(parts, open_rows)
         edited = self.with_parts(**parts)
-        self.assumed += self.cell_warnings(edited.rules)
+        self.warnings += self.cell_warnings(edited.rules)
         if "registrations" in parts:
             edited = self._with_targets_kept(parts, edited)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
@@ -133,49 +150,56 @@ class UploadForm(TableFields, DraftForm):
         old = self.draft.rules
         new = edited.rules
         kept = with_targets_kept(old, new, Renames().between(old, new), unit_partners(old, new))
-        if kept is new:
+        if kept is new:  # no target had to be added
             return edited
-        # From the start again, since the links of a unit's own indicators went with these.
+        # Redo the edit from the old draft: *edited* lost the links of the units' own indicators with those targets.
         return self.with_parts(**parts | {"registrations": kept.definition("registrations")})
 
     def _with_table(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
-        """Return the draft with an imported table. What no table says follows its criteria to their new numbers."""
+        """Return the draft with an imported table. Targets and unstated settings follow their criteria to new ids."""
         kept = keep_criteria(self.draft.rules, parts["covenant"])
         old = self.draft.rules.definition("covenant")
         nodes = {node["id"]: node for node, _siblings in outline(parts["covenant"]["contents"])}
         self.notices += rescale_bonuses(old, {old_id: nodes[new_id] for old_id, new_id in kept.new_ids.items()})
         self.notices += keep_content_settings(old, parts["covenant"])
-        sure = {old_id: new_id for old_id, new_id in kept.new_ids.items() if old_id not in kept.unsure}
-        edited = self.with_covenant(moved=sure, **parts)
+        # Registered targets move at once only where the title shows the new id, and not just the order of namesakes.
+        certain_ids = {old_id: new_id for old_id, new_id in kept.new_ids.items() if old_id not in kept.unsure}
+        edited = self.with_covenant(moved=certain_ids, **parts)
         if kept.unsure or "registrations" in parts:  # a copied row has no target yet, so its original keeps them
             edited = self._with_targets_kept(edited.rules.texts, edited)
-        open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
         self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]
+        return self._with_open_rows(edited, open_rows, kept)
+
+    def _with_open_rows(self, edited: Draft, open_rows: list[dict[str, Any]], kept: Kept) -> Draft:
+        """Return the *edited* draft with the table's open rows, and add notices about reworded criteria.
+
+        A criterion that kept its old rule needs none of the import's questions. It gets one open row if the table
+        now words it differently.
+        """
+        open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
         for criterion, title in kept.reworded.items():
             open_rows.append({"row": "", "title": title, "questions": [NEW_WORDS], "criterion": criterion})
         edited = evolve(edited, open_rows=open_rows)
-        told_once = reworded_targets(edited)
+        reported_together = reworded_targets(edited)  # the next page has one notice for all of these
         for criterion, title in kept.reworded.items():
-            if criterion not in told_once:
+            if criterion not in reported_together:
                 self.notices.append(f"{title}: {open_question(NEW_WORDS)}")
         return edited
 
 
 def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
-    """Yield each row with a question, and the criterion or heading under which it stands in the table."""
-    remaining = [node for node, _siblings in outline(imported.definition()["contents"])]
+    """Yield an open row for each row of the table with a question, with the id of the criterion that it belongs to.
+
+    That is the last heading or criterion at or above the row. `marks` lists the criteria that it keeps unconfirmed.
+    """
+    unmatched = [node for node, _siblings in outline(imported.definition()["contents"])]
     owner = None
     for row in imported.rows:
-        if row.role in ("heading", "criterion", "entered"):
-            namesakes = [node for node in remaining if node["title"] == row.title]
-            if not namesakes and row.role == "heading":  # the draft may have joined it with the next one
-                namesakes = [node for node in remaining if node["title"].startswith(row.title)]
-            owner = next((node for node in namesakes if ("criteria" in node) == (row.role == "heading")), None)
-            if owner:
-                remaining.remove(owner)
+        if row.role in ("heading", "criterion", "entered"):  # a row that became a node of the covenant
+            owner = _pop_node(unmatched, row.title, is_heading=row.role == "heading")
         if row.questions:
             criterion = owner["id"] if owner and row.role != "total" else ""
-            if row.role in ("note", "unused", "detail") and len(row.marks) == 1:
+            if row.role in ("note", "unused", "detail") and len(row.marks) == 1:  # a remark on just one criterion
                 (criterion,) = row.marks
             yield {
                 "row": row.row,
@@ -186,17 +210,33 @@ def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
             }
 
 
+def _pop_node(nodes: list[dict[str, Any]], title: str, *, is_heading: bool) -> dict[str, Any] | None:
+    """Remove and return the first heading, or the first criterion, with this *title*; None if *nodes* has none."""
+    namesakes = [node for node in nodes if node["title"] == title]
+    if not namesakes and is_heading:  # the import may have joined it with the next heading
+        namesakes = [node for node in nodes if node["title"].startswith(title)]
+    for node in namesakes:
+        if ("criteria" in node) == is_heading:
+            nodes.remove(node)
+            return node
+    return None
+
+
 def _workbook_parts(workbook: cr.Bloc) -> dict[str, str]:
-    """Return the texts of a workbook. It has one list of measures, so those of units' own targets are put back."""
+    """Return the YAML text of each part of a workbook.
+
+    A workbook lists all measures in the covenant. Those that only serve a target which a unit typed for itself are
+    moved back to the registrations.
+    """
     texts = {part: workbook.texts[f"{part}.yaml"] for part in PARTS if f"{part}.yaml" in workbook.texts}
     definition = cr.definition(workbook)
     measures = definition["covenant"].get("measures") or {}
-    scored = {name for line in workbook.covenant.lines for name in line.measures}
-    typed = {name for registration in workbook.registrations for name in indicators(registration)} - scored
-    own = {name: measures.pop(name) for name in list(measures) if name in typed}
-    if not own:
+    of_covenant = {name for line in workbook.covenant.lines for name in line.measures}
+    of_units = {name for registration in workbook.registrations for name in indicators(registration)} - of_covenant
+    moved = {name: measures.pop(name) for name in list(measures) if name in of_units}
+    if not moved:
         return texts
-    definition["registrations"]["measures"] = (definition["registrations"].get("measures") or {}) | own
+    definition["registrations"]["measures"] = (definition["registrations"].get("measures") or {}) | moved
     rules = load_rules({part: definition[part] for part in ("covenant", "registrations")}, {})
     return texts | {part: text for part, text in rules.texts.items() if text}
 

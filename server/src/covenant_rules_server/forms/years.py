@@ -13,6 +13,7 @@ from covenant_rules_server.forms.fields import DayInput, ValueField, choices_of
 from covenant_rules_server.models import Audience, Round, Year
 from covenant_rules_server.state.log import KINDS
 
+# What the papers say of the office. A name with a dot is nested in `Year.office`: `{"signer": {"name": ...}}`.
 OFFICE = {
     "parent": _("Cơ quan cấp trên"),
     "name": _("Cơ quan ban hành văn bản"),
@@ -49,13 +50,14 @@ class YearForm(ChangesOnlyForm):
 
     def __init__(self, data: Any, year: Year, missing_rounds: list[Round.Kind]) -> None:
         super().__init__(data, instance=year)
+        # Who sees what is published: the two usual audiences, and the stored one if it is another.
         audiences = dict.fromkeys((Audience.MEMBERS, Audience.SUMMARY, Audience(year.audience)))
         self.fields["audience"] = forms.ChoiceField(
             label=self.fields["audience"].label, choices=[(audience.value, audience.label) for audience in audiences]
         )
         for kind in missing_rounds:
             self.fields[f"add-{kind}"] = forms.BooleanField(label=_("Thêm đợt: {}").format(kind.label), required=False)
-        for name, label in OFFICE.items():
+        for name, label in OFFICE.items():  # `signer.name` is stored as `office["signer"]["name"]`
             person, _dot, key = name.rpartition(".")
             stored = year.office.get(person, {}) if person else year.office
             self.fields[name] = ValueField(label=label, initial=stored.get(key), max_length=200)
@@ -66,7 +68,7 @@ class YearForm(ChangesOnlyForm):
         return [kind for kind in Round.Kind if self.cleaned_data.get(f"add-{kind}")]
 
     def changed_year(self) -> Year:
-        """Return the year, not yet saved."""
+        """Return the year with the typed settings, not yet saved. `signer.name` goes to `office["signer"]["name"]`."""
         year: Year = self.save(commit=False)
         year.office = {}
         for name in OFFICE:
@@ -87,7 +89,7 @@ class RoundForm(ChangesOnlyForm):
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        if self.instance.is_removable and not self.instance.period:
+        if self.instance.is_removable and not self.instance.period:  # the round of a month or quarter stays
             self.fields["remove"] = forms.BooleanField(label=_("Bỏ đợt này"), required=False)
         self.remember_shown_values()
 
@@ -115,7 +117,7 @@ class LogFilterForm(forms.Form):
 
 
 def changes_of(form: forms.BaseForm) -> str:
-    """Return what a valid form changed, for the log."""
+    """Return what a valid form changed, for the log: “LABEL: new value” for each field, with choices in words."""
     parts = []
     for name in form.changed_data:
         field = form.fields[name]

@@ -1,4 +1,9 @@
-"""Setting a year up: its criteria, units, awards, rounds, and the review of changes."""
+"""The pages on which the head sets a year up: its criteria, units, awards and rounds, and the review of changes.
+
+The head edits a *draft* of the year's rules. While nothing depends on those yet, a saved draft comes into force at
+once. Later it waits as a *proposal*, until the head has reviewed its effects. *Open rows* are the rows of an imported
+table about which the import has questions.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain, explain_cause
-from covenant_rules_server.forms.assigned_target import proposed
+from covenant_rules_server.forms.assigned_target import proposed_target
 from covenant_rules_server.forms.drafts import OUTDATED, DraftForm, RenamesForm, outline
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
@@ -50,6 +55,7 @@ def setup(request: Request) -> HttpResponse:
     draft = editions.draft_of(year)
     bloc = draft.rules.bloc
     nodes = [node for node, _siblings in outline(draft.rules.definition("covenant")["contents"])]
+    # Whether a result that the year takes from elsewhere has been published again.
     has_newer = draft.rules.sources and newer_publications(year, draft.rules, linkable_publications(request.user, year))
     context = {
         "draft": draft,
@@ -57,8 +63,9 @@ def setup(request: Request) -> HttpResponse:
         "failures": failures(draft.rules, for_head=True),
         "has_newer": has_newer,
         "total": sum(content.points for content in bloc.covenant.contents),
+        # Each with the ids of its criteria, for the links to their pages.
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
-        "waiting_targets": [node["id"] for node in nodes if proposed(node)],
+        "waiting_targets": [node["id"] for node in nodes if proposed_target(node)],
         "reworded_targets": reworded_targets(draft),
         "warnings": list(_linked_warnings(draft.rules)),
         "remarks": [explain_cause(warning, draft.rules.names) for warning in bloc.warnings if warning.code in REMARKS],
@@ -70,15 +77,16 @@ def setup(request: Request) -> HttpResponse:
 
 @for_head
 def edit(request: Request, form_class: Callable[..., DraftForm], **subject: object) -> HttpResponse:
-    """Change the draft with one of the forms for that."""
+    """Show or save one of the forms that edit the draft. *subject* goes to the form, such as a criterion's `name`."""
     year = request.round.year
     form = form_class(posted(request), request.FILES or None, editions.draft_of(year), **subject)
-    if form.has_error(NON_FIELD_ERRORS, OUTDATED):  # its fields may belong to other rows by now
+    # The draft was edited since the page was opened. Its fields may belong to other rows now, so it is not shown again.
+    if form.has_error(NON_FIELD_ERRORS, OUTDATED):
         return error_response(request, HTTPStatus.OK, str(form.non_field_errors()[0]), back=request.get_full_path())
     if form.is_valid():
         with shown_as_message(request):
             is_in_force = editions.propose(actor(request), year, form.edited)
-            messages.warning(request, explain(form.assumed, located=form.locates_errors))
+            messages.warning(request, explain(form.warnings, located=form.locates_errors))
             messages.warning(request, "\n".join(form.notices))
             if not is_in_force:
                 messages.success(request, _("Đã lưu bản sửa; chưa áp dụng."))
@@ -111,7 +119,7 @@ def new_link(request: Request) -> HttpResponseBase:
 
 @for_head
 def changes(request: Request) -> HttpResponse:
-    """Show how the proposal differs and what it would do, ask what was renamed, and put it into force."""
+    """Show how the proposal differs and what it would do, ask what was renamed, and put it into force or discard it."""
     year = request.round.year
     if "discard" in request.POST:
         editions.discard(actor(request), year)
@@ -120,13 +128,18 @@ def changes(request: Request) -> HttpResponse:
         return redirect("setup", request.round.pk)
     current = Snapshot.of(request.round).rules_with_facts
     form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
-    context: dict[str, Any] = {"form": form, "rules": draft.rules, "titles": draft.rules.titles}
-    context["warnings"] = _new_warnings(Snapshot.of(request.round).rules, draft.rules)
-    context["reworded_targets"] = reworded_targets(draft)
-    context["differences"] = differences(Snapshot.of(request.round).rules, draft.rules)
-    if form.is_valid():
+    context: dict[str, Any] = {
+        "form": form,
+        "rules": draft.rules,
+        "titles": draft.rules.titles,
+        "warnings": _new_warnings(Snapshot.of(request.round).rules, draft.rules),
+        "reworded_targets": reworded_targets(draft),
+        "differences": differences(Snapshot.of(request.round).rules, draft.rules),
+    }
+    if form.is_valid():  # it is clear what was renamed, by the posted answers or by the suggested ones
         with shown_as_message(request):
             review = editions.review(year, draft, form.renames())
+            # The page posts the digest of the effects that it showed. If they are others now, it shows those first.
             if request.POST.get("reviewed") == review.digest:
                 editions.enact_proposal(actor(request), year, review)
                 messages.success(request, _("Đã áp dụng bản sửa."))
@@ -134,36 +147,39 @@ def changes(request: Request) -> HttpResponse:
             if request.method == "POST":
                 messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
             context["review"] = review
-            violations = review.facts.get("violations") or draft.rules.facts().get("violations")
-            context["drops_violations"] = current.facts().get("violations") and not violations
+            kept_violations = review.facts.get("violations") or draft.rules.facts().get("violations")
+            context["drops_violations"] = current.facts().get("violations") and not kept_violations
             context["levels"] = list(level_changes(current, review.draft.rules, review.renames))
+            # Compare again, now with the recorded facts as they would be carried over.
             context["differences"] = differences(current, draft.rules.with_facts(review.facts))
     return render(request, "changes.html", context)
 
 
 @for_head
 def settings(request: Request) -> HttpResponse:
-    """Change who sees what, the rounds with their dates, and the office."""
+    """Show or save the year's settings: who sees what, the rounds with their dates, and the office."""
     year = request.round.year
     rounds = list(year.rounds.all())
-    present = {round_.kind for round_ in rounds}
-    missing = [kind for kind in possible_rounds(Snapshot.of(request.round).rules) if kind not in present]
-    form = YearForm(posted(request), year, missing)
-    dates = [RoundForm(posted(request), instance=round_, prefix=str(round_.pk)) for round_ in rounds]
-    if not all(part.is_valid() for part in (form, *dates)):
-        return render(request, "settings.html", {"form": form, "dates": dates})
-    changed = [part for part in dates if part.has_changed()]
-    summary = "\n".join([changes_of(form), *(f"{part.instance}: {changes_of(part)}" for part in changed)]).strip()
-    if summary:
-        moved: list[Round] = [part.instance for part in changed]
-        removed = [part.instance for part in changed if part.cleaned_data.get("remove")]
-        years.save_settings(actor(request), form.changed_year(), moved, removed, form.new_rounds(), summary)
+    present_kinds = {round_.kind for round_ in rounds}
+    missing_kinds = [kind for kind in possible_rounds(Snapshot.of(request.round).rules) if kind not in present_kinds]
+    year_form = YearForm(posted(request), year, missing_kinds)
+    round_forms = [RoundForm(posted(request), instance=round_, prefix=str(round_.pk)) for round_ in rounds]
+    if not all(form.is_valid() for form in (year_form, *round_forms)):
+        return render(request, "settings.html", {"form": year_form, "dates": round_forms})
+
+    changed_forms = [form for form in round_forms if form.has_changed()]
+    log_lines = [changes_of(year_form), *(f"{form.instance}: {changes_of(form)}" for form in changed_forms)]
+    summary = "\n".join(log_lines).strip()
+    if summary:  # something was changed
+        changed: list[Round] = [form.instance for form in changed_forms]
+        removed = [form.instance for form in changed_forms if form.cleaned_data.get("remove")]
+        years.save_settings(actor(request), year_form.changed_year(), changed, removed, year_form.new_rounds(), summary)
     messages.success(request, _("Đã lưu."))
-    return redirect("settings", due_round(year).pk)
+    return redirect("settings", due_round(year).pk)  # the round in the address may have just been removed
 
 
 def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
-    """Yield each warning with the criterion that it is about, if there is one."""
+    """Yield the text of each warning that the page lists, with the id of the criterion to link to, or an empty one."""
     for warning in rules.bloc.warnings:
         if warning.code not in (*SHOWN_ELSEWHERE, *REMARKS):
             subject = warning.values.get("node") or warning.values.get("criterion")
@@ -172,8 +188,12 @@ def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
 
 
 def _new_warnings(old: Rules, new: Rules) -> str:
-    known = {warning.message("vi") for warning in old.bloc.warnings}
+    """Return, as lines, what an edit from *old* to *new* rules newly gives cause to warn of.
+
+    That is ids which now stand for something else, the library's new warnings, and ballots sized for the old units.
+    """
+    old_messages = {warning.message("vi") for warning in old.bloc.warnings}
     warnings = [warning for warning in new.bloc.warnings if warning.code not in (*SHOWN_ELSEWHERE, *REMARKS)]
     warnings += outdated_ballots(old, new)
-    told = explain((warning for warning in warnings if warning.message("vi") not in known), names=new.names)
-    return "\n".join([*dict.fromkeys(strayed_references(old, new)), told]).strip()
+    text = explain((warning for warning in warnings if warning.message("vi") not in old_messages), names=new.names)
+    return "\n".join([*dict.fromkeys(strayed_references(old, new)), text]).strip()
