@@ -30,7 +30,7 @@ register.filter(value_text)
 
 @register.filter
 def criterion_id(rules: Rules, number: str) -> str:
-    """Return what a browser knows a criterion by, under any *number*."""
+    """Return the id by which a page's script knows the criterion *number*, and which stays if it is renumbered."""
     return question_id(rules, str(Key(Mark.POINTS, number)))
 
 

@@ -1,4 +1,8 @@
-"""The one question that is put to whoever closes what another role still owes."""
+"""Asking for a second press before a step shuts out work that others still owe, which is its `Debts`.
+
+An example is approving a unit that still lacks its jurors' marks. A post shows where it comes from: a button sends
+`pressed`, a page that has not asked yet has the hidden field `guarded`, and one that has asked has `asked`.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,7 @@ QUESTION = "ask"  # in the address of a page that puts the question
 
 def is_first_press(request: HttpRequest) -> bool:
     """Say whether somebody pressed a button on a page that has not put the question yet."""
+    # The button “approve all appraised” needs its name for that, so it sends `pressed` as its value.
     is_pressed = "pressed" in request.POST or request.POST.get("appraised") == "pressed"
     return is_pressed and "asked" not in request.POST
 

@@ -1,6 +1,11 @@
-"""The marks that one unit gives all others. It sees its own marks only."""
+"""The page on which a unit, as a *juror*, gives its marks to all other units. It sees its own marks only.
+
+Each mark is stored as a figure of the unit that gets it. One account may speak for several jurors.
+"""
 
 from __future__ import annotations
+
+from collections.abc import Iterator
 
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -22,7 +27,7 @@ Refused = dict[tuple[str, str], tuple[Answer, str]]  # what was typed and why it
 
 @in_round(lambda access: bool(access.units))
 def cross_scores(request: Request) -> HttpResponse:
-    """Show or save the marks."""
+    """Show or save the marks. Those that are refused stay on the page, each with its reason."""
     refused: Refused = {}
     if request.method == "POST":
         saved, refused = _save(request, seen_snapshot(request, Snapshot.of(request.round)))
@@ -30,25 +35,9 @@ def cross_scores(request: Request) -> HttpResponse:
             report_saved(request, saved)
             return redirect("cross_scores", request.round.pk)
     snapshot = request.access.view_of(request.round)
-    groups = []
+    groups = []  # for each unit that gets marks: the prefix of its fields, its title and its rows
     for unit in participants(snapshot):
-        rows = []
-        for juror in request.access.units:
-            rights = FormRights.of(snapshot, unit, SELF, juror)
-            for key, question in marks_of(snapshot, unit, juror).items():
-                stored = snapshot.whole.answers(unit).shown(SELF, key)  # its own mark, also on a draft
-                answer, problem = refused.get((unit, key), (stored, ""))
-                if not rights.is_elsewhere(key):
-                    rows.append(
-                        FormRow(
-                            question,
-                            answer,
-                            stored.value,
-                            editable=not rights.lock,
-                            unsaved=bool(problem),
-                            problem=problem,
-                        )
-                    )
+        rows = [row for juror in request.access.units for row in _mark_rows(snapshot, unit, juror, refused)]
         if rows:
             groups.append((f"{unit}/", snapshot.rules.titles[unit], rows))
     errors = [
@@ -61,13 +50,26 @@ def cross_scores(request: Request) -> HttpResponse:
     return render(request, "cross_scores.html", context)
 
 
+def _mark_rows(snapshot: Snapshot, unit: str, juror: str, refused: Refused) -> Iterator[FormRow]:
+    """Yield a row for each mark that *juror* gives *unit* in this round: as it is stored, or as it was *refused*."""
+    rights = FormRights.of(snapshot, unit, SELF, juror)
+    for key, question in marks_of(snapshot, unit, juror).items():
+        # From the unfiltered round, since a juror sees its own mark also on a draft that is hidden from it.
+        stored = snapshot.whole.answers(unit).shown(SELF, key)
+        answer, problem = refused.get((unit, key), (stored, ""))
+        if not rights.is_elsewhere(key):  # else it belongs to another round
+            editable = not rights.lock
+            yield FormRow(question, answer, stored.value, editable=editable, unsaved=bool(problem), problem=problem)
+
+
 def _save(request: Request, seen: Snapshot) -> tuple[int, Refused]:
+    """Save the marks that differ from what the page showed (*seen*); return how many, and the refused ones."""
     saved = 0
     refused: Refused = {}
     for juror in request.access.units:
         for unit in participants(seen):
             form = FiguresForm(request.POST, marks_of(seen, unit, juror), seen.answers(unit), SELF, prefix=f"{unit}/")
-            if form.typed:
+            if form.typed:  # some mark was changed
                 outcome = save_figures(actor(request), seen, unit, SELF, form.changes(), {}, juror)
                 saved += outcome.saved
                 for key, problem in (form.problems() | outcome.problems).items():

@@ -1,4 +1,8 @@
-"""The papers of a round, and its folder."""
+"""Downloads of a round: its *papers*, which are Word and Excel documents such as the minutes, and its folder of files.
+
+An account that *oversees* reads everything of the year, as the head does. A *source* is another year's or bloc's
+published result that this year draws on.
+"""
 
 from __future__ import annotations
 
@@ -36,31 +40,20 @@ TITLES = {
     "tong-hop.docx": _("Bảng tổng hợp các khối đã công bố (Word)"),
     "xep-hang.xlsx": _("Bảng xếp hạng"),
 }
-NAMING_OFFICERS = ("bao-cao-so-ket.docx", "bien-ban.docx")
-PERSONAL_FORMS = ("01", "02")
+NAMING_OFFICERS = ("bao-cao-so-ket.docx", "bien-ban.docx")  # the papers that name the bloc's head and deputies
+PERSONAL_FORMS = ("01", "02")  # the numbers of the forms that each rated person gets
 
 
 @for_members
 def papers(request: Request) -> HttpResponseBase:
-    """List the papers, or give the one that is named. A unit gets only the covenant, a person their own forms."""
+    """List the papers that the reader may have, or give the one that `?name=` asks for."""
     snapshot = request.access.view_of(request.round)
     check_sources(snapshot.rules)
     access = request.access
-    units = snapshot.rules.titles
-    titles: dict[str, object] = {
-        f"mau-{number}-{unit}.docx": _("Mẫu số {}: {}").format(number, spoken(units[unit]))
-        for unit in (units if access.oversees else (*access.units, *sorted(access.assigned)))
-        for number in PERSONAL_FORMS
-    }
-    if not request.round.year.rates_persons:
-        titles[COVENANT] = TITLES[COVENANT]
-    noticed: list[cr.Diagnostic] = []
-    outdated = resting_on_old(request.round.year)
-    made = _papers(request, snapshot, outdated, noticed) if units else {}
-    if access.oversees:
-        titles = {name: titles.get(name) or TITLES.get(name, name) for name in made}
-    wanted = [COVENANT] if request.round.kind == Round.Kind.TARGETS else made
-    offered = {name: titles[name] for name in wanted if name in titles}
+    paper_warnings: list[cr.Diagnostic] = []
+    outdated = resting_on_old(request.round.year)  # not empty if a source has been replaced or withdrawn since
+    files = _papers(request, snapshot, outdated, paper_warnings) if snapshot.rules.titles else {}
+    offered = _offered_titles(request, snapshot, files)
     name = request.GET.get("name")
     if name is None:
         warnings = warnings_for(access, snapshot)
@@ -71,9 +64,31 @@ def papers(request: Request) -> HttpResponseBase:
         raise Http404
     if name == COVENANT and request.round.kind != Round.Kind.FINAL:
         # A year has one covenant, and only the year-end round holds its classes, awards and offices.
-        made = _papers(request, access.view_of(request.round.year.final_round()), outdated, noticed)
-    paper = made[name]  # only writing it brings its warnings to light
-    return paper_response(request, name, paper, explain(noticed).splitlines())
+        files = _papers(request, access.view_of(request.round.year.final_round()), outdated, paper_warnings)
+    paper = files[name]  # only now is it written, which adds to `paper_warnings`
+    return paper_response(request, name, paper, explain(paper_warnings).splitlines())
+
+
+def _offered_titles(request: Request, snapshot: Snapshot, files: Mapping[str, bytes]) -> dict[str, object]:
+    """Return the titles of the *files* that the reader may download, by file name.
+
+    An overseer gets all. A unit gets the covenant, and a rated person the forms of themselves and of those whom they
+    appraise. While targets are being registered, there is only the covenant.
+    """
+    access = request.access
+    units = snapshot.rules.titles
+    readable_units = units if access.oversees else (*access.units, *sorted(access.assigned))
+    titles: dict[str, object] = {
+        f"mau-{number}-{unit}.docx": _("Mẫu số {}: {}").format(number, spoken(units[unit]))
+        for unit in readable_units
+        for number in PERSONAL_FORMS
+    }
+    if not request.round.year.rates_persons:
+        titles[COVENANT] = TITLES[COVENANT]
+    if access.oversees:
+        titles = {name: titles.get(name) or TITLES.get(name, name) for name in files}
+    names = [COVENANT] if request.round.kind == Round.Kind.TARGETS else files
+    return {name: titles[name] for name in names if name in titles}
 
 
 @for_overseers
@@ -87,7 +102,7 @@ def export(request: Request) -> HttpResponseBase:
     bom = request.GET.get("bom", "0")
     if bom not in ("0", "1"):
         raise BadRequest
-    with_sources = request.access.is_head  # a source may rate persons
+    with_sources = request.access.is_head  # a source may rate persons, so nobody else gets its record
     packed = export_round(request.round, moment, with_sources=with_sources, bom=bom == "1")
     if packed is None:
         raise Http404
@@ -97,7 +112,10 @@ def export(request: Request) -> HttpResponseBase:
 def _papers(
     request: Request, snapshot: Snapshot, outdated: list[str], warnings: list[cr.Diagnostic]
 ) -> Mapping[str, bytes]:
-    """Return the papers. They compare with last year's figures for whoever may read those."""
+    """Return the papers by file name. They compare with last year's figures for whoever may read those.
+
+    Each is written when it is looked up, and adds its *warnings* then.
+    """
     round_ = snapshot.round
     standings = results.standings(snapshot)
     if request.GET.get("name") in NAMING_OFFICERS:
@@ -107,16 +125,21 @@ def _papers(
     try:
         previous = year_before(request.user, round_)
     except cr.CovenantError:
-        if "name" not in request.GET:
+        if "name" not in request.GET:  # last year's record does not verify: say so on the list, not with each file
             notice = _("Hồ sơ kết quả năm trước không kiểm chứng được, nên các văn bản không dùng hồ sơ ấy.")
             messages.warning(request, str(notice))
     if previous is None and round_.year.previous and not request.access.is_head:
-        # Otherwise the papers would take last year's figures from the linked record.
-        bloc = standings.bloc
-        members = {name: bloc.sources[name] for name in bloc.links.member_blocs}
-        standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings=members)))
-    if standings.bloc.links.member_blocs and not standings.covenant.themed:
+        # The reader did not get last year's figures, but the papers would take them from the linked record.
+        standings = _with_member_sources_only(standings)
+    if standings.bloc.links.member_blocs and not standings.covenant.themed:  # a province compares each of its blocs
         previous = blocs_year_before(request.user, round_.year, snapshot.rules)
     return cr.papers(
         standings, office=office, previous=previous, language=language(), outdated=outdated, warnings=warnings
     )
+
+
+def _with_member_sources_only(standings: cr.Standings) -> cr.Standings:
+    """Return *standings* without any linked results but those of the blocs whose units it ranks."""
+    bloc = standings.bloc
+    members = {name: bloc.sources[name] for name in bloc.links.member_blocs}
+    return evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings=members)))

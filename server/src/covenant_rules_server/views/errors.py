@@ -34,7 +34,8 @@ def is_api(request: HttpRequest) -> bool:
     """Say whether a program asks, and not a browser for a page."""
     match = request.resolver_match
     if match:
-        return match.app_name == "ninja"
+        return match.app_name == "ninja"  # Django Ninja serves the API
+    # The address matches no route, or was not resolved yet.
     return request.path_info.startswith("/api/") or request.content_type == "application/json"
 
 
@@ -43,6 +44,7 @@ def error_response(request: HttpRequest, status: HTTPStatus, message: str, back:
     if is_api(request):
         return JsonResponse({"detail": status.phrase}, status=status)
     fields: list[tuple[str, str]] = []
+    # Give back what was typed, except passwords. The body itself may be what was too large or malformed.
     with suppress(SuspiciousOperation, BadRequest, MultiPartParserError, OSError):
         fields = [(name, text) for name, texts in request.POST.lists() for text in texts if "password" not in name]
     referrer = back or request.headers.get("Referer", "")

@@ -1,4 +1,8 @@
-"""The pages of ballots, and of violations and other facts."""
+"""The pages of ballots, and of violations and other facts.
+
+Each kind of fact has a *section*. A post is read against the version that its page showed (`seen`), since somebody
+else may have saved in between.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,7 @@ from covenant_rules_server.views.guards import Request, actor, for_office, poste
 
 @for_office
 def votes(request: Request) -> HttpResponse:
-    """Take the ballots as they were counted."""
+    """Show or save the counted ballots. If saving is refused, the page keeps what was typed."""
     sent = None
     if request.method == "POST":
         seen = seen_version(request)
@@ -42,7 +46,7 @@ def facts(request: Request) -> HttpResponse:
     name = request.GET.get("section", "violations")
     if name not in TABLES:
         raise Http404
-    removed = request.POST.get("remove")
+    removed = request.POST.get("remove")  # the position of the row whose button was pressed
     typed = None if removed else posted(request)
     if request.method == "POST":
         seen = seen_version(request)
@@ -57,12 +61,13 @@ def facts(request: Request) -> HttpResponse:
     rules = snapshot.rules_with_facts
     stored = rules.facts()
     counts = {key: len(table.rows(stored.get(key))) for key, table in TABLES.items()}
-    idle = idle_sections(rules) - {name}
+    # The menu leaves out empty sections that no rule reads, unless one is open now.
+    unused = idle_sections(rules) - {name}
     of_awards = (warning for warning in rules.bloc.warnings if warning.span and warning.span.file == "awards")
     context = {
         "form": FactForm(typed, rules, name) if rules.bloc.awards else None,
         "version": snapshot.version,
-        "sections": [(key, TABLES[key].title, count) for key, count in counts.items() if count or key not in idle],
+        "sections": [(key, TABLES[key].title, count) for key, count in counts.items() if count or key not in unused],
         "warnings": explain([*of_outcome(snapshot), *of_awards], names=rules.names),
     }
     return render(request, "facts.html", context)

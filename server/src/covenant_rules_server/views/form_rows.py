@@ -1,4 +1,9 @@
-"""The rows of a unit's form as a page shows them, each with all that was said about it."""
+"""The rows of a unit's form as a page shows them, each with its answer, its history and its files.
+
+A row shows a `Question`: a heading, the title of a criterion, or something to fill in. A slot, in which the unit
+registers an indicator, has several such rows, its *cells*: a sector's ready indicator (`use`), or else the `OWN_PARTS`
+that describe one of its own, and the `target`. A *draft* is a form that the unit has not yet handed in.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +35,9 @@ class FormRow:
     """A question with its answer: the stored one, or one that is typed and still *unsaved*.
 
     Attributes:
+        counted: the stored value that counts for the points.
+        due: whether it needs attention: it is missing, wrong, disputed, or was changed after the appraisal.
+        criterion: the title of the criterion that stands right above it, if one does.
         indicator: for a cell of a slot, the description of the ready or kept indicator of its row.
         ends_slot: whether it is the last cell of a slot, after which the row has its files and its *reason*.
     """
@@ -51,7 +59,7 @@ class FormRow:
 
     @property
     def is_used(self) -> bool:
-        """Whether anybody said anything here."""
+        """Whether it has a stored figure, a file, or something that was just typed."""
         return bool(self.history or self.files or self.unsaved or self.problem)
 
     @property
@@ -61,7 +69,10 @@ class FormRow:
 
     @property
     def short_title(self) -> str:
-        """Its title without that of the criterion just above it; nothing where the two differ."""
+        """A title that does not repeat the criterion just above it, or nothing if its own title says more.
+
+        Under “Forest”, the question “Forest (ha)” becomes “Result (ha)”.
+        """
         rest = self.question.title.removeprefix(self.criterion).strip()
         if not self.criterion or rest == self.question.title or not re.fullmatch(r"(\(.*\))?", rest):
             return ""
@@ -84,14 +95,17 @@ class FormRow:
 
     @property
     def choice_groups(self) -> list[tuple[str, list[tuple[str, str, str]]]]:
-        """Its options under their headings. Only a ready indicator has one, its sector, and a description."""
+        """Its options as (value, label, description), grouped under headings.
+
+        Ready indicators stand under their sectors. Any other option has neither a heading nor a description.
+        """
         indicators = ready_indicators() if self.question.cell == "use" else {}
         groups = defaultdict(list)
-        for kept, read in self.choices:
-            if indicator := indicators.get(kept):
-                groups[spoken(indicator.sector)].append((kept, read, indicator.description))
+        for value, label in self.choices:
+            if indicator := indicators.get(value):
+                groups[spoken(indicator.sector)].append((value, label, indicator.description))
             else:
-                groups[""].append((kept, read, ""))
+                groups[""].append((value, label, ""))
         return list(groups.items())
 
     @property
@@ -113,7 +127,7 @@ class FormRow:
         return bool(quantity and quantity.low is not None and quantity.low >= 0)
 
     def task_cells(self) -> Iterator[list[tuple[str, object, str]]]:
-        """Yield column, heading and text of the cells of each task."""
+        """Yield the cells of each task, and of a few empty ones, as (column, heading, text)."""
         for task in [*tasks.load_tasks(self.value), *[{}] * SPARE_TASKS]:
             yield [(column, label, task.get(column, "")) for column, label in tasks.COLUMNS.items()]
 
@@ -138,26 +152,22 @@ def form_sections(
     *,
     with_drafts: bool,
 ) -> list[FormSection]:
-    """Return the form of a unit with what was *typed* and not saved, and with the keys that are *missing*."""
-    of_unit = {"round": snapshot.round.holder_id, "unit": unit}
-    opinions = Prefetch("opinions", Opinion.objects.select_related("by"), to_attr="peer_opinions")
-    history: dict[str, list[Figure]] = defaultdict(list)
-    for figure in Figure.objects.filter(**of_unit, pk__lte=snapshot.version.figure).prefetch_related(opinions):
-        history[figure.measure].append(figure)
+    """Return the sections of a unit's form, as somebody with these *rights* sees them.
+
+    By the keys of their questions, *typed* has the answers that are not saved, *problems* the reasons for that, and
+    *missing* the figures still to give. *with_drafts* also shows figures that were replaced before the handing in.
+    """
+    history = _figures_by_key(snapshot, unit)
     if not with_drafts:
-        for figures in history.values():
-            figures[:] = _without_drafts(figures, rights.progress.shown_from)
-    files = defaultdict(list)
-    for file in Evidence.objects.filter(**of_unit, removed=False).defer("data"):
-        files[file.measure].append(file)
+        history = {key: _without_drafts(figures, rights.progress.shown_from) for key, figures in history.items()}
+    files = _files_by_key(snapshot, unit)
     answers = snapshot.answers(unit)
     counted = answers.at(FINAL)
-
     due = {*missing, *problems, *rights.progress.undecided, *rights.progress.changed}
 
     def row_of(question: Question) -> FormRow:
         key = question.key
-        stored = answers.shown(rights.stage, key) if rights.stage else Answer()
+        stored = answers.shown(rights.stage, key) if rights.stage else Answer()  # a mere reader has no stage
         return FormRow(
             question,
             answer=typed.get(key, stored),
@@ -173,10 +183,11 @@ def form_sections(
 
     sections = []
     for section in questionnaire(snapshot, unit).sections:
-        here = (row for row in section.questions if row.key in problems or not rights.is_elsewhere(row.key))
-        rows = [row for row in map(row_of, here) if row.is_used or not row.question.spare]
+        # Leave out what belongs to another round, unless it has a problem to show, and spare rows while they are empty.
+        questions = (row for row in section.questions if row.key in problems or not rights.is_elsewhere(row.key))
+        rows = [row for row in map(row_of, questions) if row.is_used or not row.question.spare]
         collapsed = []
-        if section.seldom:
+        if section.seldom:  # its empty fields go behind a link, or are dropped if the reader cannot edit them
             collapsed = [row for row in rows if row.editable and row.question.is_asked and not row.is_used]
             rows = [row for row in rows if row.is_used or not row.question.is_asked]
         rows = list(_with_slots(rows))
@@ -185,26 +196,45 @@ def form_sections(
     return sections
 
 
+def _figures_by_key(snapshot: Snapshot, unit: str) -> dict[str, list[Figure]]:
+    """Return all figures that were stored for a unit up to the *snapshot*, each with its `peer_opinions`."""
+    opinions = Prefetch("opinions", Opinion.objects.select_related("by"), to_attr="peer_opinions")
+    stored = Figure.objects.filter(round=snapshot.round.holder_id, unit=unit, pk__lte=snapshot.version.figure)
+    figures: dict[str, list[Figure]] = defaultdict(list)
+    for figure in stored.prefetch_related(opinions):
+        figures[figure.measure].append(figure)
+    return figures
+
+
+def _files_by_key(snapshot: Snapshot, unit: str) -> dict[str, list[Evidence]]:
+    files = defaultdict(list)
+    for file in Evidence.objects.filter(round=snapshot.round.holder_id, unit=unit, removed=False).defer("data"):
+        files[file.measure].append(file)
+    return files
+
+
 def _with_slots(rows: list[FormRow]) -> Iterator[FormRow]:
-    """Yield the rows, and give the cells of each slot what they share."""
+    """Yield the rows, and give the cells of each slot what they share: its indicator, and the typed reason."""
     for slot, group in groupby(rows, key=lambda row: row.question.slot):
         cells = list(group)
-        if not slot:
+        if not slot:  # ordinary rows
             yield from cells
             continue
         indicator = _indicator_of(cells)
         reason = next((cell.answer.note for cell in cells if cell.unsaved), "")
         for cell in cells:
-            is_idle = indicator and cell.question.cell in OWN_PARTS and not cell.is_used
-            if cell.editable or not is_idle:
+            # Where the slot has an indicator, a reader is spared the empty cells for describing another one.
+            is_unneeded = indicator and cell.question.cell in OWN_PARTS and not cell.is_used
+            if cell.editable or not is_unneeded:
                 yield evolve(cell, indicator=indicator, reason=reason, ends_slot=cell is cells[-1])
 
 
 def _indicator_of(cells: list[FormRow]) -> str:
+    """Return the description of the indicator that the *cells* of a slot choose, or that the slot already has."""
     values = {cell.question.cell: cell.answer.value if cell.editable else cell.counted for cell in cells}
     if ready := ready_indicators().get(values.get("use", "")):
         return ready.description
-    if values.get("title"):
+    if values.get("title"):  # the unit describes one of its own, in the cells themselves
         return ""
     return next((cell.question.in_force for cell in cells if cell.question.cell == "target"), "")
 
@@ -218,10 +248,13 @@ def _under_criteria(rows: list[FormRow]) -> Iterator[FormRow]:
 
 
 def _without_drafts(figures: list[Figure], handed_in: int) -> list[Figure]:
-    """Return the figures of a row that stood when the form was handed in, came later, or were commented on."""
-    standing = {figure.stage: figure for figure in figures if figure.pk <= handed_in}
+    """Return the figures of a row that stood when the form was handed in, came later, or were commented on.
+
+    *handed_in* is the id of the last figure that was stored by then.
+    """
+    last_by_stage = {figure.stage: figure for figure in figures if figure.pk <= handed_in}
     return [
         figure
         for figure in figures
-        if figure.pk > handed_in or figure in standing.values() or getattr(figure, "peer_opinions", None)
+        if figure.pk > handed_in or figure in last_by_stage.values() or getattr(figure, "peer_opinions", None)
     ]

@@ -29,17 +29,17 @@ class FormStep:
         return [row for section in self.sections for row in section.rows if row.question.is_asked]
 
     @property
-    def asked(self) -> int:
-        """How many rows the unit has to fill in."""
+    def own_count(self) -> int:
+        """How many rows the unit itself has to fill in, and not a juror or the appraiser."""
         return sum(row.question.juror is None for row in self.rows)
 
     @property
-    def left(self) -> int:
-        """How many of them are missing."""
+    def missing_count(self) -> int:
+        """How many of the unit's own rows are missing."""
         return sum(row.is_own_gap for row in self.rows)
 
     @property
-    def open(self) -> int:
+    def recheck_count(self) -> int:
         """How many rows are wrong, or are to be looked at again."""
         return sum(bool(row.problem) or (row.due and not row.missing) for row in self.rows)
 
@@ -47,12 +47,12 @@ class FormStep:
 def form_steps(sections: list[FormSection]) -> list[FormStep]:
     """Return a step for each content, or for each part of a long one, and one for all that is seldom needed."""
     usual = [section for section in sections if not section.seldom]
-    if sum(_fields(section.rows) for section in usual) <= LONG_FORM:
+    if sum(_count_fields(section.rows) for section in usual) <= LONG_FORM:  # a short form is one step without a title
         return [FormStep("", sections)]
     steps = []
     for section in usual:
         title = f"{printed_number(section.heading.number)} {section.heading.title}".strip()
-        parts = list(_parts(section.rows))
+        parts = list(_split_rows(section.rows))
         for number, rows in enumerate(parts, start=1):
             suffix = f" ({number}/{len(parts)})" if len(parts) > 1 else ""
             steps.append(FormStep(f"{title}{suffix}", [evolve(section, rows=rows)]))
@@ -61,16 +61,19 @@ def form_steps(sections: list[FormSection]) -> list[FormStep]:
     return steps
 
 
-def _fields(rows: list[FormRow]) -> int:
-    return sum(row.question.is_asked and row.question.cell in ("", "target") for row in rows)  # a slot is one row
+def _count_fields(rows: list[FormRow]) -> int:
+    """Count the rows to fill in. A slot has several cells, of which only its target is counted."""
+    return sum(row.question.is_asked and row.question.cell in ("", "target") for row in rows)
 
 
-def _parts(rows: list[FormRow]) -> Iterator[list[FormRow]]:
-    """Cut before a heading or criterion that follows a field, so that no criterion is torn apart."""
+def _split_rows(rows: list[FormRow]) -> Iterator[list[FormRow]]:
+    """Yield the rows in parts of about `STEP_SIZE` fields, without tearing a criterion apart."""
     start = 0
     for position, row in enumerate(rows):
-        is_seam = row.question.kind in ("section", "criterion") and position and rows[position - 1].question.is_asked
-        if is_seam and _fields(rows[start:position]) >= STEP_SIZE and _fields(rows[position:]) >= SHORTEST_STEP:
+        follows_field = position > 0 and rows[position - 1].question.is_asked
+        if not (row.question.kind in ("section", "criterion") and follows_field):
+            continue  # a part may only begin with the heading or criterion after a field
+        if _count_fields(rows[start:position]) >= STEP_SIZE and _count_fields(rows[position:]) >= SHORTEST_STEP:
             yield rows[start:position]
             start = position
     yield rows[start:]

@@ -1,4 +1,8 @@
-"""Decorators that find the round of a request and refuse who has no business there."""
+"""Decorators that find the round of a request and refuse whoever has no business there, and readers of posted fields.
+
+A *round* is a time in which units hand something in, such as the mid-year review or the year-end. `Access` holds the
+roles of the signed-in account. An account is a person, or a *shared link*, which has a `key` and many users.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,11 @@ class Request(HttpRequest):
 
 
 def in_round(allowed: Callable[[Access], bool]) -> Callable[[View], View]:
-    """Open a page of a round. Without a round in its address, it is the year-end of the member's first year."""
+    """Return a decorator for the views of a round, which sets `request.round` and `request.access`.
+
+    It refuses an account whose access is not *allowed*. An address without a round means the year-end of the
+    account's first year.
+    """
 
     def decorate(view: View) -> View:
         @wraps(view)
@@ -46,7 +54,7 @@ def in_round(allowed: Callable[[Access], bool]) -> Callable[[View], View]:
                 raise PermissionDenied
             request.round = round_
             request.access = access
-            with words_of(round_.year):
+            with words_of(round_.year):  # a year that rates persons speaks of civil servants, not of units
                 return view(request, **arguments)
 
         return guarded
@@ -55,7 +63,7 @@ def in_round(allowed: Callable[[Access], bool]) -> Callable[[View], View]:
 
 
 def in_installation(allowed: Callable[[Access], bool]) -> Callable[[View], View]:
-    """Open a page that is of no year."""
+    """Return a decorator for views that belong to no year, which sets `request.access` if that is *allowed*."""
 
     def decorate(view: View) -> View:
         @wraps(view)
@@ -70,7 +78,7 @@ def in_installation(allowed: Callable[[Access], bool]) -> Callable[[View], View]
     return decorate
 
 
-finds_round = in_round(lambda _access: True)  # for a view that begins by asking who writes for its unit
+finds_round = in_round(lambda _access: True)  # for a view that checks the rights to its unit itself
 for_members = in_round(lambda access: access.takes_part)
 for_overseers = in_round(lambda access: access.oversees)
 for_office = in_round(lambda access: access.is_office)
@@ -81,7 +89,7 @@ for_admin = in_installation(lambda access: access.is_admin)
 
 
 def actor(request: Request) -> Actor:
-    """Return who acts."""
+    """Return under whose name the log keeps an act: the account's, or for a shared link the name that was typed."""
     return Actor(request.user, request.session[PERSON]) if request.user.key else actor_of(request.user)
 
 
@@ -98,7 +106,7 @@ def posted_id(request: HttpRequest, name: str) -> int:
 
 
 def seen_version(request: HttpRequest) -> Version:
-    """Return the version that was on the screen when a form was filled in."""
+    """Return the version that was on the screen when a form was filled in, which it posts as `seen=3.0.41`."""
     seen = re.fullmatch(r"([0-9]{1,18})\.([0-9]{1,18})\.([0-9]{1,18})", request.POST.get("seen", ""))
     if not seen:
         raise BadRequest

@@ -38,12 +38,14 @@ def installation_log(request: Request) -> HttpResponse:
 def _log(
     request: Request, year: Year | None, units: Mapping[str, cr.Text], measures: Mapping[str, cr.Text]
 ) -> HttpResponse:
+    """Render one page of the log of a *year*, or of the installation, with titles in place of the stored ids."""
     form = LogFilterForm(request.GET, units)
     entries = log.entries(year, form.cleaned_data if form.is_valid() else {})
     page = Paginator(entries, ACTS_PER_PAGE).get_page(request.GET.get("page"))
     rounds = {round_.pk: round_ for round_ in year.rounds.all()} if year else {}
     periods = {round_.period: str(round_) for round_ in rounds.values() if round_.period}
     for entry in page:
+        # The key of a figure names its subject and perhaps a period. Its mark tells a special row, such as a waiver.
         subject, period = split_period(entry["key"])
         mark = Key.parse(subject).mark
         about = (_title(entry["whose"], units), _title(subject, measures), str(log.MARKS.get(mark, "")))
@@ -55,5 +57,5 @@ def _log(
 
 
 def _title(name: str, titles: Mapping[str, cr.Text]) -> str:
-    """Return a title, or the id of what the covenant no longer has."""
+    """Return a title, or for what the covenant no longer has, its old id without the prefix that retired it."""
     return spoken(titles.get(name, name.rpartition(RETIRED)[2]))

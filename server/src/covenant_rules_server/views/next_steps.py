@@ -1,4 +1,4 @@
-"""The next step of an account, as a sentence and a link."""
+"""What an account should do next in a year, as a sentence and a link. `state.agenda` decides what that is."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def prompt_for(access: Access, year: Year) -> Prompt:
         return Prompt(step.round, " ".join(_waits(step)) or str(_("Hiện bạn không có việc gì phải làm.")))
     text, route = LINKS[step.action]
     name = ""
-    if step.action == Action.STATE_FACTS:
+    if step.action == Action.STATE_FACTS:  # the only sentence that names what it is about
         name = spoken(Snapshot.of(step.round).rules_with_facts.names.get(step.unit, step.unit))
     return Prompt(step.round, text.format(step.count, name=name), _url(step, route))
 
@@ -63,9 +63,9 @@ def prompt_for(access: Access, year: Year) -> Prompt:
 def _waits(step: NextStep) -> Iterator[str]:
     """Yield a sentence for each role that the round waits for."""
     wait = step.wait
-    if wait.drafts:
+    if wait.drafts:  # units that have not handed in
         yield _("Đang chờ {} đơn vị nộp phiếu.").format(len(wait.drafts))
-    if wait.jurors:
+    if wait.jurors:  # units that still owe others their marks
         titles = Snapshot.of(step.round).rules.titles
         names = "; ".join(spoken(titles[juror]) for juror in wait.jurors[:MAX_NAMES])
         if len(wait.jurors) > MAX_NAMES:
@@ -76,6 +76,7 @@ def _waits(step: NextStep) -> Iterator[str]:
 
 
 def _url(step: NextStep, route: str) -> str:
+    """Return the address of a step's page, which is that of a publication, of a unit's form, or of the round."""
     if step.publication:
         return reverse(route, args=[step.publication.pk])
     if route == "unit":

@@ -1,4 +1,9 @@
-"""The warnings that can affect a result, for the pages that show results and for the forms."""
+"""The warnings that can affect a result, for the pages that show results and for the forms.
+
+An account that *oversees* reads everything of the year. An *insider* of a unit reads all of that unit, and a *peer*
+speaks for a unit in a year whose units see each other's figures. Stated points are *overruled*, and do not count,
+where the figures of other units contradict them. `SELF` and `FINAL` are the stages of the unit and of the appraisal.
+"""
 
 from __future__ import annotations
 
@@ -33,14 +38,14 @@ def form_warnings(access: Access, snapshot: Snapshot, unit: str) -> list[str]:
     if not access.is_insider(unit):
         return []
     rules = snapshot.rules
-    compared = warnings.outliers(snapshot, _readable_units(access, snapshot))
-    of_unit = [warning for warning in compared if warning.values["unit"].vi == unit]
-    lines = failures(rules)
-    lines += explain([*warnings.of_form(snapshot, unit), *of_unit], names=rules.names).splitlines()
-    if not rules.depends_on_others(unit):
+    outliers = warnings.outliers(snapshot, _readable_units(access, snapshot))
+    own_outliers = [warning for warning in outliers if warning.values["unit"].vi == unit]
+    lines = failures(rules)  # linked results that cannot be used
+    lines += explain([*warnings.of_form(snapshot, unit), *own_outliers], names=rules.names).splitlines()
+    if not rules.depends_on_others(unit):  # then nothing can overrule its points
         return lines
     overruled = _overruled(snapshot, [unit], FINAL)
-    if not overruled and access.stage_for(unit) == SELF:
+    if not overruled and access.stage_for(unit) == SELF:  # the unit itself is also told about its self-score
         overruled = _overruled(snapshot, [unit], SELF)
     return [*overruled, *lines]
 
@@ -55,7 +60,7 @@ def _readable_units(access: Access, snapshot: Snapshot) -> list[str]:
 
 
 def _overruled(snapshot: Snapshot, units: Container[str], stage: str) -> list[str]:
-    """Return a line for each stated figure of *units* that does not count at a stage, which names its unit."""
+    """Return a line for each of the stated points of *units* that are overruled at a *stage*."""
     rules = snapshot.rules
     message = _("Điểm ghi sẵn của {} không được tính, vì trái với kết quả của cấp dưới hoặc của cả khối.")
     return [
@@ -66,7 +71,7 @@ def _overruled(snapshot: Snapshot, units: Container[str], stage: str) -> list[st
 
 
 def published_warnings(access: Access, publication: Publication) -> list[str]:
-    """Return the warnings of what a publication was computed from."""
+    """Return, for an overseer, the warnings about the record of a publication and about its awards."""
     if access.oversees:
         with suppress(cr.CovenantError):  # its ranks stay readable where a plugin is gone
             standings = recorded_standings(bytes(publication.record))

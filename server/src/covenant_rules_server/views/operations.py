@@ -39,7 +39,7 @@ def health(request: HttpRequest) -> HttpResponse:
 
 @for_admin
 def backup(request: Request) -> HttpResponseBase:
-    """List the backups, give one, make one, or take one that was made elsewhere."""
+    """List the backups, or give the one that `?name=` asks for. A post makes a new one, or stores an uploaded one."""
     stored = backups.stored_backups()
     if request.method == "POST":
         path = backups.new_backup_path("uploaded" if request.FILES else "backup")
@@ -47,7 +47,7 @@ def backup(request: Request) -> HttpResponseBase:
             FileSystemStorage(path.parent, file_permissions_mode=0o600).save(path.name, upload)
             try:
                 backups.check_backup(path)
-            except RefusedError:
+            except RefusedError:  # it is no usable backup, so it must not stay in the list
                 path.unlink()
                 raise
         else:
@@ -64,6 +64,7 @@ def backup(request: Request) -> HttpResponseBase:
 
 
 def _failures_of_all_years() -> Iterator[str]:
+    """Yield a line for each result that some year takes from elsewhere, and that cannot be used."""
     linked = Sheet.objects.exclude(links="").values("year")
     for year in Year.objects.filter(pk__in=linked):
         with suppress(cr.CovenantError):  # the backups must open even where a year does not

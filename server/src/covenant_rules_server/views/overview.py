@@ -1,9 +1,14 @@
-"""The page of a round: how far each unit is, and what its figures give."""
+"""The home page of a round: how far each unit is, and what its figures give. The head approves units there.
+
+A *snapshot* is the round as the reader may see it. An account that *oversees* reads everything of the year.
+A unit's *debts* are the work that others still owe on its form, and that approving it would shut out. The head is
+asked about those first: the page is then opened with `?ask=UNIT`, and lists only these units.
+"""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import Any
 from urllib.parse import urlencode
 
@@ -65,13 +70,13 @@ class UnitRow:
 
 
 def start(request: Request) -> HttpResponseBase:
-    """Show a shared link its year, and a person all of theirs."""
+    """Open the front page: for a shared link, which has a key, its year; for a person, the list of their years."""
     return home(request) if request.user.key else redirect("years")
 
 
 @for_members
 def home(request: Request) -> HttpResponse:
-    """Show the units of a round, one's own first, or in the order of their ranks."""
+    """Show the units of a round with their progress and points, and what the reader can do next."""
     access = request.access
     round_ = request.round
     snapshot = access.view_of(round_)
@@ -79,20 +84,22 @@ def home(request: Request) -> HttpResponse:
     has_points = round_.kind != Round.Kind.TARGETS
     has_results = has_points and access.oversees and bool(results.positions(snapshot))
     positions = results.positions(snapshot) if has_results and results.shows_ranks(snapshot) else {}
-    # While a unit is late, the worst rank that each can still get keeps the others in order.
-    ranks = {unit: rank for unit, position in positions.items() if (rank := position.rank or position.worst)}
     publication = publication_in_force(round_)
     is_outdated = publication and age_of(publication)
+    # Empty unless the same figures now score differently than when they were published. Then the page shows what
+    # was published.
     published = results.rescored_summary(snapshot.whole, publication) if publication and not is_outdated else {}
-    if published and positions:
-        ranks = {unit: result["rank"] for unit, result in published.items() if result["rank"]}
-    units = [unit for unit, state in progress.items() if request.GET.get("status", "") in ("", state.status)]
     debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
-    units = list(debts) or units
-    units.sort(key=lambda unit: (ranks.get(unit, len(positions) + 1), unit not in access.units))
+
+    units = list(debts) or _units_with_status(progress, request.GET.get("status", ""))
+    ranks = _ranks(positions, published)
+    after_all_ranks = len(positions) + 1
+    units.sort(key=lambda unit: (ranks.get(unit, after_all_ranks), unit not in access.units))  # then one's own first
     page = Paginator(units, max(UNITS_PER_PAGE, len(debts)), orphans=5).get_page(request.GET.get("page"))
-    counts = Counter(state.status for state in progress.values())
     rows = [_row(request, snapshot, unit, progress[unit], positions.get(unit)) for unit in page]
+    counts = Counter(state.status for state in progress.values())
+    is_ready = bool(progress) and all(state.is_settled for state in progress.values())  # to be published
+
     context = {
         "version": snapshot.version,
         "rounds": round_.year.rounds.all(),
@@ -110,7 +117,7 @@ def home(request: Request) -> HttpResponse:
         "late": set(late_units(snapshot, progress)),
         "handed_in_late": late_submissions(snapshot),
         "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),
-        "is_ready": bool(progress) and all(state.is_settled for state in progress.values()),
+        "is_ready": is_ready,
         "is_pending": bool(positions) and results.has_open_ranks(snapshot),
         "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
         "publication": publication,
@@ -118,17 +125,43 @@ def home(request: Request) -> HttpResponse:
         "is_rescored": bool(published) and not snapshot.rules.failed,
         "failures": failures(snapshot.rules, for_head=access.is_head),
     }
-    if access.is_head:
-        labels = snapshot.rules.source_labels
-        context["outdated"] = [spoken(labels[name]) for name in outdated_sources(round_.year, snapshot.rules)]
-    if access.oversees and (context["is_ready"] or has_counted_ballots(snapshot)):
-        context["winners"] = winners_of(snapshot)
-    if access.is_head and context["is_ready"]:
-        context["open_decisions"] = results.open_decisions(snapshot)
-        context["asks_to_publish"] = QUESTION in request.GET and results.is_incomplete(snapshot)
-        if has_points and (not publication or context["is_outdated"]):
-            context["described_reports"] = results.described_reports(snapshot, language())
+    is_published = publication is not None and not is_outdated
+    context |= _closing_context(request, snapshot, is_ready=is_ready, is_published=is_published)
     return render(request, "home.html", context)
+
+
+def _units_with_status(progress: Mapping[str, Progress], status: str) -> list[str]:
+    """Return the units that have a *status*, or all if it is empty."""
+    return [unit for unit, state in progress.items() if status in ("", state.status)]
+
+
+def _ranks(positions: Mapping[str, cr.Position], published: Mapping[str, dict[str, Any]]) -> dict[str, int]:
+    """Return the ranks by which the page orders units: the *published* ones if any are given, else today's."""
+    if published and positions:  # without positions, the reader sees no ranks
+        return {unit: result["rank"] for unit, result in published.items() if result["rank"]}
+    # While a unit is late, the worst rank that each can still get keeps the others in order.
+    return {unit: rank for unit, position in positions.items() if (rank := position.rank or position.worst)}
+
+
+def _closing_context(request: Request, snapshot: Snapshot, *, is_ready: bool, is_published: bool) -> dict[str, Any]:
+    """Return what the page shows towards the end of a round: the winners, and what the head checks before publishing.
+
+    *is_ready* says that all units are approved, and *is_published* that a publication is up to date.
+    """
+    access = request.access
+    context: dict[str, Any] = {}
+    if access.is_head:  # linked results that have been replaced or withdrawn since
+        labels = snapshot.rules.source_labels
+        context["outdated"] = [spoken(labels[name]) for name in outdated_sources(request.round.year, snapshot.rules)]
+    if access.oversees and (is_ready or has_counted_ballots(snapshot)):
+        context["winners"] = winners_of(snapshot)
+    if access.is_head and is_ready:
+        context["open_decisions"] = results.open_decisions(snapshot)
+        # A first press on “publish” comes back here with `?ask` if a rank or an award is still open.
+        context["asks_to_publish"] = QUESTION in request.GET and results.is_incomplete(snapshot)
+        if request.round.kind != Round.Kind.TARGETS and not is_published:
+            context["described_reports"] = results.described_reports(snapshot, language())
+    return context
 
 
 @for_head
@@ -139,18 +172,18 @@ def approve(request: Request) -> HttpResponse:
     units = set(request.POST.getlist("unit"))
     if "appraised" in request.POST:
         units |= {unit for unit, state in progress_of_all(snapshot).items() if state.status == Status.APPRAISED}
-    held = [unit for unit, debts in _debts(request, snapshot, units).items() if must_ask(request, debts)]
+    to_ask = [unit for unit, debts in _debts(request, snapshot, units).items() if must_ask(request, debts)]
     with shown_as_message(request):
-        for problem in workflow.approve(actor(request), request.round, units.difference(held), seen_version(request)):
+        for problem in workflow.approve(actor(request), request.round, units.difference(to_ask), seen_version(request)):
             messages.error(request, problem)
     page = reverse("home", args=[request.round.pk])
-    if held:
-        return redirect(f"{page}?{urlencode({QUESTION: held[:MAX_QUESTIONS]}, doseq=True)}")
+    if to_ask:
+        return redirect(f"{page}?{urlencode({QUESTION: to_ask[:MAX_QUESTIONS]}, doseq=True)}")
     return redirect(page)
 
 
 def _debts(request: Request, snapshot: Snapshot, units: Collection[str]) -> dict[str, Debts]:
-    """Return what approving would close, for those of *units* where it closes anything."""
+    """Return the debts that approving would shut out, for those of *units* that have any."""
     if not units:
         return {}
     staffing = Staffing.of(request.round.year)
@@ -160,22 +193,24 @@ def _debts(request: Request, snapshot: Snapshot, units: Collection[str]) -> dict
 
 
 def _as_published(row: UnitRow, result: dict[str, Any] | None) -> UnitRow:
-    """Put the published *result* in place of what the reader would see of today's."""
-    if result is None or row.card is None:
+    """Return a *row* with the total, rank and class of the published *result* in place of today's."""
+    if result is None or row.card is None:  # without a card, the reader sees no points of this unit
         return row
     total = points(result["total"]) if result["total"] else "—"
-    if total != points(row.card.total):  # so the self-score may not be that of then either
+    if total != points(row.card.total):  # today's self-score may then differ from the old one too, so it is hidden
         row = evolve(row, self_score="", final_score=total)
-    if row.rank:
+    if row.rank:  # the reader sees ranks
         row = evolve(row, rank=str(result["rank"] or "—"), class_title=spoken(result["class_title"] or ""))
     return row
 
 
 def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress, position: cr.Position | None) -> UnitRow:
+    """Return a unit's row with as much as the reader may see: its name, then a link, then its points and rank."""
     row = UnitRow(unit, spoken(snapshot.rules.titles[unit]), progress)
     if not request.access.reads(unit, progress):
         return row
     row = evolve(row, url=reverse("unit", args=[snapshot.round.pk, unit]))
+    # Registered targets earn no points, and a unit that was merged into another has none of its own.
     if snapshot.round.kind == Round.Kind.TARGETS or snapshot.rules.registrations[unit].unit != unit:
         return row
     if not request.access.reads_points(snapshot, unit, progress):
@@ -184,6 +219,7 @@ def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress, po
     row = evolve(row, card=card, awaited=awaited_figures(snapshot, unit))
     if card.is_classified:
         row = evolve(row, self_score=points(results.scorecard(snapshot, unit, SELF).total))
+        # There is a final score once the appraiser has signed, or decided any figure that goes into this result.
         if progress.is_appraised or any(answers.decided for answers in results.group_of(snapshot, unit)):
             row = evolve(row, final_score=points(card.total))
     if position:

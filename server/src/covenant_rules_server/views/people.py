@@ -1,4 +1,8 @@
-"""Who has which role, in a year or in the installation."""
+"""The pages that say who has which role, in a year or, where *year* is None, in the whole installation.
+
+Access comes in three forms: an account with a password, which an *invitation* creates; a *shared link*, which is an
+account without a password; and a *token*, with which a program reads published results.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +40,7 @@ def members(request: Request) -> HttpResponse:
 def assign(request: Request, number: int) -> HttpResponse:
     """Choose the people whom one appraiser sees and appraises."""
     year = request.round.year
+    # Only in a year that rates persons, and not for a shared link. The memberships with a unit are the assignments.
     appraisers = year.memberships.filter(role__in=(Role.APPRAISER, Role.ASSESSOR), unit="", year__rates_persons=True)
     membership = get_object_or_404(appraisers.exclude(member__password=""), pk=number)
     form = AssignmentForm(posted(request), Snapshot.of(request.round).rules.titles, accounts.assigned_to(membership))
@@ -60,6 +65,7 @@ def administrators(request: Request) -> HttpResponse:
 
 @never_cache
 def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -> HttpResponse:
+    """Show the page of members, after doing what a post asks. Its fields tell which of the page's forms was sent."""
     rates_persons = year is not None and year.rates_persons
     invitation = request.POST if "role" in request.POST else None
     invitation_form = InvitationForm(invitation, units if year else None, rates_persons=rates_persons)
@@ -71,10 +77,10 @@ def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -
     elif token_form.is_valid():
         program = token_form.cleaned_data["program"]
         secrets = [(program, accounts.make_token(actor(request), year, program))]
-    elif "account" in request.POST and year is None:
+    elif "account" in request.POST and year is None:  # an administrator makes a link to reset a password
         account = get_object_or_404(persons, pk=posted_id(request, "account"))
         secrets = [(account.full_name, _url(request, accounts.invite(actor(request), None, account=account)))]
-    elif request.method == "POST" and not (invitation_form.is_bound or token_form.is_bound):
+    elif request.method == "POST" and not (invitation_form.is_bound or token_form.is_bound):  # a button in a list
         _end_access(request, year)
         messages.success(request, _("Đã lưu."))
         return redirect(request.path)
@@ -85,6 +91,7 @@ def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -
         "secrets": secrets,
         "invitation_form": invitation_form,
         "token_form": token_form,
+        # An assessor has one membership without a unit, and one more for each person assigned to them.
         "memberships": memberships.exclude(role=Role.ASSESSOR, unit__gt="").select_related("member"),
         "assignments": memberships.filter(role=Role.ASSESSOR).exclude(unit=""),
         "links": accounts.links_of(year) if year and request.access.is_head else (),
@@ -97,18 +104,19 @@ def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -
 
 @transaction.atomic
 def _invite(request: Request, year: Year | None, units: Mapping[str, cr.Text], choice: str) -> Secrets:
+    """Make invitations for a *choice*, which is a role, `unit:ID` or `EVERY_UNIT`; return their titles and links."""
     role, _colon, chosen = choice.partition(":")
-    wanted = [chosen]
-    if choice == EVERY_UNIT:
+    invited_units = [chosen]  # an empty one for a role that is of no unit
+    if choice == EVERY_UNIT:  # those that have neither a person's account nor an open invitation
         role = Role.UNIT
         staffed = Membership.objects.filter(year=year, role=Role.UNIT).exclude(member__password="")
         served = {
             *staffed.values_list("unit", flat=True),
             *accounts.open_invitations().filter(year=year).values_list("unit", flat=True),
         }
-        wanted = [unit for unit in units if unit not in served]
+        invited_units = [unit for unit in units if unit not in served]
     secrets = []
-    for unit in wanted:
+    for unit in invited_units:
         key = accounts.invite(actor(request), year, role, unit)
         secrets.append((spoken(units[unit]) if unit else str(Role(role).label), _url(request, key)))
     if not secrets:
@@ -134,7 +142,7 @@ def _dismiss(request: Request, membership: Membership) -> None:
 
 
 def _end_access(request: Request, year: Year | None) -> None:
-    """End the role, invitation, token or link that a button names."""
+    """Do what a button in the lists asks: end a role, an account, an invitation or a token, or change a shared link."""
     acting = actor(request)
     if "membership" in request.POST:
         _dismiss(request, get_object_or_404(Membership, year=year, pk=posted_id(request, "membership")))
@@ -148,10 +156,10 @@ def _end_access(request: Request, year: Year | None) -> None:
         )
     elif "token" in request.POST:
         accounts.end_token(acting, get_object_or_404(Token, year=year, pk=posted_id(request, "token")))
-    elif year and "name" in request.POST:
+    elif year and "name" in request.POST:  # a shared link gets a new key, or is switched `off`
         link = get_object_or_404(accounts.links_of(year), member__name=request.POST["name"])
         accounts.change_link(acting, link, enabled="off" not in request.POST)
-        if link.member == request.user and link.member.key:  # the head goes on, and sees its new link
+        if link.member == request.user and link.member.key:  # it is the head's own link, so keep that session
             update_session_auth_hash(request, link.member)
     else:
         raise BadRequest

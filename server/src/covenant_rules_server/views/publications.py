@@ -1,4 +1,8 @@
-"""Publishing, and what each reader sees of a publication."""
+"""Publishing a round's results, and what each reader sees of a publication.
+
+Its *summary* has only ranks and awards. Its *details* are the full page, the minutes and the record, which hold every
+figure and note. Its *audience* says who may see which.
+"""
 
 from __future__ import annotations
 
@@ -50,11 +54,12 @@ def preview(request: Request) -> HttpResponse:
 def publish(request: Request) -> HttpResponse:
     """Publish the results, once every unit is approved and nothing is disputed; ask first if a result is open."""
     seen = seen_version(request) if "seen" in request.POST else None  # the form of version 0.1 had none
+    # With `?ask`, the round's page shows what is open and asks for a second press.
     if is_first_press(request) and results.is_incomplete(Snapshot.of(request.round)):
         return redirect(f"{reverse('home', args=[request.round.pk])}?{QUESTION}=#publish")
     with shown_as_message(request):
         return redirect("summary", publishing.publish(actor(request), request.round, seen).pk)
-    return redirect("home", request.round.pk)
+    return redirect("home", request.round.pk)  # it was refused, and a message says why
 
 
 @login_not_required
@@ -84,13 +89,14 @@ def summary(request: Request, number: int) -> HttpResponse:
             raise BadRequest
         publishing.set_audience(actor(request), publication, Audience(request.POST["audience"]))
         return redirect("summary", number)
-    if access.takes_part:  # for the links of the year
+    if access.takes_part:  # so that the menu shows the pages of that year
         request.round = publication.round
         request.access = access
     rows = results.summary_of(publication)
     context = {
         "publication": publication,
         "units": [row for row in rows if access.lists(row["unit"])],
+        # A mid-year review may be published without ranks.
         "has_ranks": publication.round.kind != Round.Kind.MIDYEAR or any(row["rank"] for row in rows),
         "has_details": access.reads_details(publication),
         "audiences": audiences if access.is_head else (),
@@ -124,9 +130,10 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     if result is None:
         raise Http404
     standings = recorded_standings(bytes(publication.record))
-    if publication.round.period:
+    if publication.round.period:  # the publication of a month or quarter explains only that period
         standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
     text = standings[unit].ledger.text(language())
+    # Each line of the account as (indentation, text).
     lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
     sentences = _own_sentences(standings, result, names_rivals=access.reads_details(publication))
     context = {"publication": publication, "result": result, "sentences": sentences, "lines": lines}
@@ -134,7 +141,11 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
 
 
 def _own_sentences(standings: cr.Standings, published: dict[str, Any], *, names_rivals: bool) -> list[str]:
-    """Return the sentences that a unit signs about its class and awards. A broken tie tells a rival's figures."""
+    """Return the sentences that explain a unit's *published* class and awards.
+
+    The reason for a broken tie gives a rival's figures away. So without *names_rivals*, the sentences are those of a
+    person's own form, which names nobody else.
+    """
     unit = published["unit"]
     today = next(row for row in results.summarise(standings) if row["unit"] == unit)
     if any(today[key] != published.get(key) for key in ("class_title", "awards")):

@@ -34,26 +34,28 @@ def review(request: Request, unit: str) -> HttpResponse:
         raise PermissionDenied
     snapshot = readable_snapshot(request, unit)
     rights = FormRights.of(snapshot, unit, SELF)
-    if rights.lock or rights.progress.status != Status.DRAFT:
+    if rights.lock or rights.progress.status != Status.DRAFT:  # it cannot be handed in now, or already was
         return redirect("unit", request.round.pk, unit)
     missing = missing_keys(snapshot, unit)
     steps = form_steps(form_sections(snapshot, unit, rights, {}, {}, missing, with_drafts=True))
     questions = questionnaire(snapshot, unit).by_key
-    by_period = Counter(period_of(key) for key in missing if questions[key].juror is None)
+    # Only what the unit itself must give; a question with a juror is answered by others.
+    gaps_by_period = Counter(period_of(key) for key in missing if questions[key].juror is None)
     context = {
         "unit": unit,
         "title": snapshot.rules.titles[unit],
         "version": snapshot.version,
         "answers": [(step, [row for row in step.rows if row.answer.value or row.files]) for step in steps],
         "gaps": [(step, gaps) for step in steps if (gaps := [row for row in step.rows if row.is_own_gap])],
-        "months": [(part, by_period[part.period]) for part in request.round.parts.all() if by_period[part.period]],
+        # The months or quarters that have rounds of their own, with how many figures each lacks.
+        "months": [(part, count) for part in request.round.parts.all() if (count := gaps_by_period[part.period])],
         "warnings": form_warnings(request.access, snapshot, unit),
-        "gap_count": by_period.total(),
+        "gap_count": gaps_by_period.total(),
     }
-    if request.round.kind != Round.Kind.TARGETS:
+    if request.round.kind != Round.Kind.TARGETS:  # registered targets earn no points
         context["card"] = results.scorecard(snapshot, unit, SELF)
         context["awaited"] = awaited_figures(snapshot, unit)
-    try:
+    try:  # say in advance why handing in would be refused
         workflow.check_submission(snapshot, unit)
     except (RefusedError, cr.CovenantError) as error:
         context["refusal"] = explain_error(error)

@@ -1,4 +1,8 @@
-"""The ways in: a password, an invitation, or a shared link."""
+"""Signing in: with a password, by an invitation, or by a shared link.
+
+A *shared link* is an account with a `key` instead of a password; whoever opens it types their own name.
+An *invitation* is a link that gives a role once, or lets an existing account choose a new password.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ from covenant_rules_server.wording import spoken
 
 
 class SignInView(LoginView):
-    """The door."""
+    """The page that asks for a name and a password."""
 
     form_class = SignInForm
     template_name = "welcome.html"
@@ -51,7 +55,8 @@ def join(request: HttpRequest, key: str) -> HttpResponse:
     title = _role_title(link)
     if not form.is_valid():
         return render(request, "form_page.html", {"title": title, "form": form, "button": _("Vào")})
-    if request.user != link.member:  # whoever opens the link again may go on in the page that is still open
+    # Signing in again would renew the CSRF token, and spoil a form that is still open in another tab.
+    if request.user != link.member:
         login(request, link.member)
     request.session[PERSON] = f"{form.cleaned_data['person'][:80]}, {title}"
     Actor(link.member, request.session[PERSON]).log(link.year, Event.Kind.SIGN_IN, unit=link.unit)
@@ -62,18 +67,13 @@ def join(request: HttpRequest, key: str) -> HttpResponse:
 def invitation(request: HttpRequest, key: str) -> HttpResponse:
     """Give the role of an invitation to a new account or the one that is signed in, or set a new password."""
     invited = accounts.open_invitations().filter(digest=accounts.digest_of(key)).first()
-    if invited is None:  # for many it is the only address that they were sent
+    if invited is None:  # used or expired; offer to sign in, since for many it is the only address that they have
         messages.info(request, _("Lời mời này đã được dùng hoặc đã hết hạn. Đã có tài khoản thì xin đăng nhập."))
         return render(request, "welcome.html", {"form": SignInForm(request)}, status=HTTPStatus.NOT_FOUND)
-    form: Any = None
-    if invited.account:
-        form = SetPasswordForm(invited.account, posted(request))
-    elif not isinstance(request.user, Member) or request.user.key:
-        form = AccountForm(posted(request))
-    if form:
-        explain_passwords(form)
+    form = _invitation_form(request, invited)
+    # Without a form, the role goes to the signed-in account, which must still be the one that the page named.
     signed_in = request.user.get_username()
-    is_other_account = not form and request.POST.get("account", signed_in) != signed_in  # changed in another tab
+    is_other_account = not form and request.POST.get("account", signed_in) != signed_in
     if request.method != "POST" or is_other_account or (form and not form.is_valid()):
         return render(request, "invitation.html", {"invitation": invited, "role": _role_title(invited), "form": form})
     member = form.save(commit=False) if form else Member.objects.get(name=request.user.get_username())
@@ -83,9 +83,21 @@ def invitation(request: HttpRequest, key: str) -> HttpResponse:
     return redirect("home", due_round(invited.year).pk) if invited.year else redirect("years")
 
 
+def _invitation_form(request: HttpRequest, invited: Invitation) -> Any:
+    """Return the form that an invitation needs, or None if a person is signed in who only has to accept it."""
+    form: Any = None
+    if invited.account:  # it resets that account's password
+        form = SetPasswordForm(invited.account, posted(request))
+    elif not isinstance(request.user, Member) or request.user.key:  # a visitor, or the user of a shared link
+        form = AccountForm(posted(request))
+    if form:
+        explain_passwords(form)
+    return form
+
+
 def password(request: Request) -> HttpResponse:
     """Change one's password, which ends one's other sessions."""
-    if request.user.key:
+    if request.user.key:  # a shared link has none
         raise PermissionDenied
     form = PasswordChangeForm(request.user, posted(request))
     explain_passwords(form)
@@ -98,6 +110,7 @@ def password(request: Request) -> HttpResponse:
 
 
 def _role_title(holder: Membership | Invitation) -> str:
+    """Return the name of the unit that a role is for, or else the name of the role."""
     if holder.year and holder.unit:
         return spoken(Snapshot.of(holder.year.final_round()).rules.titles.get(holder.unit, holder.unit))
     return holder.get_role_display()

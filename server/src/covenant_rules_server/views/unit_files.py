@@ -1,4 +1,7 @@
-"""The files of a unit: its Excel form, a filled one that it uploads, and its evidence."""
+"""The files of a unit: its Excel form, a filled one that it uploads, and the evidence for its figures.
+
+A unit writes figures at the stage `SELF`, and its appraiser at `FINAL`. Each figure has a *key*.
+"""
 
 from __future__ import annotations
 
@@ -41,14 +44,14 @@ def excel_form(request: Request, unit: str) -> HttpResponseBase:
     """Give the Excel form of a unit, with its figures so far."""
     snapshot, stage = _writable(request, unit)
     answers = snapshot.answers(unit)
+    # Blank the lists of tasks. The form would hold only their sums, which contradict the lists when they come back.
     without_tasks = {key: Answer() for key in answers.at(FINAL) if tasks.is_task_list(key)}
-    # The form would hold only the sums of a list, which contradict that list when they come back.
     bloc = read_reports(snapshot.rules, (answers.updated(SELF, without_tasks).updated(FINAL, without_tasks),))
     with TemporaryDirectory() as folder:
         path = Path(folder, "form.xlsx")
-        prefill = stage if stage in bloc.stages else None
-        asked = HALF_YEAR if request.round.kind == Round.Kind.MIDYEAR else stage
-        cr.write_form(bloc, path, unit=unit, stage=asked, language=language(), prefill=prefill)
+        prefill = stage if stage in bloc.stages else None  # None while that stage has no figures
+        form_stage = HALF_YEAR if request.round.kind == Round.Kind.MIDYEAR else stage
+        cr.write_form(bloc, path, unit=unit, stage=form_stage, language=language(), prefill=prefill)
         return FileResponse(BytesIO(path.read_bytes()), as_attachment=True, filename=f"{unit}.xlsx")
 
 
@@ -61,28 +64,15 @@ def upload(request: Request, unit: str) -> HttpResponse:
     if not form.is_valid():
         messages.error(request, str(form.errors["report"][0]))
         return render_form(request, snapshot, unit, {}, {})
-    rights = FormRights.of(snapshot, unit, stage)
-    questions = questionnaire(snapshot, unit).by_key
-    reason = _("Theo tệp {}").format(request.FILES["report"]) if rights.needs_reason else ""
-    answers = snapshot.answers(unit)
-    counted = answers.at(stage)
-    unsaved = {}
-    skipped = []
-    for written_key, answer in form.cleaned_data["report"].items():
-        key = _own_key(written_key, questions) if stage == SELF else written_key
-        stored = counted.get(key, Answer())
-        if answer.value == stored.value and answer.note in ("", stored.note):
-            continue
-        if key in questions and not rights.refusal(questions[key]):
-            unsaved[key] = Answer(answer.value, answer.note or reason or stored.note)
-        else:
-            skipped.append(key_title(snapshot.rules, key))
+    uploaded = form.cleaned_data["report"]
+    unsaved, skipped_titles = _new_answers(request, snapshot, unit, stage, uploaded)
     messages.info(request, _("Đã điền {} mục từ tệp. Xem lại rồi bấm Lưu.").format(len(unsaved)))
-    if skipped:
+    if skipped_titles:
         message = _("{} mục trong tệp không ghi được ở phiếu này: {}.")
-        messages.warning(request, message.format(len(skipped), "; ".join(skipped[:MAX_KEYS_NAMED])))
-    said = form.cleaned_data["report"]
-    kept = [key for key, answer in counted.items() if answer.value and Key.parse(key).is_special and key not in said]
+        messages.warning(request, message.format(len(skipped_titles), "; ".join(skipped_titles[:MAX_KEYS_NAMED])))
+    # A blank cell does not withdraw a special row, such as an exemption, so name those that stay.
+    stored = snapshot.answers(unit).at(stage)
+    kept = [key for key, answer in stored.items() if answer.value and Key.parse(key).is_special and key not in uploaded]
     if kept:
         message = _(
             "Ô để trống trong tệp không rút lại gì. Các mục sau vẫn được giữ; muốn rút lại thì xóa ở phiếu này: {}."
@@ -93,9 +83,33 @@ def upload(request: Request, unit: str) -> HttpResponse:
     return render_form(request, snapshot, unit, unsaved, {})
 
 
+def _new_answers(
+    request: Request, snapshot: Snapshot, unit: str, stage: str, uploaded: Mapping[str, Answer]
+) -> tuple[dict[str, Answer], list[str]]:
+    """Return the *uploaded* answers that change something, and the titles of those that this form cannot take."""
+    rights = FormRights.of(snapshot, unit, stage)
+    questions = questionnaire(snapshot, unit).by_key
+    # Where a change must give a reason, “according to the file X” is the default one.
+    reason = _("Theo tệp {}").format(request.FILES["report"]) if rights.needs_reason else ""
+    stored_answers = snapshot.answers(unit).at(stage)
+    answers = {}
+    skipped_titles = []
+    for uploaded_key, answer in uploaded.items():
+        key = _own_key(uploaded_key, questions) if stage == SELF else uploaded_key
+        stored = stored_answers.get(key, Answer())
+        if answer.value == stored.value and answer.note in ("", stored.note):
+            continue
+        if key in questions and not rights.refusal(questions[key]):
+            answers[key] = Answer(answer.value, answer.note or reason or stored.note)
+        else:
+            skipped_titles.append(key_title(snapshot.rules, key))
+    return answers, skipped_titles
+
+
 def evidence(request: Request, number: int) -> HttpResponseBase:
     """Give a file, or remove it: its unit may while it drafts, the head at any time with a reason."""
     file = get_object_or_404(Evidence.objects.defer("data"), pk=number, removed=False)
+    # A file for a month's figure is governed by that month's round, if it has one.
     round_ = file.round.parts.filter(period=period_of(file.measure)).first() or file.round
     access = Access.of(request.user, round_.year)
     rights = FormRights.of(access.view_of(round_), file.unit, access.stage_for(file.unit))
@@ -105,7 +119,7 @@ def evidence(request: Request, number: int) -> HttpResponseBase:
         return FileResponse(BytesIO(file.data), as_attachment=True, filename=file.name)  # never run in the page
     form = ReasonForm(request.POST)
     reason = form.cleaned_data["reason"] if form.is_valid() else ""
-    if not rights.removes_files:
+    if not rights.removes_files:  # this is not the unit working on its draft
         if not access.is_head:
             raise PermissionDenied
         if not reason:
@@ -115,14 +129,21 @@ def evidence(request: Request, number: int) -> HttpResponseBase:
 
 
 def _own_key(key: str, questions: Mapping[str, Question]) -> str:
-    """Return where a unit's entry belongs: its own points for what jurors decide are kept only for comparison."""
+    """Return the key under which a unit's own entry is stored.
+
+    Points that it states where jurors or the appraiser decide do not count. They become its self-score, which is kept
+    only for comparison.
+    """
     parsed = Key.parse(key)
-    compared = str(evolve(parsed, mark=Mark.SELF_SCORE))
-    is_reserved = key in questions and questions[key].juror is not None
-    return compared if parsed.mark == Mark.POINTS and is_reserved and compared in questions else key
+    self_score_key = str(evolve(parsed, mark=Mark.SELF_SCORE))
+    is_decided_by_others = key in questions and questions[key].juror is not None
+    if parsed.mark == Mark.POINTS and is_decided_by_others and self_score_key in questions:
+        return self_score_key
+    return key
 
 
 def _writable(request: Request, unit: str) -> tuple[Snapshot, str]:
+    """Return the round and the stage at which the account writes for *unit*. A round of targets has no Excel form."""
     stage = request.access.stage_for(unit)
     if stage is None:
         raise PermissionDenied

@@ -1,4 +1,9 @@
-"""The form of one unit: figures for the unit and the appraiser, opinions for its peers."""
+"""The page with one unit's form: the unit and its appraiser enter figures, and other units give their opinions.
+
+The unit writes at the stage `SELF` and the appraiser at `FINAL`; any other reader has no stage. Each of the two ends
+with a *step*: the unit submits, and the appraiser signs the appraisal. A *snapshot* is the round as the reader may see
+it, and a form posts the version that it showed as `seen`. *Debts* are work of others that a step would shut out.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +47,7 @@ STAGE_OF_STEP: dict[str, str] = {Step.SUBMIT: SELF, Step.APPRAISE: FINAL}
 
 @for_members
 def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
-    """Show or save a form; whoever takes a *step* with it saves it first."""
+    """Show or save a unit's form. With a *step*, save it and then take that step, unless a row was refused."""
     snapshot = readable_snapshot(request, unit)
     if request.method != "POST":
         return render_form(request, snapshot, unit, {}, {})
@@ -52,19 +57,24 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
     form, outcome = _save(request, seen_snapshot(request, snapshot), unit, stage)
     for warning in form.warnings():
         messages.warning(request, warning)
-    if outcome.displaced:
+    if outcome.displaced:  # stated points that the new figures contradict were dropped
         titles = "; ".join(key_title(snapshot.rules, key) for key in dict.fromkeys(outcome.displaced))
         messages.warning(request, _("Điểm ghi sẵn trái với số liệu mới nên đã được bỏ: {}.").format(titles))
-    if problems := form.problems() | outcome.problems:
+    if problems := form.problems() | outcome.problems:  # the other rows are saved; show the refused ones as typed
         unsaved = {key: answer for key, answer in form.typed.items() if key in problems}
         return render_form(request, request.access.view_of(request.round), unit, unsaved, problems)
     if outcome.saved or not step:
         report_saved(request, outcome.saved)
+    return _finish_post(request, unit, step)
+
+
+def _finish_post(request: Request, unit: str, step: str) -> HttpResponse:
+    """Take any *step* on a saved form and redirect to it, or redirect to the page that must be seen before the step."""
     if step == Step.SUBMIT and _needs_review(request, unit):
         return redirect("review", request.round.pk, unit)
     page = reverse("unit", args=[request.round.pk, unit])
     if step == Step.APPRAISE and must_ask(request, _debts(request, request.access.view_of(request.round), unit)):
-        return redirect(f"{page}?{QUESTION}=1")
+        return redirect(f"{page}?{QUESTION}=1")  # it names the debts, and asks for a second press
     with shown_as_message(request):
         if step == Step.SUBMIT:
             workflow.submit(actor(request), request.round, unit)
@@ -72,21 +82,22 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
         elif step == Step.APPRAISE:
             workflow.appraise(actor(request), request.round, unit, seen_version(request))
             messages.success(request, _("Đã thẩm định xong phiếu này."))
-    following = request.POST.get("next", "")
-    return redirect(f"{page}#step-{following}" if following.isascii() and following.isdecimal() else page)
+    # On a long form, “save and continue” posts the number of the part to open next.
+    next_part = request.POST.get("next", "")
+    return redirect(f"{page}#step-{next_part}" if next_part.isascii() and next_part.isdecimal() else page)
 
 
 @for_members
 @require_POST
 def points_while_typing(request: Request, unit: str) -> HttpResponse:
-    """Answer what the figures of a form would give; nothing is kept."""
+    """Give the page's script the points that the typed figures would earn, and the wrong rows. Nothing is saved."""
     stage = request.access.stage_for(unit)
     snapshot = request.access.view_of(request.round)
     if stage is None or unit not in snapshot.rules.titles:
         raise PermissionDenied
     form = FiguresForm(request.POST, questionnaire(snapshot, unit).by_key, snapshot.answers(unit), stage)
     answer: dict[str, Any] = {"member": request.user.name, "total": "", "nodes": {}, "wrong": form.problems()}
-    if request.round.kind != Round.Kind.TARGETS:
+    if request.round.kind != Round.Kind.TARGETS:  # registered targets earn no points
         trial = try_entry(snapshot, unit, stage, form.changes())
         card = results.trial_scorecard(snapshot, unit, stage, trial.reports)
         answer["wrong"] |= trial.problems
@@ -101,7 +112,7 @@ def send_back(request: Request, unit: str) -> HttpResponse:
     """Send a form back to its unit, or revoke its approval, with a reason."""
     if not request.access.sends_back(unit):
         raise PermissionDenied
-    readable_snapshot(request, unit)
+    readable_snapshot(request, unit)  # only for its checks of access
     form = ReasonForm(request.POST)
     if not form.is_valid():
         raise RefusedError(_("Xin ghi lý do, không quá 4.000 ký tự."))
@@ -123,12 +134,15 @@ def readable_snapshot(request: Request, unit: str) -> Snapshot:
 
 
 def seen_snapshot(request: Request, now: Snapshot) -> Snapshot:
-    """Return the figures that a form showed; refuse it if its fields may mean something else by now."""
+    """Return the figures that a posted form showed; refuse the form if its fields may mean something else by now.
+
+    They may if a later edition of the year's rules (a `Sheet`) changed the covenant, or renamed a unit or measure.
+    """
     seen = seen_version(request)
     if seen.sheet < now.version.sheet:
         editions = Sheet.objects.filter(year=request.round.year, pk__gte=seen.sheet)
-        first, *later = editions.values_list("covenant", "renames")
-        if any(renames or covenant != first[0] for covenant, renames in later):
+        (seen_covenant, _renames), *later = editions.values_list("covenant", "renames")
+        if any(renames or covenant != seen_covenant for covenant, renames in later):
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
     return now.as_seen(seen)
 
@@ -141,22 +155,13 @@ def report_saved(request: Request, saved: int) -> None:
 def render_form(
     request: Request, snapshot: Snapshot, unit: str, unsaved: Mapping[str, Answer], problems: Mapping[str, str]
 ) -> HttpResponse:
-    """Return the page of a unit, with what is typed and not saved."""
+    """Render a unit's page, with the *unsaved* answers in their fields and their *problems* beside them, by key."""
     access = request.access
     rights = FormRights.of(snapshot, unit, access.stage_for(unit))
     progress = rights.progress
     context: dict[str, Any] = {"hides_points": not access.reads_points(snapshot, unit, progress)}
     if request.round.kind != Round.Kind.TARGETS and not context["hides_points"]:
-        counted = results.scorecard(snapshot, unit)
-        card = results.scorecard(snapshot, unit, rights.stage or FINAL)
-        context |= {
-            "card": card,
-            "counted": counted,
-            "awaited": awaited_figures(snapshot, unit),
-            "nodes": results.node_points(card),
-            "leaves_drafts_out": snapshot.hides_figures_for(unit),
-            "lacks_targets": lacks_targets(snapshot.rules, unit),
-        }
+        context |= _points_context(snapshot, unit, rights.stage or FINAL)
     missing = missing_keys(snapshot, unit)
     sections = form_sections(snapshot, unit, rights, unsaved, problems, missing, with_drafts=access.is_insider(unit))
     rows = [row for section in sections for row in section.rows]
@@ -178,11 +183,26 @@ def render_form(
         "may_comment": not rights.stage and request.access.comments(progress) and not rights.lock,
         "reads_evidence": request.access.reads_evidence(unit, progress),
     }
-    if rights.stage == FINAL and progress.status == Status.APPRAISED:
+    if rights.stage == FINAL and progress.status == Status.APPRAISED:  # lead the appraiser on to the next task
         context["prompt"] = prompt_for(access, request.round.year)
+    # The appraiser's first press came back here, to be told what signing would shut out.
     if QUESTION in request.GET and rights.stage == FINAL and (debts := _debts(request, snapshot, unit)):
         context["debts"] = [describe_debts(debts, snapshot.rules)]
     return render(request, "unit.html", context)
+
+
+def _points_context(snapshot: Snapshot, unit: str, stage: str) -> dict[str, Any]:
+    """Return the points for a unit's page: `card` at the *stage* that the reader sees, and `counted` at the last."""
+    counted = results.scorecard(snapshot, unit)
+    card = results.scorecard(snapshot, unit, stage)
+    return {
+        "card": card,
+        "counted": counted,
+        "awaited": awaited_figures(snapshot, unit),
+        "nodes": results.node_points(card),
+        "leaves_drafts_out": snapshot.hides_figures_for(unit),
+        "lacks_targets": lacks_targets(snapshot.rules, unit),
+    }
 
 
 def _debts(request: Request, snapshot: Snapshot, unit: str) -> Debts:
@@ -190,23 +210,25 @@ def _debts(request: Request, snapshot: Snapshot, unit: str) -> Debts:
 
 
 def _needs_review(request: Request, unit: str) -> bool:
-    """Say whether the review comes first. The button asks for it; a program hands in at once, but no blank form."""
-    if "review" in request.POST:
+    """Say whether the unit must see the page that reviews its answers before its form is handed in."""
+    if "review" in request.POST:  # the button on the form always leads there
         return True
     snapshot = request.access.view_of(request.round)
-    if "confirmed" not in request.POST:
+    if "confirmed" not in request.POST:  # a program hands in at once, but no blank form
         return is_blank(snapshot, unit)
-    own = snapshot.answers(unit).own
+    # It was confirmed on that page, which holds unless one of the unit's own answers was saved since.
+    answers = snapshot.answers(unit).own
     questions = questionnaire(snapshot, unit).by_key
-    seen = seen_version(request).figure
-    if any(answer.pk > seen for key, answer in own.items() if key in questions and questions[key].juror is None):
+    last_seen_id = seen_version(request).figure
+    own_answers = (answer for key, answer in answers.items() if key in questions and questions[key].juror is None)
+    if any(answer.pk > last_seen_id for answer in own_answers):
         messages.warning(request, _("Phiếu vừa có thay đổi; xin xem lại rồi bấm lần nữa."))
         return True
     return False
 
 
 def _periods(request: Request, snapshot: Snapshot, unit: str) -> Iterator[tuple[Round, cr.Interval | None]]:
-    """Yield each month whose form the reader may open, with the total that it has there."""
+    """Yield the round of each month or quarter whose form the reader may open, with the unit's total if it is shown."""
     for part in request.round.parts.select_related("year"):
         month = snapshot.of_round(part)
         progress = progress_of(month, unit)
@@ -217,11 +239,12 @@ def _periods(request: Request, snapshot: Snapshot, unit: str) -> Iterator[tuple[
 
 
 def _save(request: Request, seen: Snapshot, unit: str, stage: str | None) -> tuple[RowsForm, figures.Outcome]:
+    """Save the posted figures and files at a *stage*; without one, save another unit's opinions on the figures."""
     questions = questionnaire(seen, unit).by_key
     if stage:
         answers = seen.answers(unit)
         data: Mapping[str, Any] = request.POST
-        if request.round.kind == Round.Kind.TARGETS:
+        if request.round.kind == Round.Kind.TARGETS:  # there a slot has one reason for all its cells
             data = with_row_reasons(data, questions, answers, stage, progress_of(seen, unit).undecided)
         form = FiguresForm(data, questions, answers, stage)
         files = {key: request.FILES.getlist(f"file:{key}") for key in questions if f"file:{key}" in request.FILES}

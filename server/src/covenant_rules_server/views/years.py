@@ -1,4 +1,8 @@
-"""The years of a member, the board's view of all blocs, and opening a year."""
+"""The pages about whole years: a member's list of years, the board's view of all blocs, and opening or removing one.
+
+A `Year` is one year of one bloc, and its *edition* is its name, such as `2026`. The *board* watches over all blocs.
+A *starter* is a set of rules that comes with the server.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +68,7 @@ class BlocRow:
 
     @property
     def handed_in(self) -> int:
-        """How many of them are no drafts."""
+        """How many forms have been handed in."""
         return sum(count for status, count in self.counts if status != Status.DRAFT)
 
 
@@ -80,7 +84,8 @@ def own_years(request: Request) -> HttpResponse:
 def board(request: Request) -> HttpResponseBase:
     """Show all blocs of one year: how far they are, who is late, and who leads. Or give that as a paper."""
     editions = list(dict.fromkeys(Year.objects.values_list("edition", flat=True)))
-    # One bloc that prepares next year must not hide those that are finishing this one.
+    # By default, the latest edition in which a form was signed: one bloc that prepares next year must not hide those
+    # that are finishing this one.
     under_way = Year.objects.filter(rounds__signature__isnull=False).values_list("edition", flat=True).first()
     edition = request.GET.get("edition") or under_way or next(iter(editions), "")
     rows = [_bloc_row(Access.of(request.user, year), year) for year in Year.objects.filter(edition=edition)]
@@ -115,6 +120,7 @@ def new_year(request: Request) -> HttpResponse:
     year = year_services.set_up_year(actor(request), form.draft, year_end_only=starter == PROVINCE, **settings)
     if isinstance(form, TableYearForm):
         messages.warning(request, explain(form.cell_warnings(form.draft.rules), located=True))
+    # A province begins by choosing the blocs whose units it ranks.
     return redirect("edit_member_blocs" if starter == PROVINCE else "setup", due_round(year).pk)
 
 
@@ -130,20 +136,22 @@ def remove_year(request: Request) -> HttpResponse:
 @for_head
 @require_POST
 def next_year(request: Request) -> HttpResponse:
-    """Copy a year to the next."""
+    """Copy a year to the next, and tell the head what must be looked at there."""
     warnings: list[cr.Diagnostic] = []
     successor = year_services.copy_to_next_year(actor(request), request.round.year, warnings)
     messages.warning(request, explain(warnings))
-    if successor.office != request.round.year.office:
+    if successor.office != request.round.year.office:  # after an election, the signers' names were left blank
         notice = _(
             "Đã có kết quả bầu mới, nên họ tên người ký và thư ký được để trống. "
             "Hãy ghi tên mới, và xem lại tên cơ quan, chức vụ người ký."
         )
         messages.warning(request, notice)
+    # Results that the old year took from elsewhere must be linked again, once the new ones are published.
     linked = Snapshot.of(successor.final_round()).rules.sources
     if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR, *linked}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
         messages.warning(request, message.format(", ".join(sorted(unlinked))))
+    # Units that were not ranked stay so.
     registrations = Snapshot.of(successor.final_round()).rules.bloc.registrations
     if unranked := [spoken(registration.title) for registration in registrations if registration.unranked_because]:
         messages.warning(
@@ -153,34 +161,38 @@ def next_year(request: Request) -> HttpResponse:
 
 
 def _publications(rows: list[BlocRow], kind: str) -> list[Publication]:
+    """Return each bloc's latest publication of a *kind* of round, for the blocs whose rows show results."""
     latest = (results.latest_publication(row.round.year, kind) for row in rows if row.publication)
     return [publication for publication in latest if publication]
 
 
 def _summary_paper(request: Request, edition: str, kind: str) -> HttpResponseBase:
+    """Give the Word paper that sums up all blocs' published results of one *edition* and *kind* of round."""
     parts = summary_parts(edition, kind)
     if not parts.published:
         raise Http404
-    scored = list(parts.published.values())
+    standings = list(parts.published.values())
     previous = [verified_year_before(request.user, publication.round) for publication in parts.published]
-    noticed: list[cr.Diagnostic] = []
+    paper_warnings: list[cr.Diagnostic] = []
     paper = cr.papers(
-        scored,
+        standings,
         previous=previous,
         language=language(),
         unpublished=parts.unpublished,
         outdated=parts.outdated,
-        warnings=noticed,
+        warnings=paper_warnings,
     )[OVERVIEW]
+    # Before the download, warn of blocs that rest on replaced results, and repeat each bloc's own warnings.
     warnings = outdated_warnings(parts.outdated)
     for publication in parts.published:
         year = publication.round.year
         of_bloc = published_warnings(Access.of(request.user, year), publication)
         warnings += [f"{year.title}: {warning}" for warning in of_bloc]
-    return paper_response(request, OVERVIEW, paper, [*warnings, *explain(noticed).splitlines()])
+    return paper_response(request, OVERVIEW, paper, [*warnings, *explain(paper_warnings).splitlines()])
 
 
 def _own_year(access: Access, year: Year) -> tuple[Round, Prompt | None]:
+    """Return the round to work on in a year, and what the account should do next; None if the year does not load."""
     try:
         with words_of(year):
             return due_round(year), prompt_for(access, year)
@@ -201,11 +213,22 @@ def _totals(rows: list[BlocRow]) -> dict[str, int]:
 
 
 def _bloc_row(access: Access, year: Year) -> BlocRow:
+    """Return a bloc's row on the board: its forms by status, who is late, and who leads in its latest publication."""
     try:
         current = due_round(year)
         statuses = [state.status for state in progress_of_all(access.view_of(current)).values()]
     except cr.CovenantError as error:  # such as a missing plugin, which must not hide the other blocs
         return BlocRow(year.current_round(), access, problem=explain_error(error))
+    late = _late_rounds(access, year)
+    publication = None if year.rates_persons else results.latest_publication(year)  # ratings of persons are private
+    summary = results.summary_of(publication) if publication else []
+    counts = [(status, statuses.count(status)) for status in Status if status in statuses]
+    leaders = [row for row in summary if row["rank"] == 1 or row["awards"]]
+    return BlocRow(current, access, counts, late, publication, leaders, outdated_titles(year, publication))
+
+
+def _late_rounds(access: Access, year: Year) -> list[tuple[Round, int, list[str]]]:
+    """Return each overdue round in which units are late, with how many, and the names that the reader may see."""
     late = []
     for round_ in year.rounds.all():
         if round_.is_overdue:
@@ -214,8 +237,4 @@ def _bloc_row(access: Access, year: Year) -> BlocRow:
             names = [spoken(snapshot.rules.titles[unit]) for unit in units if access.lists(unit)]
             if units:
                 late.append((round_, len(units), names))
-    publication = None if year.rates_persons else results.latest_publication(year)
-    summary = results.summary_of(publication) if publication else []
-    counts = [(status, statuses.count(status)) for status in Status if status in statuses]
-    leaders = [row for row in summary if row["rank"] == 1 or row["awards"]]
-    return BlocRow(current, access, counts, late, publication, leaders, outdated_titles(year, publication))
+    return late

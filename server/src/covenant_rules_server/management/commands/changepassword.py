@@ -12,7 +12,7 @@ class Command(changepassword.Command):
     """Django's command, with the name in any case as at sign-in, and an entry in the log."""
 
     def handle(self, *args: Any, **options: Any) -> str:
-        """Ask for the new password."""
+        """Ask for the new password. If no person's account has that name, list the administrators instead."""
         name = (options["username"] or "").lower()
         if not Member.objects.filter(name=name).exclude(password="").exists():
             names = ", ".join(Member.objects.filter(memberships__role=Role.ADMIN).values_list("name", flat=True))

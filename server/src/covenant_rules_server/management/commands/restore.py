@@ -20,6 +20,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> str:
         """Restore it, and say where the replaced data are."""
         backups.check_backup(options["file"])
+        # A damaged database cannot be opened to restore into, so its file is moved away first.
         damaged = database.set_aside() if database.is_damaged() else None
         database.open_database()
         replaced = backups.restore(options["file"])
