@@ -16,7 +16,8 @@ from covenant_rules_server.state.approvals import dump_total, total_of
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Progress, Status, Step, progress_of, progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot, Version
-from covenant_rules_server.state.targets import targets_problem, with_targets
+from covenant_rules_server.state.targets import targets_problem
+from covenant_rules_server.state.typed_targets import with_targets
 from covenant_rules_server.wording import spoken
 
 

@@ -1,5 +1,9 @@
 """The one next thing that somebody has to do in a year.
 
+In each round a unit fills in its form and hands it in, *jurors* (other units) give their *marks* on it, an appraiser
+checks it, and the head approves it. The head and the appraisers are the *office*. Rounds build on each other:
+first the targets, then the months or a mid-year review, and last the year-end. The *due* round is the one to work on.
+
 A step is offered only if it closes nothing that another role still owes. Whoever is waited for is offered their
 step, so a year in which all do their next thing ends published with every result decided.
 """
@@ -27,7 +31,7 @@ from covenant_rules_server.state.rounds_due import due_round, rounds_under_way
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import lacks_targets
 
-UNCONFIRMED = "W906"
+UNCONFIRMED = "W906"  # criteria whose rule is still to be confirmed
 
 
 class Action(StrEnum):
@@ -83,43 +87,44 @@ class _Form:
 
     Attributes:
         jurors: the units whose marks it lacks, and that may still give them.
-        is_open: whether its result is not determined yet.
+        is_undetermined: whether its result is not determined yet.
         has_gaps: whether that is for want of rows on this form that no juror will fill in.
-        is_behind: whether an earlier round has to finish first.
+        is_held_back: whether an earlier round has to finish first.
         is_locked: whether the appraiser can no longer write on it.
     """
 
     unit: str
     progress: Progress
     jurors: tuple[str, ...]
-    is_open: bool
+    is_undetermined: bool
     has_gaps: bool
-    is_behind: bool
+    is_held_back: bool
     is_locked: bool
 
     @property
-    def waits(self) -> bool:
-        return bool(self.jurors) or self.is_behind
+    def waits_for_others(self) -> bool:
+        return bool(self.jurors) or self.is_held_back
 
     @property
     def needs_decision(self) -> bool:
-        return not self.waits and (self.has_gaps or bool(self.progress.undecided))
+        """Whether it is an appraiser's turn to fill in a row, or to decide on a disputed or corrected figure."""
+        return not self.waits_for_others and (self.has_gaps or bool(self.progress.undecided))
 
     @property
     def needs_appraiser(self) -> bool:
-        is_new = not self.waits and self.progress.status == Status.SUBMITTED
+        is_new = not self.waits_for_others and self.progress.status == Status.SUBMITTED
         return not self.is_locked and (is_new or self.needs_decision)
 
 
 @frozen
 class _RoundAgenda:
-    """The steps of one account in one round; *behind* are the units that an earlier round holds back."""
+    """The steps of one account in one round; the units that are *held_back* must finish an earlier round first."""
 
     access: Access
     staffing: Staffing
     snapshot: Snapshot
     progress: Mapping[str, Progress]
-    behind: frozenset[str]
+    held_back: frozenset[str]
     is_due: bool
 
     def steps(self) -> Iterator[NextStep]:
@@ -140,48 +145,62 @@ class _RoundAgenda:
 
     @cached_property
     def forms(self) -> list[_Form]:
-        """The forms that the account watches over. Those of a result that stands published are left alone."""
+        """The handed-in forms that the account watches over: all for an overseer, the assigned ones for an assessor."""
         if not (self.access.oversees or self.access.assigned):
             return []
-        is_final = self.is_due and self.is_published
+        is_finished = self.is_due and self.is_published  # its approved forms are left alone
         return [
-            self._form(unit, state)
-            for unit, state in self.progress.items()
-            if state.status != Status.DRAFT
+            self._form(unit, progress)
+            for unit, progress in self.progress.items()
+            if progress.status != Status.DRAFT
             and (self.access.oversees or unit in self.access.assigned)
-            and not (is_final and state.is_settled)
+            and not (is_finished and progress.is_settled)
         ]
 
     def _form(self, unit: str, progress: Progress) -> _Form:
+        """Return what the form of a unit still lacks, and whether the appraiser can still write on it."""
         snapshot = self.snapshot
         round_ = snapshot.round
         marks = awaited_marks(snapshot, unit)
         # A mid-year review counts for nothing, and many of its figures come only with the year's end.
-        is_open = round_.kind != Round.Kind.MIDYEAR and is_undetermined(snapshot, unit)
-        gaps = missing_keys(snapshot, unit) - marks.keys() if is_open else set()
+        undetermined = round_.kind != Round.Kind.MIDYEAR and is_undetermined(snapshot, unit)
+        gaps = missing_keys(snapshot, unit) - marks.keys() if undetermined else set()
+
         is_locked = round_.year.locks and progress.status == Status.APPROVED
-        if round_.part_of_id and not is_locked:
+        is_month = bool(round_.part_of_id)
+        if is_month and not is_locked:  # the approval of the year-end locks it too
             is_locked = bool(FormRights.of(snapshot, unit, FINAL).lock)
-        if gaps and not is_locked:  # an approved year-end locks the months, so their gaps are the head's to open
+        # A gap in a month is filled in that month's round. Once the year-end is locked, so are its months,
+        # and their gaps count here, since the head has to reopen this form for them.
+        if gaps and not is_locked:
             months = FormRights(round_, progress, FINAL).periods_elsewhere
             gaps = {key for key in gaps if period_of(key) not in months}
-        is_behind = unit in self.behind and not is_locked
-        return _Form(unit, progress, jurors_among(snapshot, marks), is_open, bool(gaps), is_behind, is_locked)
+        return _Form(
+            unit,
+            progress,
+            jurors=jurors_among(snapshot, marks),
+            is_undetermined=undetermined,
+            has_gaps=bool(gaps),
+            is_held_back=unit in self.held_back and not is_locked,
+            is_locked=is_locked,
+        )
 
     def _step(self, action: Action, forms: list[_Form]) -> Iterator[NextStep]:
+        """Yield one step that stands for all *forms*, if there are any."""
         if forms:
             yield NextStep(action, self.snapshot.round, forms[0].unit, len(forms))
 
     def _as_unit(self) -> Iterator[NextStep]:
+        """Yield a step for each form of the account's own units that is a draft and can be written on."""
         snapshot = self.snapshot
         round_ = snapshot.round
         for unit in self.access.units:
-            state = self.progress.get(unit)
-            if state is None or state.status != Status.DRAFT or FormRights.of(snapshot, unit, SELF).lock:
+            progress = self.progress.get(unit)  # None if the unit takes no part in this round
+            if progress is None or progress.status != Status.DRAFT or FormRights.of(snapshot, unit, SELF).lock:
                 continue
-            if unit in self.behind and lacks_targets(snapshot.rules, unit):
+            if unit in self.held_back and lacks_targets(snapshot.rules, unit):
                 continue  # the form gets its last rows only with the approval of the targets
-            if Step.SEND_BACK in state.steps:
+            if Step.SEND_BACK in progress.steps:
                 yield NextStep(Action.CORRECT, round_, unit)
             elif self.is_due or round_.kind != Round.Kind.MIDYEAR:  # a missed mid-year does not count for the year
                 yield NextStep(Action.FILL_IN, round_, unit)
@@ -201,24 +220,25 @@ class _RoundAgenda:
         yield from self._step(Action.COMPLETE, [form for form in forms if form.has_gaps])
 
     def _as_head(self) -> Iterator[NextStep]:
+        """Yield the head's steps: approve finished forms, and unblock those that no appraiser can work on."""
         if not self.access.is_head:
             return
         to_approve = []
         to_reopen = []
-        unstaffed = []
+        without_appraiser = []
         for form in self.forms:
             has_appraiser = self.staffing.has_appraiser(form.unit)
             if form.needs_decision and form.is_locked:
                 to_reopen.append(form)
             elif form.needs_decision and not has_appraiser:
-                unstaffed.append(form)
-            elif form.waits or form.is_open or (form.needs_appraiser and has_appraiser):
-                continue
+                without_appraiser.append(form)
+            elif form.waits_for_others or form.is_undetermined or (form.needs_appraiser and has_appraiser):
+                continue  # it is not the head's turn yet
             elif form.progress.is_approvable:
                 to_approve.append(form)
         yield from self._step(Action.APPROVE, to_approve)
         yield from self._step(Action.REOPEN, to_reopen)
-        yield from self._step(Action.INVITE_APPRAISER, unstaffed)
+        yield from self._step(Action.INVITE_APPRAISER, without_appraiser)
 
     def _as_office(self) -> Iterator[NextStep]:
         """Yield what is left once every result of the round is approved and determined."""
@@ -226,22 +246,26 @@ class _RoundAgenda:
         round_ = snapshot.round
         if not self.access.is_office or round_.kind == Round.Kind.TARGETS or not self.progress:
             return
-        if not all(state.is_settled for state in self.progress.values()) or any(form.is_open for form in self.forms):
+        are_all_approved = all(progress.is_settled for progress in self.progress.values())
+        if not are_all_approved or any(form.is_undetermined for form in self.forms):
             return
         if results.awaits_ballots(snapshot):
             yield NextStep(Action.COUNT_BALLOTS, round_)
         if self.is_published:
             return
-        if subjects := results.awaiting_facts(snapshot):
-            yield NextStep(Action.STATE_FACTS, round_, subjects[0], len(subjects))
+        if waiting_units := results.awaiting_facts(snapshot):
+            yield NextStep(Action.STATE_FACTS, round_, waiting_units[0], len(waiting_units))
         if self.access.is_head:
             yield NextStep(Action.PUBLISH, round_)
 
 
 def next_step(access: Access, year: Year) -> NextStep:
-    """Return the most pressing thing for an account: in the set-up, else in the earliest round under way."""
+    """Return the most pressing thing for an account: in the set-up, else in the earliest round under way.
+
+    With nothing to do, it reads the published results, or waits.
+    """
     due = due_round(year)
-    if access.is_head and (step := _set_up(year, due)):
+    if access.is_head and (step := _set_up_step(year, due)):
         return step
     staffing = Staffing.of(year)
     agendas = []
@@ -264,8 +288,12 @@ def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundA
     for round_ in rounds_under_way(access, due):
         snapshot = access.view_of(round_)
         progress = progress_of_all(snapshot)
-        behind = without_targets | without_months if round_.kind == Round.Kind.FINAL else without_targets
-        yield _RoundAgenda(access, staffing, snapshot, progress, frozenset(behind), is_due=round_ == due)
+        held_back = frozenset(without_targets)
+        if round_.kind == Round.Kind.FINAL:
+            held_back |= without_months
+        yield _RoundAgenda(access, staffing, snapshot, progress, held_back, is_due=round_ == due)
+
+        # A unit that is not done with this round is held back in the later ones.
         unsettled = {unit for unit, state in progress.items() if not state.is_settled}
         if round_.kind == Round.Kind.TARGETS:
             without_targets = {unit for unit in unsettled if lacks_targets(snapshot.rules, unit)}
@@ -275,23 +303,31 @@ def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundA
 
 def _while_waiting(access: Access, staffing: Staffing, agendas: list[_RoundAgenda]) -> NextStep:
     """Return for whom an overseer waits, or what the head can do about a wait that would never end."""
-    due = agendas[-1]
     for agenda in agendas:
         round_ = agenda.snapshot.round
-        is_missed = round_.kind == Round.Kind.MIDYEAR and not agenda.is_due
-        if is_missed or not (wait := agenda.wait()):
+        is_missed_midyear = round_.kind == Round.Kind.MIDYEAR and not agenda.is_due
+        if is_missed_midyear or not (wait := agenda.wait()):
             continue
         uses_accounts = bool(staffing.clerks or staffing.invited)
-        if access.is_head and uses_accounts and not all(map(staffing.reaches, (*wait.drafts, *wait.jurors))):
-            return NextStep(Action.INVITE, round_)
+        awaited_units = (*wait.drafts, *wait.jurors)
+        if access.is_head and uses_accounts and not all(map(staffing.reaches, awaited_units)):
+            return NextStep(Action.INVITE, round_)  # an awaited unit has neither an account nor an invitation
         return NextStep(Action.WAIT, round_, wait=wait)
-    unexplained = [form.unit for form in due.forms if form.is_open]
-    if access.is_head and unexplained:  # as where a linked year has no result yet; the form says what it lacks
-        return NextStep(Action.LOOK_INTO, due.snapshot.round, unexplained[0], len(unexplained))
+
+    # Nobody is waited for. A result may still be open, as where a linked year has none yet; its form says why.
+    due = agendas[-1]
+    undetermined_units = [form.unit for form in due.forms if form.is_undetermined]
+    if access.is_head and undetermined_units:
+        return NextStep(Action.LOOK_INTO, due.snapshot.round, undetermined_units[0], len(undetermined_units))
     return NextStep(Action.WAIT, due.snapshot.round)
 
 
-def _set_up(year: Year, due: Round) -> NextStep | None:
+def _set_up_step(year: Year, due: Round) -> NextStep | None:
+    """Return what the head has yet to set up: review a proposed edit, add units, settle open rows, or invite.
+
+    Open rows are criteria whose rule the import of a table could not decide. Neither they nor invitations are
+    asked for once somebody has worked in a round.
+    """
     if Proposal.objects.filter(year=year).exists():
         return NextStep(Action.REVIEW_PROPOSAL, due)
     snapshot = Snapshot.of(due)
@@ -306,9 +342,10 @@ def _set_up(year: Year, due: Round) -> NextStep | None:
 
 
 def _lacks_mark(snapshot: Snapshot, unit: str, juror: str) -> bool:
-    given = {key for key, answer in snapshot.whole.answers(unit).own.items() if answer.value}
-    lacking = [question for key, question in marks_of(snapshot, unit, juror).items() if key not in given]
-    if not lacking:
+    """Say whether *juror* has yet to give a mark on the form of *unit*, and may still do so."""
+    filled_keys = {key for key, answer in snapshot.whole.answers(unit).own.items() if answer.value}
+    empty_marks = [question for key, question in marks_of(snapshot, unit, juror).items() if key not in filled_keys]
+    if not empty_marks:
         return False
     rights = FormRights.of(snapshot, unit, SELF, juror)
-    return any(not rights.refusal(question) for question in lacking)
+    return any(not rights.refusal(question) for question in empty_marks)

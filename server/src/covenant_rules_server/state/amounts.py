@@ -21,16 +21,17 @@ def apply_target(covenant: Mapping[str, Any], criterion: str, unit: str, rule: s
 
 
 def bare_unit(unit: str) -> str:
-    """Return a unit without its remark in brackets, and without the signs that a sentence reserves."""
+    """Return a unit of measure without a remark in brackets and without reserved signs: "ha" for "ha (lúa)"."""
     first, *_remarks = re.split(r"[(\[]", unit)
     return " ".join(re.sub(r'[“”"?)\]]', " ", first).split()) or "số"
 
 
 def decimals_of(unit: str) -> int:
-    """Return three for tỷ đồng, ha and km, and two for any other unit of measure."""
-    alone = {"contents": [{"id": "1", "points": 1}]}
+    """Return how many decimals a figure in this unit of measure has: three for tỷ đồng, ha and km, else two."""
+    # The library decides that, so it is asked to put a target in this unit into a covenant of one row.
+    sample_covenant = {"contents": [{"id": "1", "points": 1}]}
     try:
-        (measure,) = apply_target(alone, "1", unit, ALL_OR_NOTHING)["measures"].values()
+        (measure,) = apply_target(sample_covenant, "1", unit, ALL_OR_NOTHING)["measures"].values()
     except cr.CovenantError:
         return USUAL_DECIMALS
     return int(measure.get("decimals", USUAL_DECIMALS))

@@ -14,7 +14,7 @@ FINAL = Figure.Stage.FINAL.value
 
 
 class Answer(NamedTuple):
-    """What a figure says; *pk* is 0 until it is saved."""
+    """The value and the note in one row of a form. *pk* is the id of its `Figure`, and 0 until that is saved."""
 
     value: str = ""
     note: str = ""
@@ -30,11 +30,11 @@ class Answers:
     decided: Mapping[str, Answer]
 
     def at(self, stage: str) -> Mapping[str, Answer]:
-        """Return what counts at a stage."""
+        """Return the answers that count at a stage: the unit's own, and at `FINAL` the appraiser's over them."""
         return self.own if stage == SELF else {**self.own, **self.decided}
 
     def shown(self, stage: str, key: str) -> Answer:
-        """Return what a form starts with; a decision starts with the value that it is about."""
+        """Return what a row of the form starts with; for the appraiser, the unit's value until there is a decision."""
         own = self.own.get(key, Answer())
         return own if stage == SELF else self.decided.get(key, Answer(own.value))
 

@@ -1,4 +1,9 @@
-"""An approval vouches for a total, which the figures of other units can move."""
+"""Whether an approved total still holds.
+
+An approval is a signature that stores the unit's total, and the id of the last figure that it covers. The total can
+move later although the unit changes nothing, as where its points depend on the bloc's mean. Some readers may not
+see the drafts of other units, so the snapshot that they get hides those figures.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +20,10 @@ from covenant_rules_server.state.snapshots import Snapshot
 
 @frozen
 class MovedTotal:
-    """A total that is no longer the approved one. It has no numbers where they might tell of a hidden draft."""
+    """A total that is no longer the approved one. It has no numbers where they might tell of a hidden draft.
+
+    It has moved *by_rule* if the approved figures themselves now give another total.
+    """
 
     approved: cr.Interval | None = None
     now: cr.Interval | None = None
@@ -31,19 +39,21 @@ def total_of(snapshot: Snapshot, unit: str) -> cr.Interval | None:
 
 
 def dump_total(total: cr.Interval | None) -> str:
-    """Return a total as a signature keeps it."""
+    """Return a total as a signature stores it: `LOW..HIGH`, such as `183/2..183/2`, with an unknown end left empty."""
     if total is None:
         return ""
     return "..".join("" if end is None else str(end) for end in (total.low, total.high))
 
 
 def moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
-    """Return how the total differs from the approved one, if it does by figures that are not hidden."""
-    moved = _moved_total(snapshot.whole, approval)
+    """Return how a total differs from the approved one, as far as the reader of *snapshot* may know; else None."""
+    moved = _compare_totals(snapshot.whole, approval)
     if moved is None or not snapshot.hides_figures_for(approval.unit):
         return moved
-    before = _total_then(_at_approval(snapshot, approval), approval.unit)
-    if dump_total(before) == dump_total(total_of(snapshot, approval.unit)):
+    # The real totals would give hidden drafts away. So the reader learns only that the total has moved,
+    # and only if the figures that they may see have moved it.
+    visible_total_then = _total_then(_at_approval(snapshot, approval), approval.unit)
+    if dump_total(visible_total_then) == dump_total(total_of(snapshot, approval.unit)):
         return None
     return MovedTotal()
 
@@ -52,14 +62,15 @@ def _at_approval(snapshot: Snapshot, approval: Signature) -> Snapshot:
     return snapshot.as_seen(snapshot.version._replace(figure=approval.figure))
 
 
-def _moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
+def _compare_totals(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
+    """Return the approved total and the present one, or None if they are equal or one is unknown."""
     now = total_of(snapshot, approval.unit)
     if now is None:
         return None
     if approval.total:
         low, high = (Fraction(end) if end else None for end in approval.total.split(".."))
         approved: cr.Interval | None = cr.Interval(low, high)
-    else:
+    else:  # before version 0.3, an approval stored no total
         approved = _total_then(_at_approval(snapshot, approval), approval.unit)
     if approved is None or dump_total(approved) == dump_total(now):
         return None
@@ -69,6 +80,7 @@ def _moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
 def _has_other_rule(snapshot: Snapshot, approval: Signature, approved: cr.Interval) -> bool:
     """Say whether the very data that were approved give another total now, as after an upgrade of a plugin."""
     later_facts = Votes.objects.filter(year=snapshot.round.year_id, at__gt=approval.at)
+    # The data are not the same if a linked record now fails, or if later facts may change a superior's points.
     if snapshot.rules.failed or (snapshot.rules.superiors and later_facts.exists()):
         return False
     total = _total_then(_at_approval(snapshot, approval), approval.unit)

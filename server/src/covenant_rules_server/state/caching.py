@@ -1,4 +1,7 @@
-"""Caches of what acts amount to. Acts are only added, so a key that names the latest act never goes stale."""
+"""Caches of what is computed from acts, the stored entries of a year such as figures and signatures.
+
+Acts are only added, so a key that names the latest act never goes stale.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ _clearers: list[Callable[[], None]] = []
 
 
 def cached(size: int) -> Callable[[Callable[Arguments, Result]], Callable[Arguments, Result]]:
-    """Keep the *size* latest results of a function."""
+    """Return a decorator like `lru_cache(size)`, whose cache `clear_caches` empties."""
 
     def decorate(function: Callable[Arguments, Result]) -> Callable[Arguments, Result]:
         wrapper = lru_cache(size)(function)

@@ -1,4 +1,9 @@
-"""Nobody's entry blocks another's: points that were merely stated give way to figures that contradict them."""
+"""Try an entry before it is saved, so that nobody's entry blocks another's.
+
+Points that were merely stated give way to figures that contradict them. If a unit stated 10 points and the appraiser
+enters figures that allow only 8, the stated points are *displaced*: they are cleared, and the figures are saved.
+Such points are named by their stage and key, as in `("self", "points:1.2")`.
+"""
 
 from __future__ import annotations
 
@@ -34,77 +39,88 @@ class Trial:
 def try_entry(
     snapshot: Snapshot, unit: str, stage: str, changes: Mapping[str, Answer], *, as_juror: bool = False
 ) -> Trial:
-    """Try changes in their round, and those of a month in the year-end too, which must stay readable."""
-    forms = [snapshot]
-    if snapshot.round.part_of:
-        forms.insert(0, snapshot.of_round(snapshot.round.part_of))
-    displaced = _own_points(snapshot, unit) if as_juror else []
+    """Return which *changes* to the form of a unit can be saved, and which stated points they displace.
+
+    The figures of a month count for the year-end too, so they are tried in both rounds.
+    """
+    rounds = [snapshot]
+    if year_end := snapshot.round.part_of:
+        rounds.insert(0, snapshot.of_round(year_end))
+    displaced = _self_stated_juror_points(snapshot, unit) if as_juror else []
     problems: dict[str, str] = {}
-    for form in forms:
+    for tried_round in rounds:
         remaining = {key: answer for key, answer in changes.items() if key not in problems}
-        while remaining and (more := _contradicted(form, unit, stage, remaining, displaced)):
+        # Clear contradicted points and look again, until no more can give way.
+        while remaining and (contradicted := _contradicted_points(tried_round, unit, stage, remaining, displaced)):
             # A writer who contradicts their own points on the same form is told so, and corrects one of the two.
-            more = [entry for entry in more if as_juror or not _is_own(snapshot, form.answers(unit), stage, *entry)]
-            if not more:
+            giving_way = [
+                (points_stage, key)
+                for points_stage, key in contradicted
+                if as_juror or not _is_writers_own(snapshot, tried_round.answers(unit), stage, points_stage, key)
+            ]
+            if not giving_way:
                 break
-            displaced += more
-        reports, refused = try_changes(form.rules, _group(form, unit, displaced), unit, stage, remaining)
+            displaced += giving_way
+        group = _group_without(tried_round, unit, displaced)
+        reports, refused = try_changes(tried_round.rules, group, unit, stage, remaining)
         problems |= refused
-    return Trial(reports, problems, displaced if changes.keys() - problems.keys() else [])
+    accepted_keys = changes.keys() - problems.keys()
+    return Trial(reports, problems, displaced if accepted_keys else [])
 
 
-def _own_points(snapshot: Snapshot, unit: str) -> list[tuple[str, str]]:
+def _self_stated_juror_points(snapshot: Snapshot, unit: str) -> list[tuple[str, str]]:
     """Return the points that a unit gave itself for what jurors decide, as earlier versions let it."""
     stated = []
     for key, answer in snapshot.answers(unit).own.items():
         parsed = Key.parse(key)
-        is_here = parsed.period == snapshot.round.period or not snapshot.round.parts.exists()
-        if answer.value and parsed.mark == Mark.POINTS and parsed.subject in reserved_keys(snapshot.rules) and is_here:
+        is_of_round = parsed.period == snapshot.round.period or not snapshot.round.parts.exists()
+        is_stated_points = answer.value and parsed.mark == Mark.POINTS
+        if is_stated_points and parsed.subject in reserved_keys(snapshot.rules) and is_of_round:
             stated.append((SELF, key))
     return stated
 
 
-def _group(form: Snapshot, unit: str, displaced: list[tuple[str, str]]) -> tuple[Answers, ...]:
-    own = form.answers(unit)
+def _group_without(snapshot: Snapshot, unit: str, displaced: list[tuple[str, str]]) -> tuple[Answers, ...]:
+    """Return the answers of a unit with the *displaced* points cleared, among those of units merged with it."""
+    cleared = snapshot.answers(unit)
     for stage, key in displaced:
-        if form.round.period in ("", period_of(key)):  # what is cleared of the whole year reaches no month
-            own = own.updated(stage, {key: Answer()})
-    return tuple(own if answers.unit == unit else answers for answers in results.group_of(form, unit))
+        if snapshot.round.period in ("", period_of(key)):  # what is cleared of the whole year reaches no month
+            cleared = cleared.updated(stage, {key: Answer()})
+    return tuple(cleared if answers.unit == unit else answers for answers in results.group_of(snapshot, unit))
 
 
-def _contradicted(
-    form: Snapshot, unit: str, stage: str, changes: Mapping[str, Answer], displaced: list[tuple[str, str]]
+def _contradicted_points(
+    snapshot: Snapshot, unit: str, stage: str, changes: Mapping[str, Answer], displaced: list[tuple[str, str]]
 ) -> list[tuple[str, str]]:
-    """Return the saved points of a unit that the changes make impossible."""
-    saved = form.answers(unit)
-    if not any(Key.parse(key).mark == Mark.POINTS for key in (*saved.own, *saved.decided)):
+    """Return the saved stated points of a unit that *changes* make impossible, beyond the *displaced* ones."""
+    saved = snapshot.answers(unit)
+    has_stated_points = any(Key.parse(key).mark == Mark.POINTS for key in (*saved.own, *saved.decided))
+    if not has_stated_points:
         return []
-    possible = {
+    # Points that the changes themselves state are left out, since they displace nothing.
+    figure_changes = {
         key: answer for key, answer in changes.items() if Key.parse(key).mark != Mark.POINTS or not answer.value
     }
-    group = []
-    for answers in _group(form, unit, displaced):
-        if answers.unit == unit:
-            group.append(answers.updated(stage, possible))
-        else:
-            group.append(answers)
+    group = tuple(
+        answers.updated(stage, figure_changes) if answers.unit == unit else answers
+        for answers in _group_without(snapshot, unit, displaced)
+    )
+    contradicted = []
     try:
-        read_reports(form.rules, tuple(group))
+        read_reports(snapshot.rules, group)
     except InvalidFiguresError as error:
-        return [
-            (error.stage, key)
-            for key, diagnostics in error.by_key.items()
-            if diagnostics[0].code == IMPOSSIBLE_POINTS
-            and key in saved.at(error.stage)
-            and (error.stage, key) not in displaced
-            and (key not in changes or error.stage != stage)
-        ]
-    return []
+        for key, diagnostics in error.by_key.items():
+            is_saved_and_impossible = diagnostics[0].code == IMPOSSIBLE_POINTS and key in saved.at(error.stage)
+            is_overwritten = key in changes and error.stage == stage
+            if is_saved_and_impossible and not is_overwritten and (error.stage, key) not in displaced:
+                contradicted.append((error.stage, key))
+    return contradicted
 
 
-def _is_own(snapshot: Snapshot, saved: Answers, writer: str, stage: str, key: str) -> bool:
-    """Say whether the writer entered these points, on the form that they are filling in."""
+def _is_writers_own(snapshot: Snapshot, saved: Answers, writer_stage: str, points_stage: str, key: str) -> bool:
+    """Say whether whoever writes at *writer_stage* entered these points, on the form that they are filling in."""
     if snapshot.round.period not in ("", period_of(key)):
         return False
-    author = stage if key in saved.decided else SELF
-    return writer == stage == author
+    # Without a decision, the points that count at the final stage are still the unit's.
+    author_stage = points_stage if key in saved.decided else SELF
+    return writer_stage == points_stage == author_stage

@@ -1,4 +1,9 @@
-"""What other roles still owe on a form, which an appraisal or approval would close."""
+"""What other roles still owe on a form, which an appraisal or approval would close.
+
+A unit owes its figures and the handing in. Its *jurors*, other units that cross-score it, owe their *marks*.
+The appraiser owes the appraisal. In a year with `locks`, nobody can add their part after a later step is signed.
+A month's round is a *part* of the year-end round, whose approval locks it too.
+"""
 
 from __future__ import annotations
 
@@ -82,52 +87,61 @@ class Debts:
 
 
 def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing: Staffing) -> Debts:
-    """Return what the appraisal or approval of a unit would close. Without locks it closes nothing."""
+    """Return the work of others that would be shut out if *access* now appraised or approved a unit."""
     progress = progress_of(snapshot, unit)
-    is_taken = progress.is_appraised if step == Step.APPRAISE else progress.status == Status.APPROVED
-    if is_taken or not snapshot.round.year.locks:
+    is_already_signed = progress.is_appraised if step == Step.APPRAISE else progress.status == Status.APPROVED
+    if is_already_signed or not snapshot.round.year.locks:
         return Debts(unit)
     marks = awaited_marks(snapshot, unit)
-    submission = progress.status == Status.DRAFT and unit in staffing.clerks and unit not in access.units
-    if step == Step.APPRAISE:  # that of the year-end locks no month
+    awaits_submission = progress.status == Status.DRAFT and unit in staffing.clerks and unit not in access.units
+
+    if step == Step.APPRAISE:
+        # The appraisal of the year-end locks no month, so the marks of months can still be given.
         rights = FormRights(snapshot.round, progress, FINAL)
         marks = {key: juror for key, juror in marks.items() if not rights.is_elsewhere(key)}
-        return Debts(unit, jurors_among(snapshot, marks), submission)
-    awaits_appraiser = not progress.is_appraised and staffing.has_appraiser(unit) and access.stage_for(unit) != FINAL
+        return Debts(unit, jurors_among(snapshot, marks), submission=awaits_submission)
+
+    may_appraise = access.stage_for(unit) == FINAL
+    awaits_appraiser = not progress.is_appraised and staffing.has_appraiser(unit) and not may_appraise
     if awaits_appraiser and snapshot.round.part_of_id:  # an approved year-end has shut the appraiser out already
         awaits_appraiser = not FormRights.of(snapshot, unit, FINAL).lock
     return Debts(
         unit,
         jurors_among(snapshot, marks),
-        submission,
+        submission=awaits_submission,
         figures=is_undetermined(snapshot, unit) and bool(missing_keys(snapshot, unit) - marks.keys()),
         appraisal=awaits_appraiser,
     )
 
 
 def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
-    """Return the juror of each mark that a unit lacks and that may still be given, by its key."""
+    """Return the juror of each mark that a unit lacks and that may still be given, by the key of its row."""
     rules = snapshot.rules
     is_merged = rules.registrations[unit].unit != unit
     if snapshot.round.kind == Round.Kind.TARGETS or not rules.bloc.covenant.jurors or is_merged:
         return {}
     questions = questionnaire(snapshot, unit).by_key
-    given = {key for key, answer in snapshot.answers(unit).own.items() if answer.value}
-    needed = missing_keys(snapshot, unit) | _presumed_marks(snapshot, unit)
-    lacking = {key: juror for key in needed - given if (juror := questions[key].juror)}
-    if not lacking:
+    filled_keys = {key for key, answer in snapshot.answers(unit).own.items() if answer.value}
+    needed_keys = missing_keys(snapshot, unit) | _presumed_marks(snapshot, unit)
+    jurors_by_key = {key: juror for key in needed_keys - filled_keys if (juror := questions[key].juror)}
+    if not jurors_by_key:
         return {}
-    months = {part.period: part for part in snapshot.round.parts.select_related("year")}
-    open_periods = {
-        period
-        for period in set(map(period_of, lacking))
-        if FormRights.of(snapshot.of_round(months.get(period, snapshot.round)), unit, SELF).takes_marks
-    }
-    return {key: juror for key, juror in lacking.items() if period_of(key) in open_periods}
+
+    # A mark is given in the round of its month if that has one, else in this round.
+    month_rounds = {part.period: part for part in snapshot.round.parts.select_related("year")}
+    open_periods = set()
+    for period in set(map(period_of, jurors_by_key)):
+        marked_in = snapshot.of_round(month_rounds.get(period, snapshot.round))
+        if FormRights.of(marked_in, unit, SELF).takes_marks:
+            open_periods.add(period)
+    return {key: juror for key, juror in jurors_by_key.items() if period_of(key) in open_periods}
 
 
 def _presumed_marks(snapshot: Snapshot, unit: str) -> set[str]:
-    """Return the empty marks that a scorecard does not miss, because the covenant counts what is missing as 0."""
+    """Return the keys of the marks that a scorecard never calls missing, because the covenant counts them as 0 then.
+
+    Those that the appraiser has entered are left out.
+    """
     covenant = snapshot.rules.bloc.covenant
     presumed = {name for line in covenant.lines if line.when_missing != "pending" for name in line.measures}
     jurors = {juror for name, juror in covenant.jurors.items() if name in presumed}

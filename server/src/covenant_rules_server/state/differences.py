@@ -1,4 +1,8 @@
-"""How two editions of the texts differ, value by value."""
+"""How two editions of a year's texts (covenant, registrations, awards, links) differ, value by value.
+
+The texts are compared as plain dicts and lists. A *key* is the dotted path of a value without any ids, such as
+`awards.facts.violations`; the library has a label for it. A *place* is the same path for a reader, in titles.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,7 @@ class Difference:
 
 
 def differences(old: Rules, new: Rules) -> Iterator[Difference]:
-    """Yield all that differs but comments, layout and levels."""
+    """Yield all that differs, but for comments, layout and the levels of targets."""
     titles = titles_of(old) | titles_of(new)
     for part in PARTS:
         yield from compare(_comparable(old, part), _comparable(new, part), part, titles, (part_title(part),))
@@ -49,12 +53,12 @@ def part_title(part: str) -> str:
 
 
 def titles_of(rules: Rules) -> dict[str, str]:
-    """Return the titles by their ids, but for ids such as `1.2`, which may as well be numbers."""
+    """Return the title to print for each id in the texts, but for ids such as `1.2`, which may as well be numbers."""
     titles: dict[str, str] = {}
     if policy := rules.bloc.awards:
         titles |= {group: group_title(group) for group in policy.year.groups}
         titles |= {report.id: spoken(report.title) for report in policy.due}
-    if len(rules.own_sources) == 1:
+    if len(rules.own_sources) == 1:  # a link of the year to itself: "subordinates", in "this very year"
         titles |= dict.fromkeys(rules.own_sources, _("Cấp dưới"))
         titles |= dict.fromkeys(THIS_YEAR, _("chính năm này"))
     titles |= {name: spoken(title) for name, title in rules.names.items()}
@@ -68,24 +72,29 @@ def compare(
     if old == new:
         return
     place = place or (label(key),)
-    where = " › ".join(name for name, _repeats in groupby(place))
-    before = _members([] if old is None and isinstance(new, list) else old)
-    after = _members([] if new is None and isinstance(old, list) else new)
-    if before is None or after is None:
-        texts = describe(old, key, titles), describe(new, key, titles)
-        if texts[0] == texts[1]:  # only an id differs
-            texts = describe(old, key), describe(new, key)
-        yield Difference(where, *texts)
+    place_text = " › ".join(title for title, _repeats in groupby(place))
+    # A list that is missing on one side counts as empty, so that each member gets a line of its own.
+    old_members = _members_by_id([] if old is None and isinstance(new, list) else old)
+    new_members = _members_by_id([] if new is None and isinstance(old, list) else new)
+
+    if old_members is None or new_members is None:  # single values, or lists whose members cannot be matched
+        old_text, new_text = describe(old, key, titles), describe(new, key, titles)
+        if old_text == new_text:  # only an id differs
+            old_text, new_text = describe(old, key), describe(new, key)
+        yield Difference(place_text, old_text, new_text)
         return
-    for name in before | after:
-        inner_key, title = key, titles.get(name, name)
+
+    for name in old_members | new_members:
         if isinstance(old or new, dict):
             inner_key, title = _descend(key, name, titles)
-        yield from compare(before.get(name), after.get(name), inner_key, titles, (*place, title))
-    if isinstance(old, list) and [name for name in before if name in after] != [
-        name for name in after if name in before
-    ]:
-        yield Difference(where, describe(list(before), key, titles), describe(list(after), key, titles))
+        else:
+            inner_key, title = key, titles.get(name, name)
+        yield from compare(old_members.get(name), new_members.get(name), inner_key, titles, (*place, title))
+
+    old_order = [name for name in old_members if name in new_members]
+    new_order = [name for name in new_members if name in old_members]
+    if isinstance(old, list) and old_order != new_order:
+        yield Difference(place_text, describe(list(old_members), key, titles), describe(list(new_members), key, titles))
 
 
 def describe(value: Any, key: str = "", titles: Mapping[str, str] | None = None) -> str:
@@ -103,14 +112,15 @@ def describe(value: Any, key: str = "", titles: Mapping[str, str] | None = None)
 
 
 def _describe_mapping(mapping: dict[str, Any], key: str, titles: Mapping[str, str] | None) -> str:
-    if "vi" in mapping:
+    """Return a mapping as "label: value; label: value", without its own id."""
+    if "vi" in mapping:  # a text in both languages
         return spoken(mapping)
-    unsaid = ["id"]
-    if titles is not None and "title" in mapping:
-        unsaid.append("person")
+    omitted_keys = ["id"]
+    if titles is not None and "title" in mapping:  # a person's name stands for their id
+        omitted_keys.append("person")
     parts = []
     for name, member in mapping.items():
-        if name not in unsaid:
+        if name not in omitted_keys:
             inner_key, title = _descend(key, name, titles or {})
             parts.append(f"{title}: {describe(member, inner_key, titles)}")
     return "; ".join(parts)
@@ -119,16 +129,19 @@ def _describe_mapping(mapping: dict[str, Any], key: str, titles: Mapping[str, st
 def _descend(key: str, name: str, titles: Mapping[str, str]) -> tuple[str, str]:
     """Return the path and the title of a member of a mapping. An id adds nothing to the path."""
     inner_key = f"{key}.{name}"
-    if name in titles or "." in name or cr.label(inner_key) is None:
+    is_id = name in titles or "." in name or cr.label(inner_key) is None
+    if is_id:
         return key, titles.get(name, name)
     return inner_key, label(inner_key)
 
 
 def _sources(rules: Rules) -> dict[str, str]:
+    """Return the label of each linked record with the end of its hash, so that a replaced record differs."""
     return {name: f"{spoken(source.label)} ({source.hash[-8:]})" for name, source in rules.bloc.links.extracts.items()}
 
 
-def _members(value: Any) -> dict[str, Any] | None:
+def _members_by_id(value: Any) -> dict[str, Any] | None:
+    """Return a dict as it is, and a list of dicts by their ids or positions; None for other values or repeated ids."""
     if isinstance(value, dict):
         return value
     if not isinstance(value, list) or not all(isinstance(member, dict) for member in value):

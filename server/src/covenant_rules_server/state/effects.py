@@ -1,4 +1,8 @@
-"""What a new edition would do to the figures and results of a year."""
+"""What a new edition of the texts would do to the figures and results of a year. Nothing is saved here.
+
+A *misfit* is a saved figure that the new edition cannot keep, and a *move* is a changed result. The `Renames` give
+the new id of each unit and the new key of each figure. A *level* is the number that a unit registered as its target.
+"""
 
 from __future__ import annotations
 
@@ -71,23 +75,25 @@ class Effects:
 def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
     """Yield each target of a unit that a new edition sets, adjusts or drops."""
     new_keys = renames.between(old, new)
-    taken = set(new_keys.values())
-    former_ids = {renames.unit(unit): unit for unit in old.registrations}
+    taken_keys = set(new_keys.values())
+    old_ids = {renames.unit(unit): unit for unit in old.registrations}
     for registration in new.bloc.registrations:
         name = spoken(registration.title)
-        former = former_ids.get(registration.unit)
-        before = printed_levels(old, former) if former else {}
-        after = printed_levels(new, registration.unit)
-        for key, level in before.items():
-            now = after.pop(new_keys.get(key, "" if key in taken else key), "—")
-            if now != level:
-                yield Difference(f"{name}, {spoken(meanings(old)[key].label)}", level, now)
-        for key, level in after.items():
-            yield Difference(f"{name}, {spoken(meanings(new)[key].label)}", "—", level)
+        old_id = old_ids.get(registration.unit)
+        old_levels = printed_levels(old, old_id) if old_id else {}
+        new_levels = printed_levels(new, registration.unit)
+        for key, old_level in old_levels.items():
+            # A target without a known new key keeps its own, unless another target has taken that.
+            new_key = new_keys.get(key, "" if key in taken_keys else key)
+            new_level = new_levels.pop(new_key, "—")
+            if new_level != old_level:
+                yield Difference(f"{name}, {spoken(meanings(old)[key].label)}", old_level, new_level)
+        for key, added_level in new_levels.items():  # the loop above has popped all others
+            yield Difference(f"{name}, {spoken(meanings(new)[key].label)}", "—", added_level)
 
 
 def effects(year: Year, new: Rules, renames: Renames) -> Effects:
-    """Score every round that has begun under both editions."""
+    """Return what the *new* edition would change, by scoring every round that has begun under both editions."""
     outcome = Effects([], [])
     for round_ in year.rounds.all():
         if round_.period and round_.period not in new.bloc.covenant.period_ids:
@@ -96,23 +102,27 @@ def effects(year: Year, new: Rules, renames: Renames) -> Effects:
         appraised = {unit for unit, progress in progress_of_all(snapshot).items() if progress.is_appraised}
         if round_.kind == Round.Kind.TARGETS:
             outcome.moves.extend(_changed_targets(snapshot, new, renames, appraised))
+        # The figures of a month are scored with the year-end, so its own round matters only once it is appraised.
         elif appraised or (snapshot.version.figure and not round_.period):
             _score_round(snapshot, new, renames, appraised, outcome)
     return outcome
 
 
 def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str]) -> Iterator[Move]:
+    """Yield a revocation for each unit whose appraised or approved targets the new edition changes."""
     has_new_covenant = new.texts["covenant"] != snapshot.rules.texts["covenant"]
     new_keys = renames.between(snapshot.rules, new) if has_new_covenant else {}
     for unit in sorted(appraised):
         before = snapshot.rules.registrations[unit]
         after = new.registrations.get(renames.unit(unit))
-        if after and after.unit == renames.unit(unit) and _signed(before, new_keys) != _signed(after, {}):
+        if after is None or after.unit != renames.unit(unit):  # it has left, or was merged into another
+            continue
+        if _signed_targets(before, new_keys) != _signed_targets(after, {}):
             yield Move(snapshot.round, after.unit, None, None, revoked=True)
 
 
-def _signed(registration: cr.Registration, new_keys: Mapping[str, str]) -> object:
-    """Return what an approval of targets vouches for; a renumbering does not change that."""
+def _signed_targets(registration: cr.Registration, new_keys: Mapping[str, str]) -> object:
+    """Return, for comparing, a unit's levels and the rules in its slots; *new_keys* undo a mere renumbering."""
     levels = set()
     for (line_id, setting), level in registration.targets.items():
         key = str(Key(Mark.TARGET, line_id, setting))
@@ -122,51 +132,76 @@ def _signed(registration: cr.Registration, new_keys: Mapping[str, str]) -> objec
 
 
 def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str], outcome: Effects) -> None:
+    """Score a round under the new edition, and add its misfits, changed awards and moves to *outcome*."""
     round_ = snapshot.round
-    reading = rules_of_round(new, round_.kind)
-    answers = {unit: Answers(unit, {}, {}) for unit in new.titles}
-    answers |= {renames.unit(unit): renames.answers(snapshot.answers(unit)) for unit in snapshot.rules.titles}
-    reserved = reserved_keys(new) - set(map(renames.key, reserved_keys(snapshot.rules)))
-    earlier = {renames.unit(unit): signed for unit, signed in snapshot.rules.registrations.items()}
-    for registration in new.bloc.registrations:
-        misfits = _clear_reserved(round_, reserved, answers, registration.unit)
-        misfits += _clear_replaced(round_, earlier.get(registration.unit, registration), registration, answers)
-        misfits += _clear_misfits(round_, reading, registration.unit, answers)
-        if not round_.period:  # the year-end round holds the figures of periods
-            outcome.misfits.extend(misfits)
-    bloc, stage = results.decided_bloc(round_, new, results.read_all(reading, answers.__getitem__))
+    round_rules = rules_of_round(new, round_.kind)
+    answers, misfits = _carry_answers_over(snapshot, new, round_rules, renames)
+    if not round_.period:  # the year-end round holds the figures of periods
+        outcome.misfits.extend(misfits)
+    bloc, stage = results.decided_bloc(round_, new, results.read_all(round_rules, answers.__getitem__))
     standings = cr.score(bloc, stage=stage, period=round_.period or None)
     if round_.kind == Round.Kind.FINAL and (snapshot.rules.bloc.awards or bloc.awards):
         outcome.awards.extend(_award_changes(results.standings(snapshot), standings, renames))
+    outcome.moves.extend(_moves(snapshot, new, standings, renames, appraised))
+
+
+def _carry_answers_over(
+    snapshot: Snapshot, new: Rules, round_rules: Rules, renames: Renames
+) -> tuple[dict[str, Answers], list[Misfit]]:
+    """Return the answers of each unit under the new ids and without the misfits, and those misfits."""
+    round_ = snapshot.round
+    old = snapshot.rules
+    answers = {unit: Answers(unit, {}, {}) for unit in new.titles}  # units that the edition adds have none
+    answers |= {renames.unit(unit): renames.answers(snapshot.answers(unit)) for unit in old.titles}
+    newly_reserved = reserved_keys(new) - set(map(renames.key, reserved_keys(old)))
+    old_registrations = {renames.unit(unit): registration for unit, registration in old.registrations.items()}
+    misfits = []
+    for registration in new.bloc.registrations:
+        unit = registration.unit
+        misfits += _clear_reserved(round_, newly_reserved, answers, unit)
+        misfits += _clear_replaced(round_, old_registrations.get(unit, registration), registration, answers)
+        misfits += _clear_refused(round_, round_rules, unit, answers)
+    return answers, misfits
+
+
+def _moves(
+    snapshot: Snapshot, new: Rules, new_standings: cr.Standings, renames: Renames, appraised: set[str]
+) -> Iterator[Move]:
+    """Yield each unit whose points or class differ between *snapshot* and *new_standings*."""
+    # Classes are compared only once some unit is appraised.
     old_classes = _settled_classes(results.standings(snapshot)) if appraised else {}
-    new_classes = _settled_classes(standings) if appraised else {}
+    new_classes = _settled_classes(new_standings) if appraised else {}
+    policy = new_standings.bloc.awards
     for unit in snapshot.rules.titles:
-        if registered := new.registrations.get(renames.unit(unit)):
-            before = results.scorecard(snapshot, unit, FINAL)
-            after = standings[registered.unit].card
-            name = new_classes.get(after.unit)
-            new_class = None
-            if after.unit in new_classes and name != old_classes.get(before.unit, name):
-                new_class = bloc.awards.title(name) if name and bloc.awards else cr.Text.same("—")
-            if _result(before) != _result(after) or new_class:
-                outcome.moves.append(
-                    Move(round_, renames.unit(unit), before.total, after.total, unit in appraised, new_class)
-                )
+        registration = new.registrations.get(renames.unit(unit))
+        if registration is None:  # it has left the bloc
+            continue
+        before = results.scorecard(snapshot, unit, FINAL)
+        after = new_standings[registration.unit].card
+        new_class = None
+        is_settled_in_both = before.unit in old_classes and after.unit in new_classes
+        if is_settled_in_both and new_classes[after.unit] != old_classes[before.unit]:
+            class_id = new_classes[after.unit]
+            new_class = policy.title(class_id) if class_id and policy else cr.Text.same("—")
+        if _signed_result(before) != _signed_result(after) or new_class:
+            is_revoked = unit in appraised
+            yield Move(snapshot.round, renames.unit(unit), before.total, after.total, is_revoked, new_class)
 
 
 def _award_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Iterator[AwardChange]:
     """Yield those who lose an award or must wait for it, and then those who gain one."""
     before = cr.conclude(old)
     after = cr.conclude(new)
-    states = {(verdict.name, verdict.who): verdict.state for verdict in after.verdicts}
-    held = set()
+    new_states = {(verdict.name, verdict.who): verdict.state for verdict in after.verdicts}
+    old_awards = set()
     for award in before.awards:
-        key = (award.name, renames.unit(award.unit))
-        held.add(key)
-        if states.get(key) != "given":
-            yield AwardChange(before.policy.title(award.name), _name(before, award.unit), states.get(key, "refused"))
+        award_and_winner = (award.name, renames.unit(award.unit))
+        old_awards.add(award_and_winner)
+        new_state = new_states.get(award_and_winner, "refused")
+        if new_state != "given":
+            yield AwardChange(before.policy.title(award.name), _name(before, award.unit), new_state)
     for award in after.awards:
-        if (award.name, award.unit) not in held:
+        if (award.name, award.unit) not in old_awards:
             yield AwardChange(after.policy.title(award.name), _name(after, award.unit), "given")
 
 
@@ -184,14 +219,14 @@ def _settled_classes(standings: cr.Standings) -> dict[str, str | None]:
     return {result.unit: classes.get(result.unit) for result in standings if result.unit not in waiting}
 
 
-def _result(card: cr.Scorecard) -> object:
+def _signed_result(card: cr.Scorecard) -> object:
     """Return what an approval vouches for. Ids, order and rows that give no points may change harmlessly."""
     criteria = sorted(str(earned.points) for earned in card.criteria.values() if earned.points.exact != 0)
     return card.total, card.status, len(card.vetoes), criteria
 
 
 def _clear_reserved(round_: Round, reserved: frozenset[str], answers: dict[str, Answers], unit: str) -> list[Misfit]:
-    """Clear in *answers* what a unit said of criteria that its jurors decide from now on."""
+    """Clear in *answers*, and return, what a unit entered for criteria that its jurors decide from now on."""
     reason = _("Mục này do người chấm chéo hoặc thường trực ghi.")
     misfits = [
         Misfit(round_, unit, SELF, key, answer.value, reason)
@@ -206,23 +241,30 @@ def _clear_reserved(round_: Round, reserved: frozenset[str], answers: dict[str, 
 def _clear_replaced(
     round_: Round, old: cr.Registration, new: cr.Registration, answers: dict[str, Answers]
 ) -> list[Misfit]:
-    """Clear in *answers* the results of targets in whose place a unit registers something else."""
-    before = indicators(old)
-    after = indicators(new)
+    """Clear in *answers*, and return, the results of targets in whose place a unit registers something else.
+
+    If its own target "Forest planted" becomes "Roads built", the measure stays, but the hectares in it are no roads.
+    """
+    old_titles = indicators(old)
+    new_titles = indicators(new)
+    replaced = {name for name in old_titles.keys() & new_titles.keys() if old_titles[name].vi != new_titles[name].vi}
     message = _("{} đã ghi kết quả cho chỉ tiêu “{}”, không phải cho “{}”.")
     misfits = []
     for stage in (SELF, FINAL):
         for key, answer in answers[new.unit].at(stage).items():
             measure = Key.parse(key).subject
-            if answer.value and measure in before.keys() & after.keys() and before[measure].vi != after[measure].vi:
-                reason = message.format(spoken(new.title), spoken(before[measure]), spoken(after[measure]))
+            if answer.value and measure in replaced:
+                reason = message.format(spoken(new.title), spoken(old_titles[measure]), spoken(new_titles[measure]))
                 misfits.append(Misfit(round_, new.unit, stage, key, answer.value, reason))
                 answers[new.unit] = answers[new.unit].updated(stage, {key: Answer()})
     return misfits
 
 
-def _clear_misfits(round_: Round, rules: Rules, unit: str, answers: dict[str, Answers]) -> list[Misfit]:
-    """Clear in *answers* what the rules refuse of a unit and of those merged into it."""
+def _clear_refused(round_: Round, rules: Rules, unit: str, answers: dict[str, Answers]) -> list[Misfit]:
+    """Clear in *answers*, and return, the figures that the rules refuse of a unit and of those merged into it.
+
+    The figures are read again after each clearing, until the library takes the rest.
+    """
     group = rules.scored_together(unit)
     misfits: list[Misfit] = []
     while True:
@@ -235,7 +277,7 @@ def _clear_misfits(round_: Round, rules: Rules, unit: str, answers: dict[str, An
                 for key, answer in answers[member].at(error.stage).items()
                 if key in error.by_key and answer.value
             ]
-            if not refused:
+            if not refused:  # the error stands at no figure that could be cleared
                 raise
             for misfit in refused:
                 answers[misfit.unit] = answers[misfit.unit].updated(misfit.stage, {misfit.key: Answer()})

@@ -38,49 +38,62 @@ def export_round(round_: Round, moment: datetime, *, with_sources: bool, bom: bo
     year = round_.year
     if round_.kind != Round.Kind.MIDYEAR:
         round_ = year.final_round()
+    # The edition of the texts, and the entered facts, that were in force then.
     sheet = last_id(Sheet.objects.filter(year=year, at__lte=moment))
     if not sheet:
         return None
-    rules = stored_rules(year.cache_key, sheet, last_id(Votes.objects.filter(year=year, at__lte=moment)))
+    votes = last_id(Votes.objects.filter(year=year, at__lte=moment))
+    rules = stored_rules(year.cache_key, sheet, votes)
     check_sources(rules)
+
     answers = _answers_at(round_, moment, sheet, rules.titles)
     reports = results.read_all(rules_of_round(rules, round_.kind), answers.__getitem__)
     bloc, stage = results.decided_bloc(round_, rules, reports)
     record = cr.record(bloc, stage=stage)
-    packed = TemporaryFile()  # noqa: SIM115  (scans of a year may not fit into memory; the response closes it)
-    with ZipFile(packed, "w", ZIP_DEFLATED) as folder:
-        folder.writestr("record.json", record)
-        for name, text in {**bloc.texts, **_links(bloc, rules.sources if with_sources else {})}.items():
-            folder.writestr(name, text)
-        for name, rows in (("reports.csv", cr.read_entries(bloc).figures), ("nhiem-vu.csv", _tasks(answers))):
+
+    zip_file = TemporaryFile()  # noqa: SIM115  (scans of a year may not fit into memory; the response closes it)
+    with ZipFile(zip_file, "w", ZIP_DEFLATED) as archive:
+        archive.writestr("record.json", record)
+        texts = {**bloc.texts, **_source_files(bloc, rules.sources if with_sources else {})}
+        for name, text in texts.items():
+            archive.writestr(name, text)
+        tables = {"reports.csv": cr.read_entries(bloc).figures, "nhiem-vu.csv": _task_rows(answers)}
+        for name, rows in tables.items():
             if rows:
-                folder.writestr(name, _csv(list(rows)).encode("utf-8-sig" if bom else "utf-8"))
-        # One query for each file, so that writers never wait for the whole export.
-        for file in Evidence.objects.filter(round=round_, removed=False, at__lte=moment).defer("data"):
-            data = Evidence.objects.values_list("data", flat=True).get(pk=file.pk)
-            name = NOT_IN_FILE_NAMES.sub("_", file.name[-MAX_FILE_NAME:])
-            folder.writestr(f"evidence/{NOT_IN_FILE_NAMES.sub('_', file.unit)}/{file.pk}-{name}", bytes(data))
-    packed.seek(0)
-    return packed
+                archive.writestr(name, _csv(list(rows)).encode("utf-8-sig" if bom else "utf-8"))
+        _add_evidence(archive, round_, moment)
+    zip_file.seek(0)
+    return zip_file
+
+
+def _add_evidence(archive: ZipFile, round_: Round, moment: datetime) -> None:
+    """Add the files that were attached by *moment*, each as `evidence/UNIT/ID-NAME`."""
+    # One query for each file, so that writers never wait for the whole export.
+    for file in Evidence.objects.filter(round=round_, removed=False, at__lte=moment).defer("data"):
+        data = Evidence.objects.values_list("data", flat=True).get(pk=file.pk)
+        unit = NOT_IN_FILE_NAMES.sub("_", file.unit)
+        name = NOT_IN_FILE_NAMES.sub("_", file.name[-MAX_FILE_NAME:])
+        archive.writestr(f"evidence/{unit}/{file.pk}-{name}", bytes(data))
 
 
 def _answers_at(round_: Round, moment: datetime, sheet: int, units: Iterable[str]) -> dict[str, Answers]:
-    """Return the figures of a moment under the ids that they had then."""
-    later = Sheet.objects.filter(year=round_.year_id, pk__gt=sheet).order_by("-pk")
-    ways_back = [Renames(**renames).inverse() for renames in later.values_list("renames", flat=True) if renames]
-    said: dict[tuple[str, str], dict[str, Answer]] = defaultdict(dict)
+    """Return the figures of each unit at a *moment*, under the ids that they had in the edition *sheet*."""
+    # Figures are stored under today's ids, so the renames of later editions are undone, the latest first.
+    later_sheets = Sheet.objects.filter(year=round_.year_id, pk__gt=sheet).order_by("-pk")
+    undoings = [Renames(**renames).inverse() for renames in later_sheets.values_list("renames", flat=True) if renames]
+    by_unit_and_stage: dict[tuple[str, str], dict[str, Answer]] = defaultdict(dict)
     for figure in Figure.objects.filter(round=round_, at__lte=moment):
         unit = figure.unit
         key = figure.measure
-        for renames in ways_back:
-            unit = renames.unit(unit)
-            key = renames.key(key)
-        if not key.startswith(RETIRED):
-            said[unit, figure.stage][key] = Answer(figure.value, figure.note)
-    return {unit: Answers(unit, said[unit, SELF], said[unit, FINAL]) for unit in units}
+        for undoing in undoings:
+            unit = undoing.unit(unit)
+            key = undoing.key(key)
+        if not key.startswith(RETIRED):  # else its measure had been given up by then
+            by_unit_and_stage[unit, figure.stage][key] = Answer(figure.value, figure.note)
+    return {unit: Answers(unit, by_unit_and_stage[unit, SELF], by_unit_and_stage[unit, FINAL]) for unit in units}
 
 
-def _links(bloc: cr.Bloc, sources: Mapping[str, str]) -> dict[str, str]:
+def _source_files(bloc: cr.Bloc, sources: Mapping[str, str]) -> dict[str, str]:
     """Return the records of the sources as files, and a `links.yaml` that names them."""
     if not sources:
         return {}
@@ -93,7 +106,7 @@ def _links(bloc: cr.Bloc, sources: Mapping[str, str]) -> dict[str, str]:
     return {**files, "links.yaml": json.dumps(links, ensure_ascii=False, indent=2)}
 
 
-def _tasks(answers: Mapping[str, Answers]) -> list[dict[str, str]]:
+def _task_rows(answers: Mapping[str, Answers]) -> list[dict[str, str]]:
     return [
         {**row, "stage": stage}
         for stage in (SELF, FINAL)
@@ -105,7 +118,7 @@ def _tasks(answers: Mapping[str, Answers]) -> list[dict[str, str]]:
 
 
 def _csv(rows: list[dict[str, str]]) -> str:
-    """Return a table that Excel computes nothing in; the record has the exact notes."""
+    """Return rows as CSV. A cell that Excel would take for a formula gets a leading `'`; the record has it exactly."""
     # Beside a comma, a note of digits would be taken for the decimals of the value.
     has_digit_notes = any(row.get("note", "")[:1].isdigit() for row in rows)
     stream = StringIO()

@@ -1,4 +1,8 @@
-"""The sections of `facts` in the rules of awards, each as a table of rows."""
+"""The sections of `facts` in the rules of awards, each as a table of rows that a page can show and edit.
+
+Facts earn no points but bear on awards: violations, withdrawals, groups and so on. The loaded rules of awards are
+called the *policy*, and its `year` holds the facts.
+"""
 
 from __future__ import annotations
 
@@ -35,9 +39,14 @@ FREE_WORDS = ("because", "authority", "note", "source")
 
 @frozen
 class FactTable:
-    """A section. Its first *depth* columns are keys of nested mappings; with none it is a list of rows.
+    """How one section of facts is written, so that it can be turned into rows and back.
 
-    Under the keys stands the last column: one value or, if *listed*, a list of them.
+    The first *depth* columns are keys of nested mappings. Under them stands the last column: one value or,
+    if *listed*, a list of them. For example:
+
+    - depth 0: `[{"unit": "a", "kind": "ky-luat"}]` is a list of rows already.
+    - depth 1, listed: `{"flag": ["a", "b"]}` has the rows (flag, a) and (flag, b).
+    - depth 2: `{"june": {"a": "2026-06-20"}}` has the row (june, a, 2026-06-20).
     """
 
     title: object
@@ -46,15 +55,16 @@ class FactTable:
     listed: bool = False
 
     def rows(self, section: Any) -> list[Row]:
-        """Return the rows of a section as the texts have it."""
+        """Return the rows of a section that is given as the texts write it."""
         if not self.depth:
             return list(section or [])
-        paths: list[tuple[Any, ...]] = [(section,)]
+        # Each branch is the keys that lead to a value, and that value.
+        branches: list[tuple[tuple[str, ...], Any]] = [((), section)]
         for _level in range(self.depth):
-            paths = [(*path[:-1], *entry) for path in paths for entry in (path[-1] or {}).items()]
+            branches = [((*keys, key), value) for keys, mapping in branches for key, value in (mapping or {}).items()]
         if self.listed:
-            paths = [(*path[:-1], value) for path in paths for value in as_list(path[-1])]
-        return [dict(zip(self.columns, path, strict=True)) for path in paths]
+            branches = [(keys, value) for keys, values in branches for value in as_list(values)]
+        return [dict(zip(self.columns, (*keys, value), strict=True)) for keys, value in branches]
 
     def key(self, row: Row) -> Row:
         """Return the columns that say which fact a row is about, without its free words."""
@@ -65,16 +75,20 @@ class FactTable:
         return {column: value for column, value in row.items() if column not in FREE_WORDS}
 
     def section(self, rows: list[Row], before: Any) -> Any:
-        """Return *rows* as the texts have them. A group that loses its last member stays, as rules name it."""
+        """Return *rows* as the texts write them, the inverse of `rows`."""
         if not self.depth:
             return rows
         section: dict[str, Any] = {}
         if self.listed or self.depth > 1:
+            # A group that loses its last member stays in the section, since rules name it.
             section = {name: [] if self.listed else {} for name in before or {}}
         for row in rows:
-            *outer, key, value = (row[column] for column in self.columns)
-            branch = section.setdefault(outer[0], {}) if outer else section
-            branch[key] = [*branch.get(key, []), value] if self.listed else value
+            *outer_keys, key, value = (row[column] for column in self.columns)
+            branch = section.setdefault(outer_keys[0], {}) if outer_keys else section  # depth is at most 2
+            if self.listed:
+                branch[key] = [*branch.get(key, []), value]
+            else:
+                branch[key] = value
         return section
 
 
@@ -104,7 +118,10 @@ def candidates(rules: Rules) -> dict[str, cr.Text]:
 
 
 def proposable(rules: Rules) -> dict[str, set[str]]:
-    """Return, by award, those whose proposal counts: people, or units where the order of a list gives the places."""
+    """Return who can be proposed for each award that takes proposals.
+
+    These are the people for a personal award, and the units where a quota is filled in the order of a list.
+    """
     policy = rules.bloc.awards
     if policy is None:
         return {}
@@ -118,15 +135,16 @@ def proposable(rules: Rules) -> dict[str, set[str]]:
 
 
 def idle_sections(rules: Rules) -> set[str]:
-    """Return the sections that nothing in the rules reads.
+    """Return the names of the sections of facts that no rule of awards reads.
 
-    Some are never idle: papers print registrations, and a condition can only choose a group that exists.
+    Registrations count as read wherever there are awards, since papers print them. Groups always do, since
+    a condition can only choose a group that exists.
     """
     policy = rules.bloc.awards
     if policy is None:
         return set()
     quotas = [rule.quota for rule in policy.decisions if rule.quota]
-    bases = {quota.of.kind for quota in quotas if quota.of}
+    bases = {quota.of.kind for quota in quotas if quota.of}  # what a quota is a share of, as in 20 % of the staff
     has_election = any(award.elected for award in policy.awards)  # papers name last year's winners
     is_read = {
         "registered": bool(policy.awards),
@@ -141,19 +159,19 @@ def idle_sections(rules: Rules) -> set[str]:
 
 
 def rename_units(facts: Mapping[str, Any], rename: Callable[[str], str | None]) -> dict[str, Any]:
-    """Return facts with the new ids of units, and without those for which *rename* has none."""
+    """Return facts with the new ids of units, and without the units for which *rename* returns None."""
     renamed = dict(facts)
     for name, table in TABLES.items():
         if name in facts and "unit" in table.columns:
             rows = [{**row, "unit": rename(row["unit"])} for row in table.rows(facts[name]) if rename(row["unit"])]
             renamed[name] = table.section(rows, facts[name])
-    if "ballots" in facts:
-        renamed["ballots"] = {ballot: dict(count) for ballot, count in facts["ballots"].items()}
-        for count in renamed["ballots"].values():
-            if count.get("votes"):
-                count["votes"] = {rename(unit): votes for unit, votes in count["votes"].items() if rename(unit)}
-            if count.get("stated"):
-                count["stated"] = [rename(unit) for unit in as_list(count["stated"]) if rename(unit)]
+    if "ballots" in facts:  # these are no table: each has the votes by unit, or a list of stated winners
+        renamed["ballots"] = {ballot: dict(tally) for ballot, tally in facts["ballots"].items()}
+        for tally in renamed["ballots"].values():
+            if tally.get("votes"):
+                tally["votes"] = {rename(unit): votes for unit, votes in tally["votes"].items() if rename(unit)}
+            if tally.get("stated"):
+                tally["stated"] = [rename(unit) for unit in as_list(tally["stated"]) if rename(unit)]
     return renamed
 
 

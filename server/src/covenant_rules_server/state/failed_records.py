@@ -1,4 +1,8 @@
-"""A year whose source no longer verifies: what is known of that record, and the year's parts without it."""
+"""Load a year although one of its sources no longer verifies.
+
+A *source* is the record of another bloc-year, from which the year's links take figures, units, groups or earlier
+awards. One that does not verify has *failed*, and the year is loaded as if those links were not there.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from covenant_rules import model
 
 from covenant_rules_server.wording import both_languages
 
-NOT_INTACT = frozenset({"E701", "E702", "E703", "E704"})
+NOT_INTACT = frozenset({"E701", "E702", "E703", "E704"})  # the record itself is unreadable or was changed
 
 
 @frozen
@@ -53,22 +57,22 @@ def load_without(
     Its texts stay whole, so that no edit of the head's ends a link unasked.
     """
     links = model.read(model.Links, parts["links"])
-    sound = model.Links(
+    working_links = model.Links(
         sources={name: source for name, source in links.sources.items() if name not in failed},
         units=[name for name in links.units if name not in failed],
         earlier=[name for name in links.earlier if name not in failed],
         figures={name: link for name, link in links.figures.items() if failed.keys().isdisjoint(link.from_)},
         groups={name: link for name, link in links.groups.items() if failed.keys().isdisjoint(link.from_)},
     )
-    given = {**parts, "links": sound if sound.sources else None}
-    texts = {"links.yaml": _text(parts["links"])}
-    if sound.units != links.units:
-        signed = cr.load(parts["covenant"], registrations=parts.get("registrations"))
-        given["registrations"] = _with_members(signed, links, failed)
-        texts["registrations.yaml"] = signed.texts.get("registrations.yaml", "")
-    bloc = cr.load(given.pop("covenant"), **given, sources=sources)
-    lacking = {name: link for name, link in links.figures.items() if name not in sound.figures}
-    return evolve(bloc, texts={**bloc.texts, **texts}), lacking
+    working_parts = {**parts, "links": working_links if working_links.sources else None}
+    original_texts = {"links.yaml": _text(parts["links"])}
+    if working_links.units != links.units:  # a failed record supplied units, which now have to be registered here
+        unlinked = cr.load(parts["covenant"], registrations=parts.get("registrations"))
+        working_parts["registrations"] = _with_members(unlinked, links, failed)
+        original_texts["registrations.yaml"] = unlinked.texts.get("registrations.yaml", "")
+    bloc = cr.load(working_parts.pop("covenant"), **working_parts, sources=sources)
+    suspended_links = {name: link for name, link in links.figures.items() if name not in working_links.figures}
+    return evolve(bloc, texts={**bloc.texts, **original_texts}), suspended_links
 
 
 def _text(part: bytes | Mapping[str, Any]) -> str:
@@ -82,7 +86,8 @@ def _with_members(signed: cr.Bloc, links: model.Links, failed: Mapping[str, Fail
     for name in links.units:
         if name not in failed:
             continue
-        renamed = {theirs[0] for theirs in links.sources[name].match.values() if len(theirs) == 1}
+        # A unit that `match` pairs alone with one of the province goes by the province's id.
+        renamed = {bloc_ids[0] for bloc_ids in links.sources[name].match.values() if len(bloc_ids) == 1}
         for unit, title in failed[name].units.items():
             if unit not in renamed:
                 entries.setdefault(unit, {"unit": unit, "title": both_languages(title)})

@@ -1,4 +1,9 @@
-"""What fills the slot of a unit, as the registrations write it, and the target in it."""
+"""The *filling* of a slot: the indicator or lines that a unit registered for it, with its target.
+
+A *loaded* filling is the library's object. A *written* one is its dict in the unit's *entry* of the registrations,
+such as `{"use": ID, "with": {"target": 90}}`. A unit may instead name a *profile* of its sector, which fills
+its slots in their order.
+"""
 
 from __future__ import annotations
 
@@ -24,21 +29,25 @@ class FixedTarget:
 
 
 def fixed_target(filling: Any) -> FixedTarget | None:
-    """Return the target of a loaded filling. Of several it is the last: those before are further conditions."""
-    awards = [line for line in filling.lines if line.effect == "award"] if filling else []
-    for line in reversed(awards):
+    """Return the target of a loaded filling, or None if it has none or leaves the number open.
+
+    Of several scoring lines the last has the target, since those before are further conditions.
+    """
+    scoring_lines = [line for line in filling.lines if line.effect == "award"] if filling else []
+    for line in reversed(scoring_lines):
         for parameter in line.rule.settings:
             if parameter.name not in TARGET_NAMES:
                 continue
-            if parameter.name not in line.settings:
+            if parameter.name not in line.settings:  # the number is registered apart from the filling
                 return None
-            source = line.sources.get(parameter.like) or parameter
-            return FixedTarget(parameter.name, line.settings[parameter.name], source.quantity)
+            # A target is counted like the figure that it is compared with, if the rule names one.
+            counted_like = line.sources.get(parameter.like) or parameter
+            return FixedTarget(parameter.name, line.settings[parameter.name], counted_like.quantity)
     return None
 
 
 def written_filling(covenant: cr.Covenant, entry: Mapping[str, Any], slot: str) -> dict[str, Any]:
-    """Return a copy of what the *entry* of a unit puts into a filled slot, itself or by its profile."""
+    """Return a copy of the written filling of a slot: from the unit's *entry*, or else from its profile."""
     if slot in (entry.get("slots") or {}):
         return deepcopy(dict(entry["slots"][slot]))
     slots = [criterion.id for criterion in covenant.criteria if criterion.slot]
@@ -50,17 +59,19 @@ def written_filling(covenant: cr.Covenant, entry: Mapping[str, Any], slot: str) 
 
 
 def retarget(filling: dict[str, Any], setting: str, target: str | Fraction) -> None:
-    """Give a written filling another target, in its standard points and in the lines that repeat that target."""
-    if "use" in filling or "lines" not in filling:
+    """Change the target of a written filling in place."""
+    if "use" in filling or "lines" not in filling:  # a ready criterion or an indicator has one set of settings
         settings = filling.get("with") or {}
-        name = next((name for name in TARGET_NAMES if name in settings), setting)
-        filling["with"] = {**settings, name: target}
+        target_name = next((name for name in TARGET_NAMES if name in settings), setting)
+        filling["with"] = {**settings, target_name: target}
         return
+    # Of written-out lines, the last scoring line has the target. A bonus or penalty follows if it repeats that number.
     lines = [line for line in written_lines(filling) if setting in line["with"]]
-    award = [line for line in lines if "award" in line][-1]
-    before = award["with"][setting]
+    scoring_line = [line for line in lines if "award" in line][-1]
+    old_target = scoring_line["with"][setting]
     for line in lines:
-        if line is award or ("award" not in line and line["with"][setting] == before):
+        repeats_target = "award" not in line and line["with"][setting] == old_target
+        if line is scoring_line or repeats_target:
             line["with"] = {**line["with"], setting: target}
 
 

@@ -1,4 +1,9 @@
-"""What a form still lacks."""
+"""What the form of a unit still lacks.
+
+A row is named by its key, such as `late@t3`. A *spare* row is shown only once it has an answer, so nobody is asked
+for it. A *deciding* row gives no points, but may settle a tie, a class or an award. A row with a *juror* is a mark
+that another unit gives.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +56,7 @@ def is_undetermined(snapshot: Snapshot, unit: str) -> bool:
     if snapshot.round.kind == Round.Kind.TARGETS:
         return bool(missing_keys(snapshot, unit))
     card = results.scorecard(snapshot, unit)
-    if not card.is_classified or not snapshot.rules.registrations[unit].ranked:
+    if not card.is_classified or not snapshot.rules.registrations[unit].ranked:  # no rank or award waits for it
         return False
     points = (card.unrounded, *(content.points for content in card.contents.values()))
     return any(part.exact is None for part in points) or bool(card.open_vetoes or _deciding_gaps(snapshot, unit))
@@ -64,25 +69,26 @@ def awaited_figures(snapshot: Snapshot, unit: str) -> Awaited:
         return Awaited()
     rules = snapshot.rules
     questions = questionnaire(snapshot, unit).by_key
-    gaps = missing_keys(snapshot, unit)
-    jurors = [questions[key].juror for key in gaps]
+    empty_rows = missing_keys(snapshot, unit)
+    jurors = [questions[key].juror for key in empty_rows]  # None for a row that the unit fills in itself
+    # The form has no row for some figures, such as those that a link takes from a leader's staff.
+    without_row = [key for key in missing if empty_rows.isdisjoint(_rows_giving(key))]
     linked = rules.bloc.links.figures_of(unit, FINAL)
-    unasked = [key for key in missing if gaps.isdisjoint(_rows_giving(key))]
-    of_staff = [key for key in unasked if key in linked and Key.parse(key).name in rules.staff_measures]
+    from_staff = [key for key in without_row if key in linked and Key.parse(key).name in rules.staff_measures]
     return Awaited(
         own=jurors.count(None),
         jurors=tuple(spoken(title) for juror, title in rules.titles.items() if juror in jurors),
-        staff=bool(of_staff),
-        others=len(unasked) - len(of_staff),
+        staff=bool(from_staff),
+        others=len(without_row) - len(from_staff),
     )
 
 
 def is_blank(snapshot: Snapshot, unit: str) -> bool:
     """Say whether a unit has filled in nothing, although something is asked of it."""
     questions = questionnaire(snapshot, unit).by_key
-    own = {key for key, question in questions.items() if question.juror is None}
-    given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
-    return own.isdisjoint(given) and not own.isdisjoint(missing_keys(snapshot, unit))
+    own_rows = {key for key, question in questions.items() if question.juror is None}
+    filled_rows = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
+    return own_rows.isdisjoint(filled_rows) and not own_rows.isdisjoint(missing_keys(snapshot, unit))
 
 
 def _missing_figures(snapshot: Snapshot, unit: str) -> set[str]:
@@ -104,11 +110,15 @@ def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
         return set()
     form = questionnaire(snapshot, unit)
     group = results.group_of(snapshot, unit)
-    given = {key for answers in group for key, answer in answers.at(FINAL).items() if answer.value}
-    return {key for key in form.deciding - given if key in form.by_key and not form.by_key[key].spare}
+    filled_rows = {key for answers in group for key, answer in answers.at(FINAL).items() if answer.value}
+    return {key for key in form.deciding - filled_rows if key in form.by_key and not form.by_key[key].spare}
 
 
 def _rows_giving(key: str) -> tuple[str, str]:
-    """Return the keys of the rows that may give a figure: its own, and the list of which `LIST.quantity` is a sum."""
+    """Return the keys of the rows that may give a figure: its own, and the list of tasks of which it may be a sum.
+
+    For `work.quantity@t3` these are `work.quantity@t3` and `tasks:work@t3`.
+    """
     figure = Key.parse(key)
-    return key, task_key(figure.name.rpartition(".")[0], figure.period)
+    task_list, _dot, _sum_name = figure.name.rpartition(".")
+    return key, task_key(task_list, figure.period)

@@ -1,6 +1,10 @@
-"""The targets in force, which stay when a new edition says nothing of them.
+"""Carry the targets in force over to a new edition of the texts that says nothing of them.
 
 Units type their targets on the server, so the head's own workbook has empty columns for them.
+
+A *field* of the form of targets is named by a key: `target:LINE:SETTING`, or `slot:CRITERION:target` for a slot.
+The number in it is a *level*. What a unit chose for a slot is its *filling*. In the registrations, the *entry* of
+a unit has its levels under `targets` and its fillings under `slots`.
 """
 
 from __future__ import annotations
@@ -32,38 +36,43 @@ def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Ma
     units = {unit: new_unit for unit, new_unit in units.items() if new_unit in new.registrations}
     if not keys or not units:
         return new
-    stated = {key for unit in units.values() for key in printed_levels(new, unit)}
-    empty = {key: new_key for key, new_key in keys.items() if new_key not in stated}
-    for key, new_key in empty.items():
+    filled_fields = {key for unit in units.values() for key in printed_levels(new, unit)}
+    empty_fields = {key: new_key for key, new_key in keys.items() if new_key not in filled_fields}
+    for key, new_key in empty_fields.items():
         field = Key.parse(key)
-        if (field.mark, field.part) == (Mark.SLOT, "target"):
+        if field.mark == Mark.SLOT and field.part == "target":
             with suppress(cr.CovenantError):
                 new = _with_slot(old, new, field.name, Key.parse(new_key).name, units)
     try:
-        return _with_levels(old, new, empty, units)
-    except cr.CovenantError:
-        for key, new_key in empty.items():
+        return _with_levels(old, new, empty_fields, units)
+    except cr.CovenantError:  # some level is refused, so take the fields one by one and skip those
+        for key, new_key in empty_fields.items():
             with suppress(cr.CovenantError):
                 new = _with_levels(old, new, {key: new_key}, units)
         return new
 
 
 def with_renamed_targets(old: Rules, new: Rules, renames: Renames) -> Rules:
-    """Return *new* with the targets of the indicators and units that only the head could recognise in it."""
-    before = meanings(old)
-    after = meanings(new)
-    sure = partners(before, after)
-    unchanged = {key: key for key in renames.confirmed}
-    answered = {
+    """Return *new* with the targets of the units and fields that the head has paired by hand in *renames*.
+
+    What the titles alone pair is not handled here, since it needs no answer of the head's.
+    """
+    old_meanings = meanings(old)
+    new_meanings = meanings(new)
+    paired_by_title = partners(old_meanings, new_meanings)
+    confirmed = {key: key for key in renames.confirmed}
+    paired_by_head = {
         key: new_key
-        for key, new_key in {**unchanged, **renames.keys}.items()
-        if key not in sure and new_key in after and _counted_in(before[key]) == _counted_in(after[new_key])
+        for key, new_key in {**confirmed, **renames.keys}.items()
+        if key not in paired_by_title and new_key in new_meanings
+        if _counted_in(old_meanings[key]) == _counted_in(new_meanings[new_key])
     }
-    known = unit_partners(old, new)
+    # A unit that only the head recognised keeps its targets, unless the new edition gives it some.
+    recognised_units = unit_partners(old, new)
     for unit, new_unit in renames.units.items():
-        if unit not in known and new_unit in new.registrations and not printed_levels(new, new_unit):
-            new = with_targets_kept(old, new, sure, {unit: new_unit})
-    return with_targets_kept(old, new, answered, {unit: renames.unit(unit) for unit in old.titles})
+        if unit not in recognised_units and new_unit in new.registrations and not printed_levels(new, new_unit):
+            new = with_targets_kept(old, new, paired_by_title, {unit: new_unit})
+    return with_targets_kept(old, new, paired_by_head, {unit: renames.unit(unit) for unit in old.titles})
 
 
 def _counted_in(meaning: Meaning) -> tuple[str, ...]:
@@ -72,42 +81,45 @@ def _counted_in(meaning: Meaning) -> tuple[str, ...]:
 
 
 def _with_levels(old: Rules, new: Rules, keys: Mapping[str, str], units: Mapping[str, str]) -> Rules:
+    """Return *new* with each unit's old levels copied into the fields that *keys* pair with theirs."""
     registrations = new.registrations_with()
-    for before, entry in _paired_entries(old, registrations, units):
-        asked_before = targets_by_field(old, before["unit"])
-        asked = targets_by_field(new, entry["unit"])
+    for old_entry, new_entry in _paired_entries(old, registrations, units):
+        old_targets = targets_by_field(old, old_entry["unit"])
+        new_targets = targets_by_field(new, new_entry["unit"])
         for key, new_key in keys.items():
-            level = written_level(old, before.get("targets") or {}, asked_before[key])
-            for target in asked[new_key]:
-                if level is not None and _is_same_figure(asked_before[key][0], target, key):
-                    entry.setdefault("targets", {}).setdefault(target.line, {})[target.setting] = level
-                    _keep_date(before, entry)
+            level = written_level(old, old_entry.get("targets") or {}, old_targets[key])
+            for target in new_targets[new_key]:  # one field may serve several lines
+                if level is not None and _is_same_figure(old_targets[key][0], target, key):
+                    new_entry.setdefault("targets", {}).setdefault(target.line, {})[target.setting] = level
+                    _keep_signing_date(old_entry, new_entry)
     return _with_registrations(new, registrations)
 
 
 def _with_slot(old: Rules, new: Rules, slot: str, new_slot: str, units: Mapping[str, str]) -> Rules:
-    """Keep the fillings of a slot that no unit fills, and the numbers of those that are named without one."""
+    """Return *new* with what the *units* had registered for *slot*, which is now *new_slot*."""
     registrations = new.registrations_with()
-    measures = old.definition("covenant").get("measures", {}) | old.definition("registrations").get("measures", {})
+    old_measures = old.definition("covenant").get("measures", {}) | old.definition("registrations").get("measures", {})
     is_unfilled = not any(new_slot in new.registrations[unit].slots for unit in units.values())
-    for before, entry in _paired_entries(old, registrations, units):
-        filling = old.registrations[before["unit"]].slots.get(slot)
-        named = new.registrations[entry["unit"]].slots.get(new_slot)
-        fixed = fixed_target(filling)
-        if filling and is_unfilled:
-            written = written_filling(old.bloc.covenant, before, slot)
-            if levels := renumbered_levels(old, before.get("targets") or {}, {slot: new_slot}):
-                entry.setdefault("targets", {}).update(levels)
-            for name in (name for line in filling.lines for name in line.measures):
-                if name in measures and name not in new.bloc.covenant.measures:
-                    registrations.setdefault("measures", {})[name] = measures[name]
-        elif filling and fixed and named and named.title == filling.title:
-            written = written_filling(new.bloc.covenant, entry, new_slot)
-            retarget(written, fixed.setting, fixed.value)
+    for old_entry, new_entry in _paired_entries(old, registrations, units):
+        old_filling = old.registrations[old_entry["unit"]].slots.get(slot)
+        new_filling = new.registrations[new_entry["unit"]].slots.get(new_slot)
+        old_target = fixed_target(old_filling)
+        if old_filling and is_unfilled:
+            # No unit fills the slot in the new edition: copy the whole filling, with its levels and measures.
+            filling = written_filling(old.bloc.covenant, old_entry, slot)
+            if levels := renumbered_levels(old, old_entry.get("targets") or {}, {slot: new_slot}):
+                new_entry.setdefault("targets", {}).update(levels)
+            for name in (name for line in old_filling.lines for name in line.measures):
+                if name in old_measures and name not in new.bloc.covenant.measures:
+                    registrations.setdefault("measures", {})[name] = old_measures[name]
+        elif old_filling and old_target and new_filling and new_filling.title == old_filling.title:
+            # The new edition names the same indicator without a number: copy only that.
+            filling = written_filling(new.bloc.covenant, new_entry, new_slot)
+            retarget(filling, old_target.setting, old_target.value)
         else:
             continue
-        entry.setdefault("slots", {})[new_slot] = written
-        _keep_date(before, entry)
+        new_entry.setdefault("slots", {})[new_slot] = filling
+        _keep_signing_date(old_entry, new_entry)
     return _with_registrations(new, registrations)
 
 
@@ -119,15 +131,16 @@ def _is_same_figure(old: Target, new: Target, key: str) -> bool:
 def _paired_entries(
     old: Rules, registrations: Mapping[str, Any], units: Mapping[str, str]
 ) -> Iterator[tuple[Entry, Entry]]:
-    entries = {entry["unit"]: entry for entry in registrations["units"]}
-    for before in old.registrations_with()["units"]:
-        if entry := entries.get(units.get(before["unit"])):
-            yield before, entry
+    """Yield the old entry of each of *units* with its entry in the new *registrations*, which the caller may change."""
+    new_entries = {entry["unit"]: entry for entry in registrations["units"]}
+    for old_entry in old.registrations_with()["units"]:
+        if new_entry := new_entries.get(units.get(old_entry["unit"])):
+            yield old_entry, new_entry
 
 
-def _keep_date(before: Entry, entry: Entry) -> None:
-    if "signed" in before:
-        entry.setdefault("signed", before["signed"])
+def _keep_signing_date(old_entry: Entry, new_entry: Entry) -> None:
+    if "signed" in old_entry:
+        new_entry.setdefault("signed", old_entry["signed"])
 
 
 def _with_registrations(rules: Rules, registrations: Mapping[str, Any]) -> Rules:

@@ -1,4 +1,9 @@
-"""The key under which a figure is kept, such as `points:1.2@t12`. Only this module takes one apart."""
+"""The key under which a figure is kept. Only this module takes one apart.
+
+A key is `MARK:NAME:PART@PERIOD`, of which a plain measure has only the name: `late`, `points:1.2@t12`,
+`slot:2.1:title`. Without its period it is a *subject*. When an edition gives up a measure, the keys of its figures
+are *retired* with a prefix, as in `~7~late`.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +15,7 @@ RETIRED = "~"  # begins the id of a unit or measure that a later edition no long
 
 
 class Mark(StrEnum):
-    """What a figure says of the thing that its key names."""
+    """The kind of row that a key names: a plain measure, stated points, an exemption, a target and so on."""
 
     MEASURE = ""
     POINTS = "points"
@@ -58,7 +63,7 @@ class Key:
 
     @property
     def is_special(self) -> bool:
-        """Whether the key is of a special row, which a no withdraws."""
+        """Whether the key is of a special row, which the answer "no" withdraws."""
         return self.mark in (Mark.POINTS, Mark.AGREED, Mark.NOT_APPLICABLE, Mark.INVALID, Mark.WAIVER)
 
     @property

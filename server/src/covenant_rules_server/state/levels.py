@@ -1,4 +1,9 @@
-"""The levels of targets in the registrations, which must follow their indicators from one edition to the next."""
+"""The levels of targets in the registrations, which must follow their indicators from one edition to the next.
+
+A *level* is the number that a unit registered as a target. A *field* of the form asks for it, and is named by a key
+such as `target:LINE:SETTING`. One field may serve several lines, such as an indicator's award and its bonus.
+A unit's *written* levels are the `targets` of its entry, by line or by criterion: `{"1.2": {"target": 90}}`.
+"""
 
 from __future__ import annotations
 
@@ -16,14 +21,17 @@ from covenant_rules_server.wording import language
 
 @cached(MAX_YEARS)
 def level_columns(rules: Rules) -> dict[str, dict[str, Fraction]]:
-    """Return the level of each unit, by the field that asks for it. Those of slots go with their fillings."""
+    """Return the levels by field and then by unit. Those of slots are left out, since they go with their fillings."""
     covenant = rules.bloc.covenant
-    lines = {line.id for line in covenant.lines}
+    covenant_lines = {line.id for line in covenant.lines}
     columns: dict[str, dict[str, Fraction]] = defaultdict(dict)
     for registration in rules.bloc.registrations:
         for target in open_targets(covenant, registration):
             level = registration.targets.get((target.line, target.setting))
-            if level is not None and target.line in lines and row_key(covenant, registration, target) == target.key:
+            if level is None or target.line not in covenant_lines:
+                continue
+            has_own_field = row_key(covenant, registration, target) == target.key
+            if has_own_field:
                 columns[target.key][registration.unit] = level
     return dict(columns)
 
@@ -44,7 +52,10 @@ def printed_levels(rules: Rules, unit: str) -> dict[str, str]:
 
 
 def left_behind(old: Rules, new: Rules, partners: Mapping[str, str], rename: Callable[[str], str] = str) -> set[str]:
-    """Return the fields whose levels stay under their number, while their indicator has moved or has no partner.
+    """Return the fields whose levels stay under their old key, while their indicator has moved or is gone.
+
+    If a row is inserted so that "Revenue" moves from 1.2 to 1.3, but the registrations are not changed,
+    the levels of revenue are left behind under 1.2.
 
     Args:
         old: the edition in force.
@@ -52,32 +63,36 @@ def left_behind(old: Rules, new: Rules, partners: Mapping[str, str], rename: Cal
         partners: the new key of each old one.
         rename: gives the new id of a unit.
     """
-    before = level_columns(old)
-    after = level_columns(new)
+    old_columns = level_columns(old)
+    new_columns = level_columns(new)
 
-    def is_found_under(key: str, new_key: str) -> bool:
-        levels = {rename(unit): level for unit, level in before[key].items() if rename(unit) in new.titles}
-        return bool(levels) and levels.items() <= after.get(new_key, {}).items()
+    def has_levels_under(key: str, new_key: str) -> bool:
+        levels = {rename(unit): level for unit, level in old_columns[key].items() if rename(unit) in new.titles}
+        return bool(levels) and levels.items() <= new_columns.get(new_key, {}).items()
 
-    carried = {key: partners[key] for key in before if key in partners and is_found_under(key, partners[key])}
-    settled = {*carried, *carried.values()}
-    return {key for key in before if key not in settled and is_found_under(key, key)}
+    followed = {key: partners[key] for key in old_columns if key in partners and has_levels_under(key, partners[key])}
+    rightly_filled = {*followed, *followed.values()}
+    return {key for key in old_columns if key not in rightly_filled and has_levels_under(key, key)}
 
 
 def with_levels_moved(rules: Rules, moves: Mapping[str, str]) -> Rules:
-    """Return the rules with the levels of some fields under others; those for which none asks are dropped."""
+    """Return the rules with each unit's levels moved to other fields; *moves* gives the new key of each old one.
+
+    A level is dropped if no field has its new key, or if that field keeps a level of its own.
+    """
     if not moves:
         return rules
     registrations = rules.definition("registrations")
     for entry in registrations["units"]:
         written = entry.pop("targets", None) or {}
-        asked = targets_by_field(rules, entry["unit"])
-        taken = {key: _take_level(rules, written, asked[key]) for key in moves}
+        targets = targets_by_field(rules, entry["unit"])
+        # All are taken out before any is put back, since two fields may change places.
+        moving_levels = {key: _take_level(rules, written, targets[key]) for key in moves}
         for key, new_key in moves.items():
-            has_own_level = new_key not in moves and entry["unit"] in level_columns(rules).get(new_key, {})
-            if taken[key] is not None and not has_own_level:
-                for target in asked[new_key]:
-                    written.setdefault(target.line, {})[target.setting] = taken[key]
+            keeps_own_level = new_key not in moves and entry["unit"] in level_columns(rules).get(new_key, {})
+            if moving_levels[key] is not None and not keeps_own_level:
+                for target in targets[new_key]:
+                    written.setdefault(target.line, {})[target.setting] = moving_levels[key]
         if any(written.values()):
             entry["targets"] = {name: settings for name, settings in written.items() if settings}
     return rules.replace(registrations=registrations)
@@ -90,8 +105,9 @@ def renumbered_levels(rules: Rules, written: Mapping[str, Any], new_ids: Mapping
         criterion = _criteria_of_lines(rules).get(name, name)
         if criterion not in new_ids:
             continue
-        start, slash, position = name.partition("/")
-        new_name = new_ids[criterion] + slash + position if start == criterion else name
+        # A line is named by its criterion and position, such as `1.2/1`, or has an id of its own, which stays.
+        prefix, slash, position = name.partition("/")
+        new_name = f"{new_ids[criterion]}{slash}{position}" if prefix == criterion else name
         levels[new_name] = settings
     return levels
 

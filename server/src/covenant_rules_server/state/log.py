@@ -1,4 +1,8 @@
-"""The log: the acts of all tables as one list, which the database filters, sorts and pages."""
+"""The log of a year: its acts (figures, files, signatures, events and so on) from all tables as one list.
+
+The database filters, sorts and pages it as a union. Each row has an `action`, the unit `whose` form it concerns,
+the `key` and `content` of a figure, and a `remark`.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +56,7 @@ def entries(year: Year | None, filters: Mapping[str, Any]) -> QuerySet[Any, Any]
 
 
 def digest_of_acts(year: Year) -> str:
-    """Return what tells whether two states of a year have the same acts; signing in changes nothing of it."""
+    """Return a hash of a year's acts, to tell whether a restore changed them. Sign-ins and restores do not count."""
     digest = sha256()
     for entry in entries(year, {}).iterator():
         if entry["action"] not in (Event.Kind.SIGN_IN, Event.Kind.RESTORE):
@@ -86,9 +90,9 @@ def _tables_of(year: Year) -> list[QuerySet[Any]]:
     ]
 
 
-def _columns(acts: QuerySet[Any], **given: Any) -> QuerySet[Any]:
+def _columns(acts: QuerySet[Any], **expressions: Any) -> QuerySet[Any]:
     """Give a table the columns of the log, in one order and of one type, as a union needs them."""
     round_id = F("round") if hasattr(acts.model, "round") else Value(None)
-    texts = {name: Cast(given.get(name, Value("")), TextField()) for name in TEXT_COLUMNS}
+    texts = {name: Cast(expressions.get(name, Value("")), TextField()) for name in TEXT_COLUMNS}
     annotated: QuerySet[Any] = acts.order_by().annotate(in_round=Cast(round_id, BigIntegerField()), **texts)
     return annotated

@@ -1,4 +1,10 @@
-"""What a saved figure means beyond the title of its row, so that a new edition cannot change that unnoticed."""
+"""What each row of a form means, so that a new edition cannot change the meaning of a saved figure unnoticed.
+
+Figures are saved under keys such as `late`, `points:1.2` or `target:1.2:target`, whose prefix is their *mark*.
+The ids in them change when a table is renumbered, so two editions are paired by meaning instead. A *subject* is
+a key without its period. The *owners* of a row are the criteria that use it. *Namesakes* are rows that read alike
+but stand under different headings.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +14,7 @@ from collections.abc import Mapping
 from hashlib import blake2s
 
 import covenant_rules as cr
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key, Mark, split_period
@@ -22,10 +28,14 @@ TARGET_OF = cr.Text(vi="Chỉ tiêu về {}", en="Target for {}")
 
 @frozen
 class Meaning:
-    """What a row asks, under which criteria it stands, and what it is counted in.
+    """What a row asks for.
 
-    Its *line* and its *place*, from its heading up to its content, only tell it from rows that are alike in the rest.
-    It *has_namesake* if such a row stands in another place.
+    Attributes:
+        owners: the titles of the criteria that use it.
+        counted_in: its unit of measure and, for an amount, its scale.
+        place: the titles above it, from the nearest heading up to the content.
+        line: the effect and the title of its line. Like *place*, it only tells rows apart that are alike in the rest.
+        has_namesake: whether a row that reads alike stands in another place.
     """
 
     title: cr.Text
@@ -48,7 +58,10 @@ class Meaning:
         return (self.has_namesake or other.has_namesake) and self.place != other.place
 
     def stands_with(self, other: Meaning) -> bool:
-        """Say whether both have an owner in common, if they have any, and the place that tells namesakes apart."""
+        """Say whether *other* could be this row reworded: it has a criterion in common, if both have any.
+
+        Namesakes must also stand under nearly the same headings.
+        """
         if self.has_other_heading(other) and not _are_alike(self.place, other.place):
             return False
         if not self.owners or not other.owners:
@@ -92,35 +105,26 @@ def subjects(rules: Rules) -> dict[str, cr.Text]:
 def meanings(rules: Rules) -> Mapping[str, Meaning]:
     """Return the meaning of all that a figure can be about, by its key without a period."""
     covenant = rules.bloc.covenant
-    of_measures = defaultdict(list)
-    of_lines = defaultdict(list)
-    places: dict[str, tuple[str, ...]] = {}
-    line_names: dict[str, tuple[str, ...]] = {}
-    line_places: dict[str, tuple[str, ...]] = {}
-    measure_places: dict[str, tuple[str, ...]] = {}
-    for content in covenant.contents:
-        for criterion in content.criteria:
-            place = (*(heading.title.vi for heading in reversed(criterion.headings)), content.title.vi)
-            places[criterion.id] = place
-            for line in criterion.lines:
-                of_lines[line.id].append(criterion.title)
-                line_names[line.id] = (line.effect, line.title.vi)
-                line_places[line.id] = place
-                for name in line.measures:
-                    of_measures[name].append(criterion.title)
-                    measure_places[name] = place
+    outline = _Outline.of(covenant)
     by_key = {}
     for subject, title in subjects(rules).items():
         key = Key.parse(subject)
-        if key.mark in (Mark.MEASURE, Mark.INVALID):
-            counted_in = _counted_in(covenant.measures[key.name].quantity, title)
-            by_key[subject] = Meaning(title, tuple(of_measures[key.name]), counted_in, measure_places.get(key.name, ()))
-        elif key.mark in (Mark.TARGET, Mark.WAIVER):
+        if key.mark in (Mark.MEASURE, Mark.INVALID):  # these name a measure
             by_key[subject] = Meaning(
-                title, tuple(of_lines[key.name]), place=line_places.get(key.name, ()), line=line_names.get(key.name, ())
+                title,
+                owners=tuple(outline.measure_owners.get(key.name, ())),
+                counted_in=_counted_in(covenant.measures[key.name].quantity, title),
+                place=outline.measure_places.get(key.name, ()),
+            )
+        elif key.mark in (Mark.TARGET, Mark.WAIVER):  # these name a line
+            by_key[subject] = Meaning(
+                title,
+                owners=tuple(outline.line_owners.get(key.name, ())),
+                place=outline.line_places.get(key.name, ()),
+                line=outline.line_names.get(key.name, ()),
             )
         else:
-            by_key[subject] = Meaning(title, place=places.get(key.name, ()))
+            by_key[subject] = Meaning(title, place=outline.criterion_places.get(key.name, ()))
     # A target of the covenant is a level of its indicator, which may be replaced under the same criterion.
     for target in _shared_targets(rules):
         title = TARGET_OF.filled(target.unit_hint)
@@ -128,7 +132,36 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
     return _with_namesakes(by_key)
 
 
+@frozen
+class _Outline:
+    """Where each criterion, line and measure stands in a covenant, by its id and in the terms of `Meaning`."""
+
+    criterion_places: dict[str, tuple[str, ...]] = field(factory=dict)
+    line_places: dict[str, tuple[str, ...]] = field(factory=dict)
+    line_names: dict[str, tuple[str, ...]] = field(factory=dict)
+    line_owners: dict[str, list[cr.Text]] = field(factory=dict)
+    measure_places: dict[str, tuple[str, ...]] = field(factory=dict)
+    measure_owners: dict[str, list[cr.Text]] = field(factory=dict)
+
+    @classmethod
+    def of(cls, covenant: cr.Covenant) -> _Outline:
+        outline = cls()
+        for content in covenant.contents:
+            for criterion in content.criteria:
+                place = (*(heading.title.vi for heading in reversed(criterion.headings)), content.title.vi)
+                outline.criterion_places[criterion.id] = place
+                for line in criterion.lines:
+                    outline.line_places[line.id] = place
+                    outline.line_names[line.id] = (line.effect, line.title.vi)
+                    outline.line_owners.setdefault(line.id, []).append(criterion.title)
+                    for measure in line.measures:
+                        outline.measure_places[measure] = place
+                        outline.measure_owners.setdefault(measure, []).append(criterion.title)
+        return outline
+
+
 def _with_namesakes(by_key: Mapping[str, Meaning]) -> dict[str, Meaning]:
+    """Return the meanings with `has_namesake` set where rows of one kind and label stand in several places."""
     names = {key: (sort_of(key), meaning.label) for key, meaning in by_key.items()}
     places = defaultdict(set)
     for key, meaning in by_key.items():
@@ -138,7 +171,7 @@ def _with_namesakes(by_key: Mapping[str, Meaning]) -> dict[str, Meaning]:
 
 
 def question_id(rules: Rules, key: str) -> str:
-    """Return what a browser knows a question by: unlike its *key*, it is the same under any number."""
+    """Return a hash of what a row means, by which a browser knows it. Unlike its *key*, it survives a renumbering."""
     subject, period = split_period(key)
     meaning = meanings(rules).get(subject)
     if meaning is None:
@@ -158,32 +191,37 @@ def _shared_targets(rules: Rules) -> list[Target]:
 
 
 def partners(old: Mapping[str, Meaning], new: Mapping[str, Meaning]) -> dict[str, str]:
-    """Return the new key of all that surely asks the same and is counted alike."""
+    """Return the new key of each old row that certainly asks the same and is counted alike."""
     return cr.pair_by_title(_descriptions(old), _descriptions(new))
 
 
 def _descriptions(by_key: Mapping[str, Meaning]) -> dict[str, list[tuple[str, ...]]]:
+    """Return the descriptions of each row for `cr.pair_by_title`, which pairs two rows if they alone share one.
+
+    The shortest is (kind, title, owner). Each longer one adds the next part of the row's line and headings.
+    """
     descriptions: dict[str, list[tuple[str, ...]]] = {}
     for key, meaning in by_key.items():
         kind = " ".join([*sort_of(key), *meaning.counted_in])
-        place = (*meaning.line, *meaning.place)
+        details = (*meaning.line, *meaning.place)
         descriptions[key] = []
         for owner in [title.vi for title in meaning.owners] or [""]:
-            asks = (kind, meaning.title.vi, owner)
-            descriptions[key] += [(*asks, *place[:depth]) for depth in range(len(place) + 1)]
+            shortest = (kind, meaning.title.vi, owner)
+            descriptions[key] += [(*shortest, *details[:depth]) for depth in range(len(details) + 1)]
     return descriptions
 
 
 def sort_of(key: str) -> tuple[str, ...]:
-    """Return what kind of figure a key is: all of it but the id, as `points` of `points:1.2`."""
+    """Return the kind of row that a key names, without its id: `("slot", "title")` for `slot:2.1:title`."""
     parsed = Key.parse(key)
     return parsed.mark, parsed.part
 
 
 def _counted_in(quantity: cr.Quantity, title: cr.Text) -> tuple[str, ...]:
-    """Return the unit, and how one large amount is stored under a title, which may say that it counts in millions."""
+    """Return the unit of measure and, for an amount, a fingerprint of its scale."""
     if quantity.unit not in SCALED_UNITS:
         return (quantity.unit,)
+    # A title may say that it counts in millions. One sample amount is then stored as another number.
     return quantity.unit, cr.read_value("1000 tỷ", cr.Quantity("money"), title=title.vi)
 
 

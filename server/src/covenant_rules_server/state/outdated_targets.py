@@ -1,7 +1,11 @@
 """Entries on the form of targets that a later edition has overtaken.
 
-A target is stored twice: as the entry that somebody typed, and as the level in the registrations. The later one counts.
+A target is stored twice: as the *entry* that somebody typed, and as the *level* in the registrations. The later one
+counts. If a unit typed 90 and the head then edits its registration to 95, the entry is outdated.
 That is decided on reading, so it also holds for what earlier versions stored, and the log keeps what was typed.
+
+A *row* of the form is one key for a plain target, and several cells (name, unit, target…) for a slot.
+A *sheet* is an edition of the texts. Ids grow with time, so a greater `pk` means a later entry or edition.
 """
 
 from __future__ import annotations
@@ -18,7 +22,8 @@ from covenant_rules_server.state.fillings import fixed_target
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules, stored_rules
-from covenant_rules_server.state.targets import SLOT_PARTS, is_row_in_force, open_targets, slot_key
+from covenant_rules_server.state.targets import SLOT_PARTS, open_targets, slot_key
+from covenant_rules_server.state.typed_targets import is_row_in_force
 
 
 @cached(MAX_UNITS)
@@ -27,21 +32,27 @@ def without_outdated(cache_key: str, round_: Round, sheet: int, answers: Answers
     rules = stored_rules(cache_key, sheet, 0)
     unit = answers.unit
     entries = answers.at(FINAL)
-    rows = list(_differing_rows(rules, unit, {key: entry.value for key, entry in entries.items()}))
-    if not rows:
+    differing_rows = list(_differing_rows(rules, unit, {key: entry.value for key, entry in entries.items()}))
+    if not differing_rows:
         return answers
+
+    # An approval put its entries into force, so where they differ now, a later edition has changed the level.
     approvals = Signature.objects.filter(round=round_, unit=unit, kind=Signature.Kind.APPROVE, sheet__lte=sheet)
-    approved_until = approvals.values_list("figure", flat=True).last() or 0
-    approved = _values_until(round_, unit, approved_until)
-    outdated_until = {key: approved_until for row in _differing_rows(rules, unit, approved) for key in row}
-    for row in rows:
-        waiting = [key for key in row if entries[key].pk > approved_until]
+    last_approved = approvals.values_list("figure", flat=True).last() or 0
+    approved_values = _values_until(round_, unit, last_approved)
+    last_outdated = {key: last_approved for row in _differing_rows(rules, unit, approved_values) for key in row}
+
+    # An entry that still waits for approval is outdated if an edition has set another level since it was typed.
+    for row in differing_rows:
+        waiting_keys = [key for key in row if entries[key].pk > last_approved]
         # Several waiting cells of a slot ask for another indicator, to which the adjusted level does not apply.
-        if len(waiting) == 1 and _was_adjusted_since(cache_key, sheet, unit, waiting[0], entries[waiting[0]].pk):
-            outdated_until[waiting[0]] = entries[waiting[0]].pk
+        if len(waiting_keys) == 1:
+            (key,) = waiting_keys
+            if _was_adjusted_since(cache_key, sheet, unit, key, entries[key].pk):
+                last_outdated[key] = entries[key].pk
 
     def emptied(stage: Mapping[str, Answer]) -> dict[str, Answer]:
-        return {key: Answer(pk=entry.pk) for key, entry in stage.items() if entry.pk <= outdated_until.get(key, 0)}
+        return {key: Answer(pk=entry.pk) for key, entry in stage.items() if entry.pk <= last_outdated.get(key, 0)}
 
     return answers.updated(SELF, emptied(answers.own)).updated(FINAL, emptied(answers.decided))
 
@@ -53,7 +64,7 @@ def _differing_rows(rules: Rules, unit: str, values: Mapping[str, str]) -> Itera
     covenant = rules.bloc.covenant
     for target in open_targets(covenant, rules.registrations[unit]):
         text = values.get(target.key)
-        if text and not _states(text, target.quantity, _level(rules, unit, target.key)):
+        if text and not _equals_level(text, target.quantity, _level(rules, unit, target.key)):
             yield [target.key]
     for criterion in covenant.criteria:
         if criterion.slot:
@@ -62,7 +73,7 @@ def _differing_rows(rules: Rules, unit: str, values: Mapping[str, str]) -> Itera
                 yield [slot_key(criterion.id, part) for part, text in parts.items() if text]
 
 
-def _states(text: str, quantity: cr.Quantity, level: Fraction | None) -> bool:
+def _equals_level(text: str, quantity: cr.Quantity, level: Fraction | None) -> bool:
     try:
         return quantity.parse(text.removesuffix("%")) == level
     except cr.CovenantError:  # it was typed for another kind of figure
@@ -82,26 +93,28 @@ def _level(rules: Rules, unit: str, key: str) -> Fraction | None:
 
 
 def _values_until(round_: Round, unit: str, until: int) -> dict[str, str]:
+    """Return by key the values that counted when the entry with the id *until* was the latest."""
     if not until:
         return {}
     figures = Figure.objects.filter(round=round_, unit=unit, pk__lte=until).values_list("measure", "value")
     return dict(figures.filter(stage=SELF)) | dict(figures.filter(stage=FINAL))
 
 
-def _was_adjusted_since(cache_key: str, in_force: int, unit: str, key: str, figure: int) -> bool:
-    """Say whether an edition has set another level since an entry was typed."""
-    level = _level(stored_rules(cache_key, in_force, 0), unit, key)
-    if level is None:
+def _was_adjusted_since(cache_key: str, sheet_in_force: int, unit: str, key: str, entry_id: int) -> bool:
+    """Say whether the level in force differs from the one that was in force when an entry was typed."""
+    level_now = _level(stored_rules(cache_key, sheet_in_force, 0), unit, key)
+    if level_now is None:
         return False
-    year, typed_at = Figure.objects.values_list("round__year", "at").get(pk=figure)
-    sheets = Sheet.objects.filter(year=year, pk__lte=in_force).order_by("-pk")
+    year, typed_at = Figure.objects.values_list("round__year", "at").get(pk=entry_id)
+    # Go back to the edition of that time, and undo the renames of each later one on the way.
+    sheets = Sheet.objects.filter(year=year, pk__lte=sheet_in_force).order_by("-pk")
     for sheet, enacted_at, renames in sheets.values_list("pk", "at", "renames"):
         if enacted_at <= typed_at:
             try:
-                return _level(stored_rules(cache_key, sheet, 0), unit, key) != level
+                return _level(stored_rules(cache_key, sheet, 0), unit, key) != level_now
             except cr.CovenantError:  # a past edition may need a plugin that is gone
                 return False
-        way_back = Renames(**renames).inverse()
-        unit = way_back.unit(unit)
-        key = way_back.key(key)
+        undoing = Renames(**renames).inverse()
+        unit = undoing.unit(unit)
+        key = undoing.key(key)
     return False

@@ -1,4 +1,7 @@
-"""Merge an edit of the facts with what others saved while its page was open."""
+"""Merge an edit of the facts with what others saved while its page was open.
+
+It is a three-way merge of one section: as the page had *shown* it, as the user *edited* it, and as it is *saved* now.
+"""
 
 from __future__ import annotations
 
@@ -27,32 +30,34 @@ def merge_section(name: str, shown: Any, edited: Any, saved: Any) -> Any:
 
 
 def _merge_ballots(shown: dict[str, Any], edited: dict[str, Any], saved: dict[str, Any]) -> dict[str, Any]:
-    """Take each ballot whole, since a mix of two counts is one that nobody made."""
+    """Take each ballot whole, since a mix of two tallies is one that nobody made."""
     merged = dict(saved)
     for ballot in shown | edited:
-        count = edited.get(ballot)
-        if count == shown.get(ballot):
+        edited_tally = edited.get(ballot)
+        if edited_tally == shown.get(ballot):
             continue
-        if saved.get(ballot) not in (shown.get(ballot), count):
+        if saved.get(ballot) not in (shown.get(ballot), edited_tally):  # somebody saved a third tally
             raise OverlapError
-        if count:
-            merged[ballot] = count
+        if edited_tally:
+            merged[ballot] = edited_tally
         else:
             merged.pop(ballot, None)
     return merged
 
 
 def _merge_rows(table: FactTable, shown: Any, edited: Any, saved: Any) -> Any:
+    """Return the saved section without the rows that the user removed, and with those that they added."""
     shown_rows = table.rows(shown)
     edited_rows = table.rows(edited)
-    rows = table.rows(saved)
+    merged_rows = table.rows(saved)
     for row in shown_rows:
-        if rows.count(row) > edited_rows.count(row):
-            rows.remove(row)
+        if merged_rows.count(row) > edited_rows.count(row):  # counted, since a row may stand twice
+            merged_rows.remove(row)
     for row in edited_rows:
-        if row in shown_rows or row in rows:
+        if row in shown_rows or row in merged_rows:
             continue
-        if any(table.key(row) == table.key(other) for other in rows if other not in shown_rows):
+        added_since = (other for other in merged_rows if other not in shown_rows)
+        if any(table.key(row) == table.key(other) for other in added_since):  # the same fact with another value
             raise OverlapError
-        rows.append(row)
-    return table.section(rows, saved)
+        merged_rows.append(row)
+    return table.section(merged_rows, saved)

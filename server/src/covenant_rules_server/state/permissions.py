@@ -1,4 +1,9 @@
-"""Who may see and do what in a year. Every such rule is here."""
+"""Who may see and do what in a year. Every such rule is here.
+
+Units fill in forms at the stage `SELF`, an appraiser decides over them at `FINAL`, and the head approves. An
+*assessor* appraises only the people assigned to them. The *board* stands above all blocs. A *juror* is a unit that
+gives marks on another's form, and a *peer* one that may read and dispute it. A year that rates persons is *private*.
+"""
 
 from __future__ import annotations
 
@@ -35,10 +40,11 @@ class Access:
         if not isinstance(member, Member):
             return cls(year)
         rows = Membership.objects.filter(member=member.pk).values_list("year", "role", "unit")
-        held = [(role, unit) for year_id, role, unit in rows if year_id in (None, year and year.pk)]
-        units = tuple(unit for role, unit in held if unit and role == Role.UNIT)
-        assigned = frozenset(unit for role, unit in held if unit and role == Role.ASSESSOR)
-        return cls(year, frozenset(role for role, _unit in held), units, assigned)
+        # A role without a year holds in the whole installation.
+        roles = [(role, unit) for year_id, role, unit in rows if year_id is None or (year and year_id == year.pk)]
+        units = tuple(unit for role, unit in roles if unit and role == Role.UNIT)
+        assigned = frozenset(unit for role, unit in roles if unit and role == Role.ASSESSOR)
+        return cls(year, frozenset(role for role, _unit in roles), units, assigned)
 
     @property
     def is_head(self) -> bool:
@@ -147,7 +153,13 @@ class Access:
 
 @frozen
 class FormRights:
-    """What somebody may change on the form of a unit; *juror* is the unit for which they cross-score it."""
+    """What somebody may change on the form of a unit.
+
+    Attributes:
+        stage: the stage at which they write figures; None for a peer who only gives opinions.
+        juror: the unit for which they cross-score it, if they do.
+        is_year_approved: for the form of a month, whether the unit's year-end is approved.
+    """
 
     round: Round
     progress: Progress
@@ -177,19 +189,20 @@ class FormRights:
 
     @cached_property
     def lock(self) -> str:
-        """Why nothing can be changed now; empty where something can."""
+        """The message that says why nothing can be changed now; empty where something can."""
         locks = self.round.year.locks
         status = self.progress.status
         if locks and self.is_year_approved:
             return _("Phiếu tổng kết năm đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu ấy.")
-        if self.stage is None or self.juror:
+        is_peer_or_juror = self.stage is None or self.juror
+        if is_peer_or_juror:
             if not self.takes_marks:
                 return _("Đã hết thời gian cho ý kiến và chấm chéo phiếu này.")
         elif locks and status == Status.APPROVED:
             return _("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu.")
-        elif locks and self.stage == SELF and status != Status.DRAFT:
+        elif locks and self.stage == SELF and status != Status.DRAFT:  # the unit has handed it in
             return _("Phiếu đã khóa. Muốn sửa, đề nghị thường trực trả lại phiếu.")
-        if self.stage != FINAL and not self.round.has_opened:
+        if self.stage != FINAL and not self.round.has_opened:  # only the appraiser may begin early
             return _("Đợt này mở từ ngày {:%d/%m/%Y}.").format(self.round.opens)
         return ""
 
@@ -211,6 +224,6 @@ class FormRights:
         """Return why one row cannot be changed; nothing where it can."""
         if self.is_elsewhere(question.key):
             return _("Mục này ghi ở đợt của kỳ đó.")
-        if self.stage == SELF and question.juror != self.juror:
+        if self.stage == SELF and question.juror != self.juror:  # a unit writes its own rows, a juror its own marks
             return _("Mục này do người chấm chéo hoặc thường trực ghi.")
         return self.lock

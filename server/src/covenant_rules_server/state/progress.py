@@ -1,4 +1,9 @@
-"""How far each unit is in a round: draft, submitted, appraised or approved."""
+"""How far each unit is in a round: draft, submitted, appraised or approved.
+
+The status is not stored, but follows from the *steps* that were signed. A signature covers the figures up to the id
+in its `figure`. Ids grow with time, so a figure with a greater `pk` came later, and the appraisal or approval
+*falls* with it. The figures of months are held by the year-end round, whose `parts` they are.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +11,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date
 from functools import cached_property
+from typing import NamedTuple
 
 from attrs import evolve, frozen
 from django.db.models import TextChoices
@@ -32,13 +38,20 @@ class Status(TextChoices):
     APPROVED = "approved", _("Đã phê duyệt")
 
 
+class _Dispute(NamedTuple):
+    """The key and the id of a figure with which a peer disagrees."""
+
+    key: str
+    figure: int
+
+
 @frozen
 class Progress:
     """The state of one unit.
 
     Attributes:
         steps: the signatures that no later one took back, by kind.
-        changed: the ids of the figures that came after the appraisal or approval, which fell with them, by key.
+        changed: by key, the ids of the later figures with which the appraisal or approval fell.
         undecided: the keys that are disputed, or were corrected after a decision.
         moved: the total with which the approval fell although no figure of the unit changed.
     """
@@ -86,7 +99,7 @@ class Progress:
 def progress_of(snapshot: Snapshot, unit: str) -> Progress:
     """Return how far one unit is."""
     signatures = tuple(Signature.objects.filter(round=snapshot.round, unit=unit))
-    return _with_total(snapshot, unit, signatures, _disputes(snapshot).get(unit, ()))
+    return _current_progress(snapshot, unit, signatures, _disputes(snapshot).get(unit, ()))
 
 
 def progress_of_all(snapshot: Snapshot) -> dict[str, Progress]:
@@ -94,7 +107,7 @@ def progress_of_all(snapshot: Snapshot) -> dict[str, Progress]:
     signatures = _signatures_of(snapshot)
     disputes = _disputes(snapshot)
     return {
-        unit: _with_total(snapshot, unit, signatures.get(unit, ()), disputes.get(unit, ()))
+        unit: _current_progress(snapshot, unit, signatures.get(unit, ()), disputes.get(unit, ()))
         for unit in participants(snapshot)
     }
 
@@ -115,23 +128,26 @@ def participants(snapshot: Snapshot) -> list[str]:
 
 
 def drafts_of(snapshot: Snapshot) -> list[DraftFigures]:
-    """Return what is not handed in, of a round and of those that share its figures."""
+    """Return the figures that units have not handed in, of a round and of those that share its figures."""
     holder = snapshot.of_round(snapshot.round.part_of or snapshot.round)
     last_signature = last_id(Signature.objects.filter(round__year=holder.round.year_id))
     return _drafts(holder, tuple(holder.round.parts.all()), last_signature)
 
 
 @cached(MAX_YEARS)
-def _drafts(holder: Snapshot, parts: tuple[Round, ...], _last_signature: int) -> list[DraftFigures]:
-    months = {part.period: _draft_units(holder.of_round(part)) for part in parts}
-    on_own_form = {"", *(period.id for period in holder.rules.bloc.covenant.periods)} - months.keys()
+def _drafts(holder: Snapshot, months: tuple[Round, ...], _last_signature: int) -> list[DraftFigures]:
+    """Return the periods that each unit is still drafting. *_last_signature* only keeps the cache fresh."""
+    drafting_by_month = {month.period: _draft_units(holder.of_round(month)) for month in months}
+    # The whole year (""), and each period without a round of its own, is entered on the form of *holder*.
+    all_periods = {"", *(period.id for period in holder.rules.bloc.covenant.periods)}
+    periods_of_holder = all_periods - drafting_by_month.keys()
     signatures = _signatures_of(holder)
     drafts = []
     for unit in participants(holder):
         status = _signed_status(holder, unit, signatures.get(unit, ()))
-        periods = {period for period, units in months.items() if unit in units}
+        periods = {period for period, units in drafting_by_month.items() if unit in units}
         if status == Status.DRAFT:
-            periods |= on_own_form
+            periods |= periods_of_holder
         if periods and status != Status.APPROVED:  # an approved year-end vouches for its months
             drafts.append(DraftFigures(unit, frozenset(periods)))
     return drafts
@@ -188,8 +204,8 @@ def _has_left(snapshot: Snapshot, unit: str) -> bool:
     return bool(registration.active.last and registration.unranked_because) and not snapshot.answers(unit).at(FINAL)
 
 
-def _with_total(
-    snapshot: Snapshot, unit: str, signatures: tuple[Signature, ...], disputes: tuple[tuple[str, int], ...]
+def _current_progress(
+    snapshot: Snapshot, unit: str, signatures: tuple[Signature, ...], disputes: tuple[_Dispute, ...]
 ) -> Progress:
     """Return the progress of a unit, whose approval holds only as long as its total does."""
     answers = snapshot.whole.answers(unit)
@@ -200,36 +216,46 @@ def _with_total(
     moved = moved_total(snapshot, approval)
     if moved is None:
         return progress
-    before = tuple(step for step in progress.steps.values() if step != approval)
-    status = _progress(answers, snapshot.round.period, before, disputes).status
-    return evolve(progress, status=status, moved=moved)
+    other_steps = tuple(step for step in progress.steps.values() if step != approval)
+    status_without_approval = _progress(answers, snapshot.round.period, other_steps, disputes).status
+    return evolve(progress, status=status_without_approval, moved=moved)
 
 
 @cached(MAX_UNITS)
 def _progress(
-    answers: Answers, period: str, signatures: tuple[Signature, ...], disputes: tuple[tuple[str, int], ...]
+    answers: Answers, period: str, signatures: tuple[Signature, ...], disputes: tuple[_Dispute, ...]
 ) -> Progress:
+    """Return the progress that a unit's own figures and signatures give, whatever happens to its total."""
     steps = _steps_in_force(signatures)
     status = Status.SUBMITTED if Step.SUBMIT in steps else Status.DRAFT
     changed: dict[str, int] = {}
-    if appraisal := steps.get(Step.APPRAISE):
+    if appraisal := steps.get(Step.APPRAISE):  # it falls with a later figure of the unit
         changed = {key: answer.pk for key, answer in answers.own.items() if answer.pk > appraisal.figure}
         if not changed:
             status = Status.APPRAISED
-    if approval := steps.get(Step.APPROVE):
+    if approval := steps.get(Step.APPROVE):  # it falls with a later figure of the unit or of the appraiser
         latest = {key: answers.latest(key) for key in (*answers.own, *answers.decided)}
         changed = {key: pk for key, pk in latest.items() if pk > approval.figure}
         if not changed:
             status = Status.APPROVED
+    undecided = tuple(key for key in _undecided_keys(answers, disputes) if period in ("", period_of(key)))
+    return Progress(status, steps, changed, undecided)
+
+
+def _undecided_keys(answers: Answers, disputes: tuple[_Dispute, ...]) -> set[str]:
+    """Return the figures that the unit corrected after the appraiser's decision, or that are disputed without one."""
     undecided = {key for key, decision in answers.decided.items() if decision.pk < answers.latest(key)}
-    for key, disputed in disputes:
-        decision = answers.decided.get(key)
-        if answers.latest(key) and (decision is None or decision.pk <= disputed):
-            undecided.add(key)
-    return Progress(status, steps, changed, tuple(key for key in undecided if period in ("", period_of(key))))
+    for dispute in disputes:
+        decision = answers.decided.get(dispute.key)
+        is_decided_since = decision is not None and decision.pk > dispute.figure
+        if answers.latest(dispute.key) and not is_decided_since:
+            undecided.add(dispute.key)
+    return undecided
 
 
 def _steps_in_force(signatures: tuple[Signature, ...]) -> dict[str, Signature]:
+    """Return by kind the signatures that no later one has taken back."""
+    # For each new step, the earlier ones that stay. Sending a form back leaves none.
     survivors: dict[str, tuple[str, ...]] = {
         Step.SUBMIT: (Step.APPRAISE, Step.APPROVE, Step.REVOKE),
         Step.APPRAISE: (Step.SUBMIT,),
@@ -256,19 +282,22 @@ def _signatures(rules: Rules, round_id: int, until: int) -> dict[str, tuple[Sign
     return {unit: tuple(signatures) for unit, signatures in by_unit.items()}
 
 
-def _disputes(snapshot: Snapshot) -> dict[str, tuple[tuple[str, int], ...]]:
+def _disputes(snapshot: Snapshot) -> dict[str, tuple[_Dispute, ...]]:
     holder = snapshot.round.holder_id
     return _disputes_until(snapshot.rules, holder, last_id(Opinion.objects.filter(round=holder)))
 
 
 @cached(MAX_YEARS)
-def _disputes_until(rules: Rules, holder: int, until: int) -> dict[str, tuple[tuple[str, int], ...]]:
-    """Return, by unit, the key and id of each figure with which a peer disagreed when it last spoke."""
+def _disputes_until(rules: Rules, holder: int, until: int) -> dict[str, tuple[_Dispute, ...]]:
+    """Return, by unit, each figure with which a peer disagreed when it last spoke of that row.
+
+    *rules* is in the key of the cache since a new edition may rename units and figures.
+    """
     opinions = Opinion.objects.filter(round=holder, pk__lte=until)
     rows = opinions.values_list("figure__unit", "figure__measure", "speaker", "figure", "agrees")
     latest = {(unit, key, speaker): (figure, agrees) for unit, key, speaker, figure, agrees in rows}
     by_unit = defaultdict(list)
     for (unit, key, _speaker), (figure, agrees) in latest.items():
         if not agrees:
-            by_unit[unit].append((key, figure))
+            by_unit[unit].append(_Dispute(key, figure))
     return {unit: tuple(disputes) for unit, disputes in by_unit.items()}

@@ -26,11 +26,11 @@ def age_of(publication: Publication) -> str:
     if Publication.objects.filter(round=round_, pk__gt=publication.pk).exclude(audience=Audience.WITHDRAWN).exists():
         return "replaced"
     figures = Figure.objects.filter(round=round_.holder_id)
-    if round_.period:
+    if round_.period:  # a month rests on its own figures, and on those without a period that count in every month
         of_every_month = Q(year_end_only=False) & ~Q(measure__contains="@")
         figures = figures.filter(Q(measure__endswith=in_period("", round_.period)) | of_every_month)
     tables: list[QuerySet[Act]] = [figures, Sheet.objects.filter(year=round_.year)]
-    if round_.kind == Round.Kind.FINAL:
+    if round_.kind == Round.Kind.FINAL:  # ballots and other facts bear only on the year-end
         tables.append(Votes.objects.filter(year=round_.year))
-    moments = (acts.values_list("at", flat=True).last() for acts in tables)
-    return "outdated" if any(moment and moment > publication.at for moment in moments) else ""
+    last_changes = (acts.values_list("at", flat=True).last() for acts in tables)
+    return "outdated" if any(moment and moment > publication.at for moment in last_changes) else ""

@@ -39,15 +39,15 @@ class ReadyIndicator:
 
 @cache
 def ready_indicators() -> dict[str, ReadyIndicator]:
-    """Return those whose target is a number, by id."""
+    """Return by id the ready criteria of all installed sectors whose target is a number."""
     registry = cr.Registry.discover()
     indicators = {}
-    titles = Counter(title for ready in registry.ready_criteria for title in _titles_in_sector(ready))
+    title_counts = Counter(title for ready in registry.ready_criteria for title in _titles_in_sector(ready))
     for ready in registry.ready_criteria:
         for target in cr.describe_targets(ready):
             if target.quantity.unit not in ("level", "yes_no", "date"):
                 sector = registry.sectors[ready.id.partition(".")[0]]
-                has_namesake = any(titles[title] > 1 for title in _titles_in_sector(ready))
+                has_namesake = any(title_counts[title] > 1 for title in _titles_in_sector(ready))
                 indicators[ready.id] = ReadyIndicator(sector.title, ready, target, has_namesake)
     return indicators
 

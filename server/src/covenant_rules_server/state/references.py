@@ -1,4 +1,9 @@
-"""Where tie-breakers, conditions and links name a criterion or measure by its id, which an edit may give to another."""
+"""Keep references right when an edit gives a criterion or measure another id.
+
+Tie-breakers, the conditions of awards and links name them by id, as in `{"highest": "revenue"}` or
+`{"points": {"of": "1.2"}}`. The *subject* of a reference is the key by which editions are paired:
+`revenue` for a measure, and `points:1.2` for a criterion.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +19,7 @@ from covenant_rules_server.state.meanings import meanings, partners
 from covenant_rules_server.state.rules import Rules, load_rules
 from covenant_rules_server.wording import label, spoken
 
+# Whether each kind of tie-breaker or condition names a criterion or a measure.
 NAMED = {
     "points": Mark.POINTS,
     "percent": Mark.POINTS,
@@ -41,8 +47,8 @@ class Reference:
 
 
 def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, Any]:
-    """Return the parts of *rules* with an edited *covenant*, so that they name the same things by their new ids."""
-    if not _subjects(rules):
+    """Return an edited *covenant* with the awards and links of *rules*, all naming the same things by their new ids."""
+    if not _references_in(rules):
         return {"covenant": covenant}
     covenant = deepcopy(covenant)
     awards = rules.definition("awards")
@@ -50,19 +56,22 @@ def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, A
     edited = without_references(covenant)
     new_keys = partners(meanings(rules), meanings(edited))
 
-    def renamed(subject: str, written: str) -> str:
+    def with_new_id(subject: str, written: str) -> str:
         _name, period = split_period(written)
         return in_period(Key.parse(new_keys.get(subject, subject)).name, period)
 
     for reference in (*_tie_breakers(covenant["ranking"]), *_conditions(awards)):
-        subject = reference.subject
-        reference.holder[reference.field] = renamed(subject, reference.holder[reference.field])
-        if reference.subject != subject and _is_unread(edited, subject):
-            covenant["measures"].pop(subject, None)  # a new rule had left it for this reference alone
-    figures = links.get("figures") or {}
-    moved = {key: renamed(split_period(key)[0], key) for key in figures}
-    if figures and len(set(moved.values())) == len(figures):  # else they stay, and `strayed_references` tells
-        links["figures"] = {moved[key]: link for key, link in figures.items()}
+        old_subject = reference.subject
+        # This changes `covenant` or `awards` in place, and with it the subject of the reference.
+        reference.holder[reference.field] = with_new_id(old_subject, reference.holder[reference.field])
+        if reference.subject != old_subject and _is_unused_measure(edited, old_subject):
+            covenant["measures"].pop(old_subject, None)  # a new rule had left it for this reference alone
+
+    linked_figures = links.get("figures") or {}
+    new_figure_keys = {key: with_new_id(split_period(key)[0], key) for key in linked_figures}
+    would_collide = len(set(new_figure_keys.values())) < len(linked_figures)
+    if linked_figures and not would_collide:  # else they stay, and `strayed_references` warns
+        links["figures"] = {new_figure_keys[key]: link for key, link in linked_figures.items()}
     return {"covenant": covenant, "awards": awards, "links": links}
 
 
@@ -71,15 +80,16 @@ def without_references(covenant: dict[str, Any]) -> Rules:
     return load_rules({"covenant": covenant | {"ranking": covenant["ranking"] | {"tie_breakers": []}}}, {})
 
 
-def _is_unread(rules: Rules, measure: str) -> bool:
+def _is_unused_measure(rules: Rules, measure: str) -> bool:
+    """Say whether no criterion reads a measure, and no computed figure could."""
     covenant = rules.bloc.covenant
     return measure in covenant.measures and not covenant.computed and not meanings(rules)[measure].owners
 
 
 def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
     """Yield a warning for each id that is named as before, and now stands for something else."""
-    named_now = _subjects(new)
-    unchanged = [place for place in _subjects(old) if place in named_now]
+    new_references = _references_in(new)
+    unchanged = [reference for reference in _references_in(old) if reference in new_references]
     if not unchanged:
         return
     before = meanings(old)
@@ -91,7 +101,7 @@ def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
             yield message.format(label(part), spoken(before[subject].label), spoken(after[subject].label))
 
 
-def _subjects(rules: Rules) -> list[tuple[str, int, str]]:
+def _references_in(rules: Rules) -> list[tuple[str, int, str]]:
     """Return the part, the position in it and the subject of each reference."""
     tie_breakers = _tie_breakers(rules.definition("covenant")["ranking"])
     conditions = _conditions(rules.definition("awards"))
@@ -100,7 +110,9 @@ def _subjects(rules: Rules) -> list[tuple[str, int, str]]:
         "awards": [reference.subject for reference in conditions],
         "links": [split_period(key)[0] for key in rules.definition("links").get("figures") or {}],
     }
-    return [(part, *numbered) for part, subjects in by_part.items() for numbered in enumerate(subjects)]
+    return [
+        (part, position, subject) for part, subjects in by_part.items() for position, subject in enumerate(subjects)
+    ]
 
 
 def _tie_breakers(ranking: Mapping[str, Any]) -> Iterator[Reference]:
@@ -110,6 +122,7 @@ def _tie_breakers(ranking: Mapping[str, Any]) -> Iterator[Reference]:
 
 
 def _conditions(value: Any) -> Iterator[Reference]:
+    """Yield the `of` of each condition, at any depth of the written rules of awards, that names an id."""
     if isinstance(value, list):
         for member in value:
             yield from _conditions(member)

@@ -1,4 +1,9 @@
-"""Which units and measures of stored acts a new edition no longer has under the same id, title and meaning."""
+"""Pair the units and figures of stored acts with a new edition, and find what the head must be asked.
+
+Acts name a unit by its id and a figure by its key, but a new edition may renumber or reword them. What keeps its
+meaning is *paired* automatically. Anything in use whose id is gone or means something else is a *doubt*, and
+the head's answers become the `Renames`. A *level* is the number that a unit registered as a target.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,7 @@ class Renames:
         return in_period(self.keys.get(subject, subject), period)
 
     def between(self, old: Rules, new: Rules) -> dict[str, str]:
-        """Return these new keys together with those that nobody had to be asked about."""
+        """Return the new key of each old one: as the titles pair them, unless these renames say otherwise."""
         return {**partners(meanings(old), meanings(new)), **self.keys}
 
     def inverse(self) -> Renames:
@@ -72,18 +77,22 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     figures = Figure.objects.filter(round__year=year)
     files = Evidence.objects.filter(round__year=year)
     signatures = Signature.objects.filter(round__year=year)
-    units = _distinct("unit", figures, files, signatures, Membership.objects.filter(year=year, member__key=None))
-    stored = [split_period(key) for key in _distinct("measure", figures, files)]
-    moved = moved_periods(old, new)
-    redated = {subject for subject, period in stored if period in moved}
-    pairs = Renames().between(old, new)
-    used = {subject for subject, _period in stored} | left_behind(old, new, pairs)
+    personal_roles = Membership.objects.filter(year=year, member__key=None)  # not those of shared links
+    used_units = _distinct("unit", figures, files, signatures, personal_roles)
+
+    subjects_and_periods = [split_period(key) for key in _distinct("measure", figures, files)]
+    periods_with_new_days = moved_periods(old, new)
+    redated_keys = {subject for subject, period in subjects_and_periods if period in periods_with_new_days}
+    new_keys = Renames().between(old, new)
+    used_keys = {subject for subject, _period in subjects_and_periods} | left_behind(old, new, new_keys)
     # Levels that came from a file have no acts, and would be lost with a reworded heading.
-    unpaired = {meanings(new)[key].title for key in meanings(new).keys() - pairs.values()}
-    used |= {key for key in level_columns(old) if key not in pairs and meanings(old)[key].title in unpaired}
+    unpaired_titles = {meanings(new)[key].title for key in meanings(new).keys() - new_keys.values()}
+    for key in level_columns(old):
+        if key not in new_keys and meanings(old)[key].title in unpaired_titles:
+            used_keys.add(key)
     return [
-        *_doubts("units", units, _unit_meanings(old), _unit_meanings(new), ()),
-        *_doubts("keys", used, meanings(old), meanings(new), redated),
+        *_doubts("units", used_units, _unit_meanings(old), _unit_meanings(new), ()),
+        *_doubts("keys", used_keys, meanings(old), meanings(new), redated_keys),
     ]
 
 
@@ -105,24 +114,32 @@ def _distinct(column: str, *tables: Any) -> set[str]:
 def _doubts(
     kind: str, used: Container[str], old: Mapping[str, Meaning], new: Mapping[str, Meaning], redated: Container[str]
 ) -> Iterator[Doubt]:
-    pairs = {name: other for name, other in partners(old, new).items() if name not in redated}
-    kept = {name for name, other in pairs.items() if name == other}
-    unpaired = new.keys() - pairs.values()
-    labels: dict[tuple[str, ...], dict[str, cr.Text]] = defaultdict(dict)
-    for name, meaning in new.items():
-        if name not in kept:
-            labels[sort_of(name)][name] = meaning.label
-    for name, meaning in old.items():
-        if name not in used or name in kept:
+    """Yield a doubt for each *used* id that does not keep its meaning, with the new ids that it may have become.
+
+    The *redated* ones have figures in a period whose days have changed, so they are never paired automatically.
+    """
+    pairs = {old_id: new_id for old_id, new_id in partners(old, new).items() if old_id not in redated}
+    unchanged = {old_id for old_id, new_id in pairs.items() if old_id == new_id}
+    unpaired_new = new.keys() - pairs.values()
+    # An id can only become one of its own sort: a measure another measure, a target another target.
+    labels_by_sort: dict[tuple[str, ...], dict[str, cr.Text]] = defaultdict(dict)
+    for new_id, meaning in new.items():
+        if new_id not in unchanged:
+            labels_by_sort[sort_of(new_id)][new_id] = meaning.label
+
+    for old_id, meaning in old.items():
+        if old_id not in used or old_id in unchanged:
             continue
-        suggestion = pairs.get(name, "")
-        is_reworded = not suggestion and name in unpaired and meaning.stands_with(new[name])
-        # Two cases are not two points, so only the head may say that such figures stay.
-        if is_reworded and name not in redated and meaning.counted_in == new[name].counted_in:
-            suggestion = name
-        offered = labels[sort_of(name)]
-        likeliest_first = sorted(offered, key=lambda other: (new[other].title != meaning.title, other != name))
-        candidates = {other: offered[other] for other in likeliest_first}
-        # One more word can reverse a heading, as in “Phi nông nghiệp”.
-        needs_review = suggestion != name or meaning.has_other_heading(new[name])
-        yield Doubt(kind, name, meaning.label, candidates, suggestion, is_sure=name in pairs, needs_review=needs_review)
+        suggestion = pairs.get(old_id, "")
+        is_reworded = not suggestion and old_id in unpaired_new and meaning.stands_with(new[old_id])
+        # Two cases are not two points, so only the head may say that figures stay where the unit of measure changes.
+        if is_reworded and old_id not in redated and meaning.counted_in == new[old_id].counted_in:
+            suggestion = old_id
+        labels = labels_by_sort[sort_of(old_id)]
+        # Those with the same title come first, and among equals the one with the same id.
+        likeliest_first = sorted(labels, key=lambda new_id: (new[new_id].title != meaning.title, new_id != old_id))
+        candidates = {new_id: labels[new_id] for new_id in likeliest_first}
+        # One more word can reverse a heading, as in “Phi nông nghiệp” (non-agricultural).
+        needs_review = suggestion != old_id or meaning.has_other_heading(new[old_id])
+        is_sure = old_id in pairs
+        yield Doubt(kind, old_id, meaning.label, candidates, suggestion, is_sure=is_sure, needs_review=needs_review)

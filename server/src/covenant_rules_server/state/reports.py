@@ -1,4 +1,8 @@
-"""Stored figures become reports of the library, and its entries become figures."""
+"""Stored figures become reports of the library, and its entries become figures.
+
+The server has two stages: `SELF` is what a unit reported, and `FINAL` is that with the appraiser's decisions over it.
+A *group* holds the answers of units that are scored as one: a unit, and those that were merged into it.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules
 
-ABSENT_ZERO = "W529"
+ABSENT_ZERO = "W529"  # a unit does not report a figure of which less is better
 MAX_NOTE = 4_000  # characters
 
 
@@ -41,32 +45,35 @@ def read_reports(rules: Rules, group: tuple[Answers, ...]) -> cr.Bloc:
     if any(answers.decided for answers in group):
         final = _read_stage(rules, group, FINAL)
         return evolve(join_reports(rules.bloc, [own, final]), warnings=final.warnings)
+    # The appraiser has decided nothing, so the final stage repeats the units' own reports.
     return evolve(own, reports=(*own.reports, *(evolve(report, stage=FINAL) for report in own.reports)))
 
 
 def join_reports(bloc: cr.Bloc, parts: list[cr.Bloc]) -> cr.Bloc:
     """Return *bloc* with the reports of all *parts*; of two for one unit and stage, the later."""
     reports = {(report.unit, report.stage): report for part in parts for report in part.reports}
-    ordered = sorted(reports.values(), key=lambda report: report.stage != SELF)
+    ordered = sorted(reports.values(), key=lambda report: report.stage != SELF)  # the units' own first
     return evolve(bloc, reports=ordered, illustrative=any(part.illustrative for part in parts))
 
 
 def try_changes(
     rules: Rules, group: tuple[Answers, ...], unit: str, stage: str, changes: Mapping[str, Answer]
 ) -> tuple[cr.Bloc, dict[str, str]]:
-    """Return the reports with all *changes* that the library takes, and why it refuses each other one."""
+    """Return the reports with all *changes* that the library takes, and by key why it refuses each other one."""
 
-    def read(chosen: Mapping[str, Answer]) -> cr.Bloc:
+    def read_with(chosen: Mapping[str, Answer]) -> cr.Bloc:
         changed = (answers.updated(stage, chosen) if answers.unit == unit else answers for answers in group)
         return read_reports(rules, tuple(changed))
 
-    # Such a figure could contradict its source, once that verifies again.
-    waiting = _("Số liệu này lấy từ một hồ sơ kết quả đang có lỗi; Trưởng khối xử lý ở trang Thiết lập.")
-    problems = {key: waiting for key, answer in changes.items() if answer.value and rules.is_suspended(key)}
+    # A figure that is linked to a failed record is refused: it could contradict that, once it verifies again.
+    suspended = _("Số liệu này lấy từ một hồ sơ kết quả đang có lỗi; Trưởng khối xử lý ở trang Thiết lập.")
+    problems = {key: suspended for key, answer in changes.items() if answer.value and rules.is_suspended(key)}
+
+    # Try all at once, since a part and its whole may be right only together. Drop those that get an error.
     remaining = {key: answer for key, answer in changes.items() if key not in problems}
-    while remaining:  # all at once, since a part and its whole may be right only together
+    while remaining:
         try:
-            return read(remaining), problems
+            return read_with(remaining), problems
         except InvalidFiguresError as error:
             blamed = remaining.keys() & error.by_key.keys()
             for key in blamed:
@@ -74,14 +81,16 @@ def try_changes(
                 del remaining[key]
             if not blamed:
                 break
+
+    # If any remain, the error stands at a saved figure. Add them one by one, to find which contradicts it.
     accepted: dict[str, Answer] = {}
-    for key, answer in remaining.items():  # the error stands at a saved figure: which change contradicts it?
+    for key, answer in remaining.items():
         try:
-            read({**accepted, key: answer})
+            read_with({**accepted, key: answer})
             accepted[key] = answer
         except InvalidFiguresError as error:
             problems[key] = explain(error.diagnostics, names=rules.names)
-    return read(accepted), problems
+    return read_with(accepted), problems
 
 
 def is_no(value: str) -> bool:
@@ -90,50 +99,59 @@ def is_no(value: str) -> bool:
 
 
 def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[str, Answer]]]:
-    """Return what a file says, by stage, unit and key. The self-scores come first, and the deciding stage last."""
+    """Return the entries of a file by stage, unit and key. The self-scores come first, and the deciding stage last."""
     stages: dict[str, dict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for row in entries.figures:
-        said = stages[row["stage"]][row["unit"]]
+        answers = stages[row["stage"]][row["unit"]]
         key = Key.parse(row["measure"])
         is_withdrawn = key.is_special and is_no(row["value"])
-        said[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
+        answers[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
         if is_withdrawn and key.mark in (Mark.POINTS, Mark.AGREED):
-            # A form has one row for both kinds of points.
-            said.setdefault(str(evolve(key, mark=Mark.POINTS)), Answer())
-            said.setdefault(str(evolve(key, mark=Mark.AGREED)), Answer())
-    lists = defaultdict(list)
+            # A form has one row for stated and agreed points, so its "no" clears both.
+            answers.setdefault(str(evolve(key, mark=Mark.POINTS)), Answer())
+            answers.setdefault(str(evolve(key, mark=Mark.AGREED)), Answer())
+
+    # All tasks of a list become one answer.
+    task_lists = defaultdict(list)
     for row in entries.tasks:
-        lists[row["stage"], row["unit"], tasks.task_key(row["list"], row["period"])].append(row)
-    for (stage, unit, list_key), rows in lists.items():
+        task_lists[row["stage"], row["unit"], tasks.task_key(row["list"], row["period"])].append(row)
+    for (stage, unit, list_key), rows in task_lists.items():
         stages[stage][unit][list_key] = Answer(tasks.dump_tasks(rows))
-    deciding = evolve(bloc, reports=[cr.Report("", stage) for stage in stages]).deciding_stage
-    in_order = sorted(stages, key=lambda stage: (stage != SELF, stage == deciding, stage == FINAL))
+
+    # An empty report at each stage is enough for the library to say which one decides.
+    deciding_stage = evolve(bloc, reports=[cr.Report("", stage) for stage in stages]).deciding_stage
+    in_order = sorted(stages, key=lambda stage: (stage != SELF, stage == deciding_stage, stage == FINAL))
     return {stage: stages[stage] for stage in in_order}
 
 
 def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
+    """Return the bloc with the reports of a group at one stage, or raise the library's errors by key."""
     rows = []
     keys = []  # of the figure that each row comes from
-    of_tasks: list[cr.Diagnostic] = []
+    task_warnings: list[cr.Diagnostic] = []
     for answers in group:
         for key, answer in answers.at(stage).items():
             if not answer.value:
                 continue
-            for row in _rows(rules, answers.unit, stage, key, answer, of_tasks):
+            for row in _rows(rules, answers.unit, stage, key, answer, task_warnings):
                 rows.append({**row, "stage": stage})
                 keys.append(key)
     try:
         bloc = cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc
     except cr.CovenantError as error:
-        key_at = dict(enumerate(keys, start=1))
+        # The line of a diagnostic is the number of its row. One without a row goes under the key "".
+        keys_by_line = dict(enumerate(keys, start=1))
         by_key = defaultdict(list)
         for diagnostic in error.diagnostics:
-            by_key[key_at.get(diagnostic.span.line if diagnostic.span else 0, "")].append(diagnostic)
+            line = diagnostic.span.line if diagnostic.span else 0
+            by_key[keys_by_line.get(line, "")].append(diagnostic)
         raise InvalidFiguresError(stage, by_key) from error
     # The figures of other units are read apart, so here they only seem to be missing.
     units = {row["unit"] for row in rows}
-    own = [warning for warning in bloc.warnings if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units]
-    warnings = (*own, *of_tasks)
+    relevant_warnings = [
+        warning for warning in bloc.warnings if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units
+    ]
+    warnings = (*relevant_warnings, *task_warnings)
     return bloc if warnings == bloc.warnings else evolve(bloc, warnings=warnings)
 
 

@@ -1,4 +1,9 @@
-"""Points, ranks and awards of a round. A unit is scored anew only when figures that bear on it change."""
+"""Points, ranks and awards of a round. A unit is scored anew only when figures that bear on it change.
+
+A *snapshot* is a round at one moment. Most units are scored alone, from the *group* of their own answers and those of
+units merged into them. One whose points depend on others, as on the bloc's mean or on a superior's staff, needs
+the whole bloc. Figures have the stages `SELF` (the unit's) and `FINAL` (after the appraisal).
+"""
 
 from __future__ import annotations
 
@@ -39,6 +44,7 @@ def scorecard(snapshot: Snapshot, unit: str, stage: str = FINAL) -> cr.Scorecard
     if snapshot.rules.depends_on_others(unit):
         return _standings_at(snapshot, stage)[snapshot.rules.registrations[unit].unit].card
     group = group_of(snapshot, unit)
+    # Without a decision of the appraiser both stages are equal, so they share one entry of the cache.
     is_decided = any(answers.decided for answers in group)
     return _scorecard(snapshot.rules, snapshot.round.period, group, stage if is_decided else FINAL)
 
@@ -46,17 +52,17 @@ def scorecard(snapshot: Snapshot, unit: str, stage: str = FINAL) -> cr.Scorecard
 def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc) -> cr.Scorecard:
     """Return the points that unsaved *reports* of a unit would give."""
     rules = snapshot.rules
-    together = rules.scored_together(unit)
+    group_units = rules.scored_together(unit)
     bloc = bloc_of_period(rules, snapshot.round.period)
-    if rules.depends_on_others(unit):
+    if rules.depends_on_others(unit):  # put the unsaved reports among the saved ones of all other units
         saved = _all_reports(snapshot)
-        others = evolve(saved, reports=[report for report in saved.reports if report.unit not in together])
-        whole = _with_facts(join_reports(rules.bloc, [reports, others]), snapshot)
-        whole, _overruled = without_impossible_points(rules, whole)
-        bloc = _with_facts(join_reports(bloc, [whole]), snapshot)
+        others = evolve(saved, reports=[report for report in saved.reports if report.unit not in group_units])
+        all_reports = _with_facts(join_reports(rules.bloc, [reports, others]), snapshot)
+        all_reports, _overruled = without_impossible_points(rules, all_reports)
+        bloc = _with_facts(join_reports(bloc, [all_reports]), snapshot)
     else:
         bloc = evolve(join_reports(bloc, [reports]), links=rules.reading_bloc.links)
-    return cr.score_unit(scorable(bloc, stage), together[0], stage=stage)
+    return cr.score_unit(scorable(bloc, stage), rules.registrations[unit].unit, stage=stage)
 
 
 def node_points(card: cr.Scorecard) -> dict[str, str]:
@@ -73,7 +79,7 @@ def positions(snapshot: Snapshot) -> dict[str, cr.Position]:
 
 
 def read_all(rules: Rules, answers_of: Callable[[str], Answers]) -> cr.Bloc:
-    """Return the bloc with the reports of all its units, as far as they can count together."""
+    """Return the bloc with the reports of all its units, without stated points that other units' figures rule out."""
     bloc, _overruled = without_impossible_points(rules, _joined_reports(rules, answers_of))
     return bloc
 
@@ -87,17 +93,21 @@ def overruled_points(snapshot: Snapshot) -> list[Overruled]:
 
 
 def decided_bloc(round_: Round, rules: Rules, reports: cr.Bloc) -> tuple[cr.Bloc, str]:
-    """Return the bloc-year that a round decides on, and at which stage. Only the year-end gives awards."""
-    if round_.kind != Round.Kind.FINAL:
+    """Return the bloc-year as a round scores and records it, and the stage that counts."""
+    is_midyear = round_.kind == Round.Kind.MIDYEAR
+    if round_.kind != Round.Kind.FINAL:  # only the year-end gives awards
         rules = without_awards(rules)
     bloc = scorable(join_reports(rules.bloc, [reports]), FINAL)
     # The figures were typed into forms, so an account has no file and line to cite for them.
     bloc = evolve(bloc, reports=[evolve(report, places={}) for report in bloc.reports])
-    # Read back from a record, self-scores would be inherited where the appraiser cleared them, or be held
-    # against the linked figures of the year-end.
-    if bloc.covenant.corrects or (bloc.links.figures and round_.kind == Round.Kind.MIDYEAR):
+
+    # In two cases a record with self-scores would be read back wrongly, so only the final reports stay.
+    inherits_cleared_figures = bloc.covenant.corrects  # where a stage holds only corrections
+    clashes_with_year_end_links = is_midyear and bloc.links.figures
+    if inherits_cleared_figures or clashes_with_year_end_links:
         bloc = evolve(bloc, reports=bloc.at(FINAL).values())
-    if round_.kind == Round.Kind.MIDYEAR:
+
+    if is_midyear:  # the library knows a mid-year review by the name of its stage
         renamed = [evolve(report, stage=HALF_YEAR) if report.stage == FINAL else report for report in bloc.reports]
         return evolve(bloc, reports=renamed), HALF_YEAR
     return bloc, FINAL
@@ -116,17 +126,20 @@ def standings(snapshot: Snapshot) -> cr.Standings:
 
 
 def with_officers(snapshot: Snapshot, scored: cr.Standings) -> cr.Standings:
-    """Return *scored* for a report or minutes. June gives no awards, but its papers name the head and the deputy."""
+    """Return *scored* with what the papers need to name the bloc's head and deputy at mid-year.
+
+    That round is scored without rules of awards. So the elections are put back, with those who won them earlier.
+    """
     rules = snapshot.rules_with_facts
     policy = rules.policy()
     if snapshot.round.kind != Round.Kind.MIDYEAR or not policy.get("elections") or rules.bloc.covenant.themed:
         return scored
-    # An election's conditions may name classes and awards, which are left out here.
-    offices = {election["id"]: {**election, "when": []} for election in policy["elections"]}
-    earlier = [held for held in as_list(rules.facts().get("earlier")) if held["award"] in offices]
-    kept: dict[str, Any] = {key: policy[key] for key in ("covenant", "compare", "ballots") if key in policy}
-    kept |= {"elections": list(offices.values()), "facts": {"earlier": earlier}}
-    awards = without_awards(rules).replace(awards=kept).bloc.awards
+    # An election's conditions (`when`) may name classes and awards, which are left out here.
+    elections = {election["id"]: {**election, "when": []} for election in policy["elections"]}
+    earlier_winners = [fact for fact in as_list(rules.facts().get("earlier")) if fact["award"] in elections]
+    short_policy: dict[str, Any] = {key: policy[key] for key in ("covenant", "compare", "ballots") if key in policy}
+    short_policy |= {"elections": list(elections.values()), "facts": {"earlier": earlier_winners}}
+    awards = without_awards(rules).replace(awards=short_policy).bloc.awards
     links = evolve(scored.bloc.links, earlier=rules.bloc.links.earlier)
     return evolve(scored, bloc=evolve(scored.bloc, awards=awards, links=links))
 
@@ -191,14 +204,17 @@ def awaits_ballots(snapshot: Snapshot) -> bool:
 
 @cached(MAX_YEARS)
 def awaiting_facts(snapshot: Snapshot) -> list[str]:
-    """Return those whose class or award stays open until the office states a fact, or takes one back."""
+    """Return the units or people whose class or award stays open until the office states a fact, or takes one back.
+
+    They are in several groups at once, or a rule leaves their classification pending.
+    """
     if not open_decisions(snapshot):
         return []
     bloc = snapshot.rules_with_facts.bloc
-    subjects = [warning.values["who"].vi for warning in bloc.warnings if warning.code == IN_SEVERAL_GROUPS]
-    verdicts = (verdict for verdict in cr.conclude(standings(snapshot)).verdicts if verdict.state == "open")
-    subjects += [verdict.who for verdict in verdicts if any(map(_is_pending, verdict.facts))]
-    return list(dict.fromkeys(subjects))
+    waiting = [warning.values["who"].vi for warning in bloc.warnings if warning.code == IN_SEVERAL_GROUPS]
+    open_verdicts = (verdict for verdict in cr.conclude(standings(snapshot)).verdicts if verdict.state == "open")
+    waiting += [verdict.who for verdict in open_verdicts if any(map(_is_pending, verdict.facts))]
+    return list(dict.fromkeys(waiting))
 
 
 def _is_pending(fact: Any) -> bool:
@@ -208,22 +224,26 @@ def _is_pending(fact: Any) -> bool:
 def summarise(results: cr.Standings) -> Iterator[dict[str, Any]]:
     """Yield rank, total, class and awards of each unit as plain data, without any figure, note or reason."""
     conclusions = cr.conclude(results)
-    decided = conclusions.classes
+    class_ids = conclusions.classes
     waiting = undecided(conclusions, "class", "award")
     awards = defaultdict(list)
     for award in conclusions.awards:
         awards[award.unit].append(both_languages(conclusions.policy.title(award.name)))
+
     # While a unit is late, no rank is decided and the results stand in the order of registration.
-    last = len(results) + 1
-    for result in sorted(results, key=lambda one: (one.card.bloc or "", one.rank or one.position.worst or last)):
-        name = decided.get(result.unit)
+    # So each is sorted, within its bloc, by the worst rank that it can still get; the unranked come last.
+    def place_in_list(result: cr.Result) -> tuple[str, int]:
+        return result.card.bloc or "", result.rank or result.position.worst or len(results) + 1
+
+    for result in sorted(results, key=place_in_list):
+        class_id = class_ids.get(result.unit)
         yield {
             "unit": result.unit,
             "title": both_languages(result.title),
             "bloc": result.card.bloc,
             "rank": result.rank,
             "total": None if result.total is None else str(result.total),
-            "class_title": both_languages(conclusions.policy.title(name)) if name else None,
+            "class_title": both_languages(conclusions.policy.title(class_id)) if class_id else None,
             "awards": awards[result.unit],
             "is_undecided": result.unit in waiting,
             "illustrative": results.bloc.illustrative,
@@ -240,7 +260,7 @@ def latest_publication(year: Year, kind: str | None = None) -> Publication | Non
 
 def summary_of(publication: Publication) -> list[dict[str, Any]]:
     """Return the summary of a publication."""
-    if publication.summary is None:
+    if publication.summary is None:  # version 0.1 kept only the record
         return list(summarise(recorded_standings(bytes(publication.record))))
     return list(publication.summary)
 
@@ -255,7 +275,7 @@ def total_decimals(publication: Publication) -> int:
 
 @cached(MAX_YEARS)
 def rescored_summary(snapshot: Snapshot, publication: Publication) -> dict[str, dict[str, Any]]:
-    """Return the published result of each unit, if the unchanged round now gives any of them another."""
+    """Return the published row of each unit if scoring the round again gives any unit another result; else nothing."""
     try:
         published = {row["unit"]: row for row in summary_of(publication)}
     except cr.CovenantError:  # version 0.1 kept only the record
@@ -268,7 +288,7 @@ def rescored_summary(snapshot: Snapshot, publication: Publication) -> dict[str, 
 
 
 def scorable(bloc: cr.Bloc, stage: str) -> cr.Bloc:
-    """Return a bloc-year that can be scored at a stage: without reports where nobody has spoken yet."""
+    """Return a bloc-year that can be scored at *stage*: as it is, or without any reports if none has that stage."""
     return bloc if stage in bloc.stages else evolve(bloc, reports=(), illustrative=bloc.links.illustrative)
 
 

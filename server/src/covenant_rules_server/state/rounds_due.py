@@ -1,4 +1,7 @@
-"""Which round of a year is due, and which earlier ones still need work."""
+"""Which round of a year is due, and which earlier ones still need work.
+
+The rounds follow each other: the targets, then the months or a mid-year review, and last the year-end.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ LAST_MONTH_OF_MIDYEAR = 9
 
 
 def due_round(year: Year) -> Round:
-    """Return the round to work on. Targets are behind once all are approved, and so is a mid-year that was missed."""
+    """Return the round to work on. That of targets is over once all are approved, and a missed mid-year is skipped."""
     passed = []
     for round_ in year.rounds.filter(kind__in=(Round.Kind.TARGETS, Round.Kind.MIDYEAR)):
         if round_.kind == Round.Kind.MIDYEAR:
@@ -35,23 +38,24 @@ def rounds_under_way(access: Access, due: Round) -> list[Round]:
     earlier = [round_ for round_ in year.rounds.filter(position__lt=due.position) if round_.has_opened]
     if not earlier:
         return [due]
-    signed = set(Signature.objects.filter(round__year=year).order_by().values_list("round", flat=True).distinct())
+    signatures = Signature.objects.filter(round__year=year)
+    signed_rounds = set(signatures.order_by().values_list("round", flat=True).distinct())
     needed = _needed_rounds(access, Snapshot.of(due), earlier)
     rounds = []
     for round_ in earlier:
-        is_begun = round_.pk in signed or round_.due is not None
+        is_begun = round_.pk in signed_rounds or round_.due is not None  # setting a last day begins it too
         if round_ in needed or (is_begun and not _is_closed(round_)):
             rounds.append(round_)
     return [*rounds, due]
 
 
 def _needed_rounds(access: Access, due: Snapshot, earlier: list[Round]) -> list[Round]:
-    """Return the rounds of the targets and months for want of which a result of the due round is open."""
+    """Return the earlier rounds whose targets or monthly figures the due round lacks, for the units of *access*."""
     if has_current_publication(due.round):
         return []
     rules = due.rules
     covenant = rules.bloc.covenant
-    is_juror = not set(access.units).isdisjoint(covenant.jurors.values())
+    is_juror = not set(access.units).isdisjoint(covenant.jurors.values())  # it gives marks to all other units
     units = [unit for unit in participants(due) if is_juror or access.is_insider(unit)]
     needed = []
     if asks_for_targets(covenant) and any(lacks_targets(rules, unit) for unit in units):
@@ -74,7 +78,8 @@ def _is_closed(round_: Round) -> bool:
 def _came_too_late(midyear: Round) -> bool:
     """Say whether a year was opened in the browser after its mid-year, of which nobody has made anything."""
     year = midyear.year
-    if year.folder_digests is not None or midyear.opens or midyear.due or midyear.has_acts:
+    came_from_folder = year.folder_digests is not None
+    if came_from_folder or midyear.opens or midyear.due or midyear.has_acts:
         return False
     opened = localdate(Sheet.objects.filter(year=year).values_list("at", flat=True).first())
     return year.edition.isdecimal() and (opened.year, opened.month) > (int(year.edition), LAST_MONTH_OF_MIDYEAR)

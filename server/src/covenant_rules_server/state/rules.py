@@ -1,4 +1,9 @@
-"""The rules of a year as the library reads them, without any figure."""
+"""The rules of a year as the library reads them, without any figure.
+
+They are four texts or *parts*: the covenant, the registrations, the rules of awards (the *policy*) and the links.
+A *link* takes figures, units or groups from a *source*, which is the record of another bloc-year. A source may also
+be the year itself, as where a *superior's* points follow those of the staff. A stored edition is a *sheet*.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +35,7 @@ class Rules:
     """A covenant with its units and awards. It is compared by identity, so that it is a cheap key of caches.
 
     Attributes:
+        sources: the text of each linked record, by the name of its source.
         failed: the sources whose records do not verify; *bloc* takes nothing from them.
         suspended: the links of the figures that would come from these.
     """
@@ -67,9 +73,9 @@ class Rules:
 
     @cached_property
     def names(self) -> dict[str, cr.Text]:
-        """The title of all that the texts know by an id. A criterion goes by its number where its table has one."""
+        """The title to print in messages for each id in the texts. A criterion with a printed number keeps that."""
         covenant = self.bloc.covenant
-        names = {name: node.title for name, node in covenant.nodes.items() if not printed_number(name)}
+        unnumbered_nodes = {name: node.title for name, node in covenant.nodes.items() if not printed_number(name)}
         others = {name: title for name, title in self.source_labels.items() if name not in self.own_sources}
         others |= {line.id: line.title for line in covenant.lines}
         others |= {line.rule.id: line.rule.title for line in covenant.lines}
@@ -79,11 +85,13 @@ class Rules:
             others |= {ballot.id: ballot.title for ballot in policy.ballots}
             others |= {rule.id: rule.title for rule in policy.decisions}
             others |= {person.person: person.title for person in policy.year.people}
-        # An imported measure has the number of its criterion, so it gets a name that no criterion has.
+        # An imported measure has the number of its criterion, so it is also listed as `measure:1.2`.
         others |= {
             MEASURE + name: measure.title for name, measure in covenant.measures.items() if name in covenant.nodes
         }
-        return names | {name: title for name, title in (others | self.titles).items() if name not in covenant.nodes}
+        others |= self.titles
+        # An id that a content or criterion has always means that.
+        return unnumbered_nodes | {name: title for name, title in others.items() if name not in covenant.nodes}
 
     @cached_property
     def compares_units(self) -> bool:
@@ -93,6 +101,7 @@ class Rules:
         lines = (*covenant.lines, *(line for filling in fillings for line in filling.lines))
         if any(breaker.node in covenant.computed for breaker in covenant.ranking.tie_breakers):
             return True
+        # A line with the role `bloc` reads an aggregate of all units, such as their mean.
         return any(role == "bloc" for line in lines for role, _ in line.roles)
 
     @cached_property
@@ -109,7 +118,7 @@ class Rules:
         return deepcopy(self._definition.get(part)) or {}
 
     def policy(self) -> dict[str, Any]:
-        """Return the rules of awards to change, or their beginning where the year has none."""
+        """Return the rules of awards as a dict that the caller may change; a minimal one where the year has none."""
         return self.definition("awards") or {"covenant": self.bloc.covenant.id, "compare": "rounded"}
 
     def policy_with_group(self, group: str) -> dict[str, Any]:
@@ -173,29 +182,37 @@ class Rules:
             return load_rules(texts, self.sources)
         except cr.CovenantError as error:
             has_stale_link = any(problem.code == UNKNOWN_LINKED_MEASURE for problem in error.diagnostics)
-            written = parts.get("links", self.definition("links"))
-            if not has_stale_link or "registrations" not in parts or isinstance(written, str):
+            links = parts.get("links", self.definition("links"))
+            if not has_stale_link or "registrations" not in parts or isinstance(links, str):
                 raise
-        links = {**written, "figures": {}}
-        measures = load_rules({**texts, "links": links}, self.sources).bloc.covenant.measures
-        gone = self.bloc.covenant.measures.keys() - measures.keys()
-        links["figures"] = {key: link for key, link in written["figures"].items() if key.partition("@")[0] not in gone}
-        links["sources"] = used_sources(links)
-        return load_rules({**texts, "links": links if links["sources"] else ""}, self.sources)
+        return self._without_stale_links(texts, links)
+
+    def _without_stale_links(self, texts: Mapping[str, Any], links: Mapping[str, Any]) -> Rules:
+        """Load *texts* without the links of measures that they no longer have, and without sources left unused."""
+        # Without any linked figure the texts load, and show which measures remain.
+        new_links = {**links, "figures": {}}
+        measures = load_rules({**texts, "links": new_links}, self.sources).bloc.covenant.measures
+        removed = self.bloc.covenant.measures.keys() - measures.keys()
+        new_links["figures"] = {
+            key: link for key, link in links["figures"].items() if key.partition("@")[0] not in removed
+        }
+        new_links["sources"] = used_sources(new_links)
+        return load_rules({**texts, "links": new_links if new_links["sources"] else ""}, self.sources)
 
     def with_facts(self, sections: Mapping[str, Any]) -> Rules:
         """Return the rules with these sections of facts in place of their own.
 
-        Whether lower units move up may be entered beside the facts. It counts where the rules are silent.
+        Beside the withdrawals and disqualifications, *sections* may say whether the units below move up
+        (`MOVING_KEYS`). That is a rule and no fact, and counts only where the policy does not state it.
         """
         if not sections or not self.bloc.awards:
             return self
         policy = self.definition("awards")
         facts = {**self.facts(), **sections}
-        for name, key in MOVING_KEYS.items():
-            entered = facts.pop(key, None)
-            if entered and facts.get(name) and not policy.get(key):
-                policy[key] = entered
+        for section, rule_key in MOVING_KEYS.items():
+            entered_rule = facts.pop(rule_key, None)
+            if entered_rule and facts.get(section) and not policy.get(rule_key):
+                policy[rule_key] = entered_rule
         return self.replace(awards={**policy, "facts": facts})
 
 
@@ -225,23 +242,25 @@ def used_sources(links: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:
-    """Load texts or values. Text goes in as bytes, since a `str` would name a file of this machine."""
-    given: dict[str, Any] = {
+    """Load the parts of a year, each a text or its values. Nothing is taken from a record that does not verify."""
+    # Text goes in as bytes, since a `str` would name a file of this machine.
+    arguments: dict[str, Any] = {
         name: part.encode() if isinstance(part, str) else part for name, part in parts.items() if part
     }
-    given.setdefault("covenant", b"")
+    arguments.setdefault("covenant", b"")
     standings = {}
     failed = {}
     for name, record in sources.items():
         try:
             standings[name] = recorded_standings(record.encode())
         except cr.CovenantError as error:
-            if "links" in given and name in model.read(model.Links, given["links"]).sources:
+            is_still_linked = "links" in arguments and name in model.read(model.Links, arguments["links"]).sources
+            if is_still_linked:
                 failed[name] = FailedRecord.of(name, record, error)
     if failed:
-        bloc, suspended = load_without(failed, given, standings)
+        bloc, suspended = load_without(failed, arguments, standings)
         return Rules(bloc, {name: sources[name] for name in (*bloc.sources, *failed)}, failed, suspended)
-    bloc = cr.load(given.pop("covenant"), **given, sources=standings)
+    bloc = cr.load(arguments.pop("covenant"), **arguments, sources=standings)
     return Rules(bloc, {name: sources[name] for name in bloc.sources})
 
 
@@ -258,7 +277,10 @@ def rules_in(texts: Texts) -> Rules:
 
 @cached(2 * MAX_YEARS)
 def stored_rules(cache_key: str, sheet: int, votes: int) -> Rules:
-    """Return the rules of an edition, with the facts of an act if *votes* names one."""
+    """Return the rules of the edition with the id *sheet*, with the facts of the act *votes* unless that is 0.
+
+    The year's *cache_key* changes with a restore, after which these ids may mean other acts.
+    """
     if votes:
         return stored_rules(cache_key, sheet, 0).with_facts(Votes.objects.get(pk=votes).facts)
     return rules_in(Sheet.objects.get(pk=sheet))
@@ -272,6 +294,7 @@ def rules_of_round(rules: Rules, kind: str) -> Rules:
         return rules
     if rules.superiors:  # nobody has a class yet that a superior could take
         links = without_awards(rules).bloc.links
+    # The server's stages are not named `half-year`, so the figures of then are made to count at all stages.
     figures = {
         unit: {measure: evolve(figure, stages=()) for measure, figure in links.figures_of(unit, HALF_YEAR).items()}
         for unit in links.figures
@@ -282,7 +305,10 @@ def rules_of_round(rules: Rules, kind: str) -> Rules:
 
 @cached(MAX_YEARS)
 def without_awards(rules: Rules) -> Rules:
-    """Return the rules of a round that gives no awards."""
+    """Return the rules without classes and awards, and without the links that need them.
+
+    These are links that fill groups, and links that take a class or award from the year itself.
+    """
     links = rules.definition("links")
     links.pop("groups", None)
     for name, link in list(links.get("figures", {}).items()):
@@ -298,5 +324,6 @@ def bloc_of_period(rules: Rules, period: str) -> cr.Bloc:
     """Return the bloc that scores one period alone, or the whole year."""
     if not period:
         return rules.bloc
+    # Scoring a bloc without units is cheap, and gives the library's covenant for that period.
     without_units = evolve(rules.bloc, registrations=())
     return evolve(rules.bloc, covenant=cr.score(without_units, period=period).covenant, awards=None)

@@ -1,4 +1,8 @@
-"""A round at one moment: its rules and the figures of its units."""
+"""A round at one moment: its rules and the figures of its units.
+
+Acts are only added and their ids grow, so the ids of the latest edition (*sheet*), facts (*votes*) and figure name
+a moment. The *holder* of a round stores its figures: for a month that is the year-end, else the round itself.
+"""
 
 from __future__ import annotations
 
@@ -75,7 +79,7 @@ class Snapshot:
     def hidden_periods(self) -> Mapping[str, frozenset[str]]:
         """The periods of each unit whose figures this round leaves out."""
         period = self.round.period
-        if period:
+        if period:  # a month's round reads its own figures, and those without a period ("")
             return {draft.unit: frozenset(("", period)) for draft in self.hidden if period in draft.periods}
         return {draft.unit: draft.periods for draft in self.hidden}
 
@@ -125,6 +129,10 @@ def last_id(acts: QuerySet[Act]) -> int:
 
 @cached(4 * MAX_YEARS)
 def _last_figures(rules: Rules, holder: int, until: int) -> Mapping[str, int]:
+    """Return the id of each unit's latest figure, up to the id *until*.
+
+    Every save makes a new *until*, so the result at the last checkpoint is cached, and only later figures are read.
+    """
     figures = Figure.objects.filter(round=holder, pk__lte=until)
     checkpoint = until - until % CHECKPOINT
     if until == checkpoint:

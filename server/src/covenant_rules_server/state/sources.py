@@ -1,4 +1,8 @@
-"""The publications that a year can draw on, and those that it does."""
+"""The publications that a year can draw on, and those that it does.
+
+A *source* is another bloc-year's record that a year has copied, under a name, to take figures or units from it.
+The copy stays as it is when that other year is published again or withdrawn; the source is then *outdated*.
+"""
 
 from __future__ import annotations
 
@@ -19,9 +23,10 @@ LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
 
 
 def linkable_publications(member: Member, year: Year | None) -> dict[str, Publication]:
-    """Return by id the results in force whose details an account reads.
+    """Return by id what *member* may link *year* to: each round's latest publication, if they may read its figures.
 
-    The record of *year* will hold what it takes of every unit, so ratings of persons go only into a private year.
+    Months are left out. The record of *year* will hold what it takes of every unit, so ratings of persons
+    go only into a year that rates persons.
     """
     publications = Publication.objects.filter(round__period="").exclude(audience=Audience.WITHDRAWN)
     if year:
@@ -43,6 +48,7 @@ def source_rounds(year: Year, rules: Rules) -> dict[int, str]:
 
 
 def _rounds_of(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
+    """Return the names of *sources* by the id of the round that published the very same record."""
     names = {}
     for name, record in sources.items():
         round_id = Publication.objects.filter(record=record.encode()).values_list("round", flat=True).last()
@@ -107,12 +113,13 @@ def outdated_titles(year: Year, publication: Publication | None = None) -> list[
 
 
 def resting_on_old(year: Year, publication: Publication | None = None) -> list[str]:
-    """Return how a summary names a year with `outdated_titles`; nothing for any other year."""
+    """Return `["YEAR (SOURCE, …)"]` for a summary if a year has outdated sources, else an empty list."""
     titles = outdated_titles(year, publication)
     return [f"{year.title} ({', '.join(titles)})"] if titles else []
 
 
 def _outdated(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
+    """Return, by the id of its round, the name of each source whose publication was withdrawn or replaced."""
     outdated = {}
     for round_id, name in _rounds_of(year, sources).items():
         published = Publication.objects.filter(round=round_id)

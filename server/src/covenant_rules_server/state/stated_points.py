@@ -26,11 +26,12 @@ class Overruled:
 
 def without_impossible_points(rules: Rules, bloc: cr.Bloc) -> tuple[cr.Bloc, list[Overruled]]:
     """Return a bloc without the stated points that its reports together contradict, and those points."""
+    # Only a stage in which such a dependent unit has stated points needs to be read again.
     stages = dict.fromkeys(
         report.stage for report in bloc.reports if report.stated and rules.depends_on_others(report.unit)
     )
     overruled: list[Overruled] = []
-    replaced: dict[tuple[str, str], cr.Report | None] = {}
+    replaced: dict[tuple[str, str], cr.Report | None] = {}  # by unit and stage; None if nothing is left of a report
     for stage in stages:
         reports, impossible = _read_together(evolve(bloc, reports=bloc.at(stage).values()))
         replaced |= {(points.unit, stage): reports.get(points.unit) for points in impossible}
@@ -42,7 +43,10 @@ def without_impossible_points(rules: Rules, bloc: cr.Bloc) -> tuple[cr.Bloc, lis
 
 
 def _read_together(bloc: cr.Bloc) -> tuple[dict[str, cr.Report], list[Overruled]]:
-    """Return the reports of one stage as a record would read them, and the stated points that had to go."""
+    """Read the reports of one stage together, and drop the stated points that the library calls impossible.
+
+    Return the remaining reports by unit, and what was dropped. The line of an error is the number of its row.
+    """
     overruled: list[Overruled] = []
     rows = list(cr.read_entries(bloc).figures)
     while rows:  # a leader who loses points may in turn contradict those of the next superior

@@ -1,8 +1,13 @@
-"""What the board's summary of one year holds: its blocs, and the themed movements that run in it."""
+"""What the board's summary of one year holds: its blocs, and the themed movements that run in it.
+
+Each of them is a `Year` of the server, whose *edition* is the calendar year, such as "2026". A *province* is one whose
+units come from its member blocs. A *movement* has its own first and last day, which may lie in other years.
+"""
 
 from __future__ import annotations
 
 from datetime import date, timedelta
+from typing import NamedTuple
 
 import covenant_rules as cr
 from attrs import frozen
@@ -14,6 +19,13 @@ from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import resting_on_old
 
 HALF_A_YEAR = timedelta(days=180)  # from 1 January to 30 June
+
+
+class _Days(NamedTuple):
+    """The days that a summary covers."""
+
+    first: date
+    last: date
 
 
 @frozen
@@ -40,17 +52,23 @@ def summary_parts(edition: str, kind: str) -> SummaryParts:
             provinces.append(year)
         elif year.edition == edition:
             blocs.append(year)
-    found = {year: latest_publication(year, kind) for year in blocs}
-    if not any(found.values()):  # else the units of a province would count twice
-        found = {year: result for year in provinces if (result := latest_publication(year, kind))} or found
+
+    publications = {year: latest_publication(year, kind) for year in blocs}  # None for an unpublished one
+    # Provinces count only while no bloc is published, or their units would count twice.
+    if not any(publications.values()):
+        of_provinces = {year: publication for year in provinces if (publication := latest_publication(year, kind))}
+        if of_provinces:
+            publications = dict(of_provinces)
     days = _days(blocs, edition, kind)
     for year, bloc in movements:
         if _runs_in(bloc, days, is_of_edition=year.edition == edition):
-            found[year] = _results_of_movement(year, bloc, kind, days)
+            publications[year] = _results_of_movement(year, bloc, kind, days)
+
+    published = {year: publication for year, publication in publications.items() if publication}
     return SummaryParts(
-        {result: recorded_standings(bytes(result.record)) for result in found.values() if result},
-        [year.title for year, result in found.items() if result is None],
-        [name for year, result in found.items() if result for name in resting_on_old(year, result)],
+        published={publication: recorded_standings(bytes(publication.record)) for publication in published.values()},
+        unpublished=[year.title for year in publications if year not in published],
+        outdated=[name for year, publication in published.items() for name in resting_on_old(year, publication)],
     )
 
 
@@ -61,7 +79,7 @@ def _bloc_of(year: Year) -> cr.Bloc | None:
         return None
 
 
-def _days(blocs: list[Year], edition: str, kind: str) -> tuple[date, date] | None:
+def _days(blocs: list[Year], edition: str, kind: str) -> _Days | None:
     """Return the first and the last day that the summary covers, if the blocs or their *edition* say so."""
     spans = [bloc.covenant.year for bloc in map(_bloc_of, blocs) if bloc is not None]
     days = [day for span in spans if span.first and span.last for day in (span.first, span.last)]
@@ -73,30 +91,29 @@ def _days(blocs: list[Year], edition: str, kind: str) -> tuple[date, date] | Non
     first = min(days)
     last = max(days)
     if kind == Round.Kind.MIDYEAR:
-        return first, first + HALF_A_YEAR
-    return first, last
+        return _Days(first, first + HALF_A_YEAR)
+    return _Days(first, last)
 
 
-def _runs_in(movement: cr.Bloc, days: tuple[date, date] | None, *, is_of_edition: bool) -> bool:
+def _runs_in(movement: cr.Bloc, days: _Days | None, *, is_of_edition: bool) -> bool:
+    """Say whether a movement has begun by the last of *days* and, if of another edition, not ended before them."""
     span = movement.covenant.year
     if days is None or span.first is None or span.last is None:
         return is_of_edition
-    return span.first <= days[1] and (is_of_edition or days[0] <= span.last)
+    return span.first <= days.last and (is_of_edition or days.first <= span.last)
 
 
-def _results_of_movement(
-    year: Year, movement: cr.Bloc, kind: str, days: tuple[date, date] | None
-) -> Publication | None:
-    """Return the results of a movement for a summary of these *days*.
+def _results_of_movement(year: Year, movement: cr.Bloc, kind: str, days: _Days | None) -> Publication | None:
+    """Return the publication that stands for a movement in a summary of these *days*.
 
     Its rounds follow its own calendar: it may end by mid-year, outlast the year, or have begun years before.
     """
     span = movement.covenant.year
-    if days is not None and span.first is not None and span.first < days[0]:
-        if span.last is not None and span.last <= days[1]:
+    if days is not None and span.first is not None and span.first < days.first:  # it began earlier
+        if span.last is not None and span.last <= days.last:  # and has ended
             return latest_publication(year, Round.Kind.FINAL) or latest_publication(year, Round.Kind.MIDYEAR)
-        # Either round may have been published again in a later year.
+        # It goes on, and either round may have been published again in a later year, so the latest counts.
         published = Publication.objects.filter(round__year=year, round__kind__in=(Round.Kind.MIDYEAR, Round.Kind.FINAL))
         return published.exclude(audience=Audience.WITHDRAWN).defer("page", "minutes").last()
-    other = Round.Kind.FINAL if kind == Round.Kind.MIDYEAR else Round.Kind.MIDYEAR
-    return latest_publication(year, kind) or latest_publication(year, other)
+    other_kind = Round.Kind.FINAL if kind == Round.Kind.MIDYEAR else Round.Kind.MIDYEAR
+    return latest_publication(year, kind) or latest_publication(year, other_kind)

@@ -50,22 +50,34 @@ def task_rows(unit: str, key: str, value: str) -> list[dict[str, str]]:
 
 
 def value_text(key: str, value: str) -> str:
-    """Return the value of any figure for a reader."""
+    """Return the stored value of any row for a reader: choices by their labels, and numbers as a report has them."""
     parsed = Key.parse(key)
-    if (parsed.mark, parsed.part) == (Mark.SLOT, "way"):
+    if parsed.mark == Mark.TASKS:
+        return _task_list_text(value)
+    if parsed.mark == Mark.SLOT and (cell_text := _slot_cell_text(parsed.part, value)) is not None:
+        return cell_text
+    text = readable_id(value) if parsed.mark == Mark.MEASURE else value  # a measure's value may be a level's id
+    is_figure = parsed.name and parsed.mark in (Mark.MEASURE, Mark.TARGET, Mark.SLOT)  # and not points or a yes
+    return printed_figure(text) if is_figure else unpadded(written(text))
+
+
+def _slot_cell_text(part: str, value: str) -> str | None:
+    """Return the choice or the name in a cell of a slot's row for a reader; None for a cell with a number."""
+    if part == "way":
         return str(WAYS.get(value, value))
-    if (parsed.mark, parsed.part) == (Mark.SLOT, "use") and value in ready_indicators():
+    if part == "use" and value in ready_indicators():
         return ready_indicators()[value].label
-    if (parsed.mark, parsed.part) == (Mark.SLOT, "merge") and value:
+    if part == "merge" and value:
         return label("merge", value)
-    if parsed.mark == Mark.SLOT and parsed.part in RULE_CHOICES:
-        return str(RULE_CHOICES[parsed.part].get(value, value))
-    if parsed.mark == Mark.SLOT and parsed.part in ("title", "unit"):  # a name may be a year
+    if part in RULE_CHOICES:
+        return str(RULE_CHOICES[part].get(value, value))
+    if part in ("title", "unit"):  # a name may be a year, which must not be printed as a number
         return value
-    if parsed.mark != Mark.TASKS:
-        text = value if parsed.mark else readable_id(value)
-        is_figure = parsed.name and parsed.mark in (Mark.MEASURE, Mark.TARGET, Mark.SLOT)
-        return printed_figure(text) if is_figure else unpadded(written(text))
+    return None
+
+
+def _task_list_text(value: str) -> str:
+    """Return a line for each task: its name, and its numbers in brackets."""
     lines = []
     for task in load_tasks(value):
         name = task.pop("task")

@@ -16,7 +16,7 @@ from covenant_rules_server.state.keys import Key
 from covenant_rules_server.state.reports import stored_reports
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.targets import with_targets
+from covenant_rules_server.state.typed_targets import with_targets
 
 OTHER_SCALE = "W655"
 RECORDED_FIGURES = "reports.csv"  # the part of a record that holds them
@@ -42,7 +42,8 @@ def of_outcome(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     if snapshot.round.kind != Round.Kind.FINAL or policy is None:
         return ()
     # While units still report, every save would make the next page score the whole bloc.
-    if not policy.year.decided and not any(position.rank for position in results.positions(snapshot).values()):
+    has_stated_decisions = bool(policy.year.decided)
+    if not has_stated_decisions and not any(position.rank for position in results.positions(snapshot).values()):
         return ()
     return cr.conclude(results.standings(snapshot)).warnings
 
@@ -60,18 +61,19 @@ def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
 def of_record(standings: cr.Standings) -> list[cr.Diagnostic]:
     """Return the warnings of recorded results. A figure that the appraiser replaced raises none."""
     bloc = standings.bloc
-    affecting = [warning for warning in bloc.warnings if warning.affects_results]
-    of_texts = [warning for warning in affecting if not _is_about_figures(warning)]
-    if len(of_texts) == len(affecting) or len(bloc.stages) == 1:
-        return affecting
+    all_warnings = [warning for warning in bloc.warnings if warning.affects_results]
+    of_texts = [warning for warning in all_warnings if not _is_about_figures(warning)]
+    if len(of_texts) == len(all_warnings) or len(bloc.stages) == 1:  # none can be about a replaced figure
+        return all_warnings
+    # Read the figures of the deciding stage again by themselves, to get only their warnings.
     rows = [row for row in cr.read_entries(bloc).figures if row["stage"] == standings.stage]
     if not rows:
         return of_texts
     try:
-        counted = cr.with_frame(evolve(bloc, reports=(), warnings=()), rows)
+        reread = cr.with_frame(evolve(bloc, reports=(), warnings=()), rows)
     except cr.CovenantError:  # an earlier release may have taken figures that are refused now
-        return affecting
-    return _distinct([*of_texts, *counted.warnings])
+        return all_warnings
+    return _distinct([*of_texts, *reread.warnings])
 
 
 def _is_about_figures(warning: cr.Diagnostic) -> bool:
@@ -87,6 +89,7 @@ def outliers(snapshot: Snapshot, units: Iterable[str]) -> list[cr.Diagnostic]:
 
 @cached(MAX_YEARS)
 def _outliers(rules: Rules, forms: tuple[Answers, ...]) -> list[cr.Diagnostic]:
+    """Let the library read the rates and amounts of all *forms* together, and return its warnings of another scale."""
     covenant = rules.bloc.covenant
     scaled = {name for name, measure in covenant.measures.items() if measure.quantity.unit in SCALED_UNITS}
     rows = [

@@ -44,8 +44,8 @@ def winners_of(snapshot: Snapshot) -> list[Winners]:
     conclusions = cr.conclude(results.standings(snapshot))
     titles = candidates(rules)
     names = defaultdict(list)
-    for given in conclusions.awards:
-        names[given.name].append(titles[given.unit])
+    for grant in conclusions.awards:
+        names[grant.name].append(titles[grant.unit])
     undecided = {verdict.name for verdict in conclusions.verdicts if verdict.state == "open"}
     listed = []
     for award in conclusions.policy.awards:
