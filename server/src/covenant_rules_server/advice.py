@@ -1,4 +1,8 @@
-"""Diagnostics for somebody at a browser: titles for ids, plain numbers, and advice that names a button."""
+"""Diagnostics for somebody at a browser: titles for ids, plain numbers, and advice that names a button.
+
+The library words a diagnostic for somebody who edits files. Its message is filled with named `values`, and puts
+ids and keys of the files in backticks. Its advice is called a *remedy* here.
+"""
 
 from __future__ import annotations
 
@@ -133,60 +137,79 @@ def _located(diagnostic: cr.Diagnostic) -> str:
 
 
 def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_remedy: bool = True) -> str:
+    """Return a diagnostic for a reader without the files: what stands in backticks becomes a title in quotes."""
+    values = _readable_values(diagnostic, names)
+    diagnostic = evolve(diagnostic, values=values)
+    value_texts = {spoken(text) for text in values.values()}
+
+    def in_words(quoted: re.Match[str]) -> str:
+        is_key = quoted[1] not in value_texts  # it is part of the message itself, and so a key of the files
+        return f"“{_title(quoted[1], names, is_key=is_key)}”"
+
+    parts = [diagnostic.message(language())]
+    if with_remedy:
+        parts.append(_remedy(diagnostic, value_texts))
+    line = QUOTED.sub(in_words, _sentences(*parts))
+    if diagnostic.code == TWO_READINGS:  # its decimal reading gets the reader's decimal mark
+        line = re.sub(r"\d+\.\d+", lambda number: written(number[0]), line)
+    # A message that gave an id and its title now has that title twice.
+    return re.sub(r"(“[^”]*”) \1", r"\1", line)
+
+
+def _readable_values(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text]) -> dict[str, cr.Text]:
+    """Return the values of a diagnostic with numbers as people write them, and ids ready to be replaced by titles."""
     values = {name: _plain_value(name, text) for name, text in diagnostic.values.items()}
-    if diagnostic.code in AS_TYPED:
+    if diagnostic.code in AS_TYPED:  # text that could not be read is quoted as it was typed
         values["value"] = diagnostic.values["value"]
-    if diagnostic.code in ABOUT_FIGURES:
+    if diagnostic.code in ABOUT_FIGURES:  # these get the reader's decimal mark
         values |= {name: cr.Text.same(written(spoken(values[name]))) for name in FIGURES if name in values}
+    # A measure may have the id of its criterion. *names* then has its title under `measure:ID`.
     for name in OF_MEASURES.get(diagnostic.code, ("measure",)):
         is_quoted = name in values and f"`{values[name].vi}`" in diagnostic.message("vi")
         if is_quoted and MEASURE + values[name].vi.partition("@")[0] in names:
             values[name] = cr.Text.same(MEASURE + values[name].vi)
+    # The ids in a list such as "xa-a, xa-b" get backticks, so that they are replaced too.
     for name in LISTS_OF_IDS.get(diagnostic.code, ()):
         ids = spoken(values[name]).split(", ")
-        values[name] = cr.Text.same(", ".join(f"`{one}`" if one in names else one for one in ids))
-    diagnostic = evolve(diagnostic, values=values)
-    given = {spoken(text) for text in values.values()}
-
-    def in_words(quoted: re.Match[str]) -> str:
-        return f"“{_title(quoted[1], names, is_key=quoted[1] not in given)}”"
-
-    parts = [diagnostic.message(language())]
-    if with_remedy:
-        parts.append(_remedy(diagnostic, given))
-    line = QUOTED.sub(in_words, _sentences(*parts))
-    if diagnostic.code == TWO_READINGS:
-        line = re.sub(r"\d+\.\d+", lambda number: written(number[0]), line)
-    return re.sub(r"(“[^”]*”) \1", r"\1", line)  # a message may give an id and its title
+        values[name] = cr.Text.same(", ".join(f"`{id_}`" if id_ in names else id_ for id_ in ids))
+    return values
 
 
-def _remedy(diagnostic: cr.Diagnostic, given: set[str]) -> str:
-    if diagnostic.code == NO_NUMBER and DIVISION.fullmatch(diagnostic.values["value"].vi):
+def _remedy(diagnostic: cr.Diagnostic, value_texts: set[str]) -> str:
+    """Return the server's own advice for a diagnostic, or else the library's.
+
+    Where that speaks of flags or keys of the files, the reader is sent to the page that edits that text instead.
+    """
+    if diagnostic.code == NO_NUMBER and DIVISION.fullmatch(diagnostic.values["value"].vi):  # "45/50" was typed
         return str(WORK_IT_OUT)
-    if diagnostic.code == WORDS_DIFFER and "own_help" in diagnostic.values:  # A confirmation would end it.
+    # A criterion's words differ from its rule, and the library's own advice says that a confirmation would end it.
+    if diagnostic.code == WORDS_DIFFER and "own_help" in diagnostic.values:
         return str(CORRECT_OR_CONFIRM)
     if remedy := REMEDIES.get(diagnostic.code) or FORM_REMEDIES.get(diagnostic.code):
         return str(remedy)
     advice = diagnostic.help(language())
-    if not any(FILE_SYNTAX.match(quoted) for quoted in QUOTED.findall(advice) if quoted not in given):
+    speaks_of_files = any(FILE_SYNTAX.match(quoted) for quoted in QUOTED.findall(advice) if quoted not in value_texts)
+    if not speaks_of_files:
         return advice
-    text = diagnostic.span.file.removesuffix(".yaml") if diagnostic.span else ""
-    return str(PAGES.get(text, ON_THE_FORM))
+    part = diagnostic.span.file.removesuffix(".yaml") if diagnostic.span else ""
+    return str(PAGES.get(part, ON_THE_FORM))
 
 
 def _plain_value(name: str, text: cr.Text) -> cr.Text:
-    """Return a range or a fraction as people write it. What they typed themselves stays as it is."""
+    """Return a range such as `0..10`, or a fraction such as `8 1/3`, as people write it. Other values stay."""
     if ends := re.fullmatch(rf"({NUMBER})\.\.({NUMBER})", text.en):
         low, high = (points(Fraction(end)) for end in ends.groups())
         return cr.Text.same(low if low == high else _("từ {} đến {}").format(low, high))
-    mixed = re.fullmatch(r"(-?)(\d+ )?(\d+/[1-9]\d*)", text.en)
-    if mixed and name in ("value", "low", "high", "points", "sum"):
-        size = int(mixed[2] or 0) + Fraction(mixed[3])
-        return cr.Text.same(points(-size if mixed[1] else size))
+    mixed_number = re.fullmatch(r"(-?)(\d+ )?(\d+/[1-9]\d*)", text.en)
+    if mixed_number and name in ("value", "low", "high", "points", "sum"):
+        minus, whole, fraction = mixed_number.groups()
+        size = int(whole or 0) + Fraction(fraction)
+        return cr.Text.same(points(-size if minus else size))
     return text
 
 
 def _title(quoted: str, names: Mapping[str, cr.Text], *, is_key: bool) -> str:
+    """Return the titles of an id and its period, as of `late@t3`, or the label of a key; anything else stays."""
     parts = quoted.split("@")
     if any(part in names for part in parts):
         return ", ".join(spoken(names.get(part, part)) for part in parts)

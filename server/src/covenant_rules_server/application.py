@@ -16,9 +16,10 @@ def make_application() -> WSGIApplication:
     public = urlsplit(settings.PUBLIC_URL)
 
     def application(environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
-        if public.netloc:
+        if public.netloc:  # a public URL is set
             environ["HTTP_HOST"] = public.netloc
             environ["wsgi.url_scheme"] = public.scheme
+            # Under a path such as /thi-dua, a proxy may pass that prefix on or cut it off itself.
             if f"{environ['PATH_INFO']}/".startswith(f"{public.path}/"):
                 environ["PATH_INFO"] = environ["PATH_INFO"].removeprefix(public.path)
         return handler(environ, start_response)

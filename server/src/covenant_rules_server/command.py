@@ -33,11 +33,10 @@ def main() -> None:
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(encoding="utf-8", line_buffering=True)  # a pipe of Windows has a legacy code page
     arguments = sys.argv[1:]
-    position = 0
-    while position < len(arguments) and arguments[position].startswith(("--data", "--postgresql")):
-        position += 1 if "=" in arguments[position] else 2
+    position = _command_position(arguments)
     name = arguments[position] if position < len(arguments) else ""
     try:
+        # A year's folder that happens to be named like a command, such as `backup`, is served.
         if name in COMMANDS and not any(Path(name).glob("covenant.*")):
             _run_command(name, arguments[:position] + arguments[position + 1 :])
         else:
@@ -58,6 +57,14 @@ def prepare(data: Path, postgresql: str | None) -> None:
     """Make the data folder and its database, or bring them up to date."""
     configure(data, postgresql)
     call_command("upgrade", verbosity=0)
+
+
+def _command_position(arguments: list[str]) -> int:
+    """Return the index at which the name of a command may stand: after any `--data` and `--postgresql`."""
+    position = 0
+    while position < len(arguments) and arguments[position].startswith(("--data", "--postgresql")):
+        position += 1 if "=" in arguments[position] else 2  # `--data=x` is one argument, and `--data x` is two
+    return position
 
 
 def _parser(description: str, epilog: str = "") -> ArgumentParser:

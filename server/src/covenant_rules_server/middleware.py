@@ -65,11 +65,12 @@ class RequestLimits(MiddlewareMixin):
         """Return the refusal, if there is one."""
         address = request.META.get("REMOTE_ADDR")
         if is_api(request):
-            if request.method == "POST" and not settings.OPEN_API:
+            if request.method == "POST" and not settings.OPEN_API:  # the operator has switched scoring routes off
                 raise Http404
             allowed = PROGRAMS.allows(address)
         else:
-            texts = chain([request.path], request.GET.values(), *dict(request.POST.lists()).values())
+            posted_texts = (text for _name, values in request.POST.lists() for text in values)
+            texts = chain([request.path], request.GET.values(), posted_texts)
             if any("\0" in text for text in texts):  # PostgreSQL cannot keep it
                 raise BadRequest
             allowed = MEMBERS.allows(request.user.pk) if request.user.is_authenticated else VISITORS.allows(address)

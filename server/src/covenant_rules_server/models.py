@@ -1,4 +1,8 @@
-"""What an installation keeps. Acts are added with who, when and why; what they say is never rewritten."""
+"""What an installation stores.
+
+An *act* is something that somebody did, such as entering a figure or signing a step. Acts are added with who, when
+and why; what they say is never rewritten.
+"""
 
 from __future__ import annotations
 
@@ -80,15 +84,19 @@ class Year(models.Model):
         return self.rounds.get(kind=Round.Kind.FINAL)
 
     def current_round(self, passed: Collection[int] = ()) -> Round:
-        """Return the furthest round that has begun, or the next one once it is published or among the *passed*."""
+        """Return the furthest round that has begun, or the next one once it is published or among the *passed* ids."""
         rounds = list(self.rounds.all())
         published = set(Publication.objects.filter(round__year=self).values_list("round", flat=True))
         signed = set(Signature.objects.filter(round__year=self).order_by().values_list("round", flat=True).distinct())
-        begun = [
-            place for place, round_ in enumerate(rounds) if round_.pk in signed or (round_.opens and round_.has_opened)
-        ]
-        candidates = [round_ for round_ in rounds[max(begun, default=0) :] if round_.has_opened] or rounds[:1]
-        return next((round_ for round_ in candidates if round_.pk not in {*published, *passed}), candidates[-1])
+        furthest_begun = 0
+        for index, round_ in enumerate(rounds):
+            if round_.pk in signed or (round_.opens and round_.has_opened):  # a step is signed, or its day has come
+                furthest_begun = index
+        open_rounds = [round_ for round_ in rounds[furthest_begun:] if round_.has_opened]
+        if not open_rounds:
+            return rounds[0]
+        finished = {*published, *passed}
+        return next((round_ for round_ in open_rounds if round_.pk not in finished), open_rounds[-1])
 
 
 class Round(models.Model):

@@ -123,11 +123,16 @@ def _server(listener: socket.socket) -> Any:
         trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto", "x-forwarded-host"},
     )
     server.channel_class = NoticeChannel  # type: ignore[union-attr]  # one socket gives one plain server
-    for name in ("SIGTERM", "SIGHUP", "SIGBREAK"):
-        number = getattr(signal, name, None)
-        if number and signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
-            signal.signal(number, lambda *_: sys.exit())  # waitress lets running requests finish
+    _exit_on_signals()
     return server
+
+
+def _exit_on_signals() -> None:
+    """Let the signals that stop a service exit Python, upon which waitress lets running requests finish."""
+    for name in ("SIGTERM", "SIGHUP", "SIGBREAK"):
+        number = getattr(signal, name, None)  # not every system has each
+        if number and signal.getsignal(number) != signal.SIG_IGN:  # an ignored one stays so, as under nohup
+            signal.signal(number, lambda *_: sys.exit())
 
 
 def _listen(host: str, port: int) -> socket.socket:
@@ -143,7 +148,11 @@ def _listen(host: str, port: int) -> socket.socket:
 
 
 def _announce(url: str, year: Year | None, notices: list[str]) -> None:
-    """Say where the server is. Started without a folder, it writes no secret to anything but a terminal."""
+    """Print the *notices*, and the server's address or the shared links of *year*. In a terminal, open a browser.
+
+    Secrets are kept out of logs: the first administrator's link is printed only to a terminal, and the shared links
+    go into a file where systemd logs the output.
+    """
     start_page = f"{url}/"
     if link := accounts.offer_first_run(url):
         start_page = link

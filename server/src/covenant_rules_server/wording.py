@@ -1,4 +1,7 @@
-"""What the library says, as a reader sees it."""
+"""The library's titles, labels and numbers in the language of the request.
+
+Numbers are stored with a decimal point. Vietnamese writes a decimal comma, and a point between thousands.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +31,7 @@ def language() -> Language:
 
 
 def points(value: Fraction | cr.Interval | str, decimals: int = 0) -> str:
-    """Return points, or the two ends between which they still lie; what no decimal holds is marked as about.
+    """Return points for a reader, such as `17,5`, `≈ 8,33` for 25/3, or `82 – 92` while they are still a range.
 
     Settled points get at least so many *decimals*, as a report prints 999,00 above 966,27.
     """
@@ -36,7 +39,7 @@ def points(value: Fraction | cr.Interval | str, decimals: int = 0) -> str:
         value = Fraction(value)
     if isinstance(value, Fraction):
         exact = POINTS.format(value, language())
-        if "/" in exact:
+        if "/" in exact:  # no decimal holds it
             return f"≈ {points(round(value, 2), decimals)}"
         whole, _mark, digits = exact.partition(_decimal_mark())
         return f"{whole}{_decimal_mark()}{digits.ljust(decimals, '0')}" if decimals else exact
@@ -100,7 +103,8 @@ def spoken(text: cr.Text | Mapping[str, str] | str) -> str:
 def label(key: str, choice: str | None = None) -> str:
     """Return the library's label of a key of the texts, or of one of its choices, with a capital."""
     known = cr.label(key, choice)
-    if known and known.vi.lower() in UNIT_LABELS and (get_language() or "").endswith("-xp"):
+    rates_persons = (get_language() or "").endswith("-xp")  # such a year says "civil servant" for "unit"
+    if known and known.vi.lower() in UNIT_LABELS and rates_persons:
         return str(UNIT_LABELS[known.vi.lower()])
     text = spoken(known or choice or key)
     return f"{text[:1].upper()}{text[1:]}"

@@ -53,7 +53,7 @@ WANTED = {  # by the kind of error that pydantic reports
 
 # Text arrives as bytes, since the library takes a `str` for the name of a file.
 FileText = Annotated[bytes, WithJsonSchema({"type": "string"})]
-Day = Annotated[date, BeforeValidator(lambda given: date.fromisoformat(str(given)))]  # no timestamp
+Day = Annotated[date, BeforeValidator(lambda value: date.fromisoformat(str(value)))]  # no timestamp
 
 
 def _in_portions(items: Any, validate: ValidatorFunctionWrapHandler) -> Any:
@@ -80,11 +80,12 @@ class FewUnknownKeys(BaseModel):
 
     @model_validator(mode="before")
     @classmethod
-    def _shorten(cls, given: Any) -> Any:
-        if not isinstance(given, dict) or len(given) <= MAX_ERRORS:
-            return given
-        known = {name: given[name] for name in cls.model_fields if name in given}
-        return dict(islice(given.items(), MAX_ERRORS)) | known
+    def _shorten(cls, body: Any) -> Any:
+        """Keep the first keys and all known ones, since pydantic would build an error for every unknown key."""
+        if not isinstance(body, dict) or len(body) <= MAX_ERRORS:
+            return body
+        known = {name: body[name] for name in cls.model_fields if name in body}
+        return dict(islice(body.items(), MAX_ERRORS)) | known
 
 
 class BoundedParser(Parser):
@@ -117,8 +118,9 @@ def make_api(description: str = "", **options: Any) -> NinjaAPI:
 def open_urls(api: NinjaAPI) -> Any:
     """Return the addresses of an interface, for which nobody signs in."""
     urls: Any = api.urls
-    for address in urls[0]:
-        login_not_required(address.callback)
+    patterns, _app_name, _namespace = urls
+    for pattern in patterns:
+        login_not_required(pattern.callback)  # this marks the view in place
     return urls
 
 
@@ -148,6 +150,7 @@ def _unauthorised(request: HttpRequest, error: Any) -> HttpResponse:
 
 
 def _unreadable(request: HttpRequest, error: Any) -> HttpResponse:
+    """Answer a body that was not parsed: it has too many objects for `BoundedParser`, or it is no JSON."""
     if isinstance(error.__cause__, cr.CovenantError):  # ninja wraps whatever its parser raises.
         (problem,) = error.__cause__.diagnostics
         return _unprocessable([{**problem.to_dict(), "help": FEWER_ROWS, "file": "request"}])
@@ -155,14 +158,20 @@ def _unreadable(request: HttpRequest, error: Any) -> HttpResponse:
 
 
 def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
-    kinds: dict[str, list[str]] = {}  # a field that takes two types has an error for each
+    """Answer pydantic's validation errors with one diagnostic for each field."""
+    kinds_by_field: dict[str, list[str]] = {}  # a field that takes two types has an error for each
     for problem in error.errors:
-        kinds.setdefault(_field_of(problem["loc"][2:]), []).append(problem["type"])
+        # A location begins with "body" and the view's argument, as in ("body", "year", "covenant").
+        kinds_by_field.setdefault(_field_of(problem["loc"][2:]), []).append(problem["type"])
     diagnostics = []
-    for key, failed in islice(kinds.items(), MAX_ERRORS):
-        wanted = dict.fromkeys(WANTED.get(kind, DESCRIBED) if key else OBJECT for kind in failed)
-        code = CODES.get(failed[0], WRONG_KIND) if key else WRONG_KIND
-        diagnostics.append(_of_request(code, key, OTHER, cr.Text.joined(" / ", list(wanted))))
+    for field, kinds in islice(kinds_by_field.items(), MAX_ERRORS):
+        if field:
+            code = CODES.get(kinds[0], WRONG_KIND)
+            wanted = list(dict.fromkeys(WANTED.get(kind, DESCRIBED) for kind in kinds))
+        else:  # the body as a whole is no object
+            code = WRONG_KIND
+            wanted = [OBJECT]
+        diagnostics.append(_of_request(code, field, OTHER, cr.Text.joined(" / ", wanted)))
     return _unprocessable(diagnostics)
 
 

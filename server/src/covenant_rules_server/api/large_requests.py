@@ -40,7 +40,10 @@ class _NeedsTurnError(Exception):
 
 
 def require_turn_if_large(scores: int) -> None:
-    """Leave the view of a large request, to start it again in its turn. These views store nothing."""
+    """Abort the view of a request with many *scores*, unless it has its turn on the thread of large requests.
+
+    `RequestQueue` then starts the view again there, which is safe since these views store nothing.
+    """
     small_scores = min(MAX_SMALL_SCORES, settings.MAX_SCORES // SMALL_REQUESTS_IN_LIMIT)
     if scores > small_scores and not _has_turn.get():
         raise _NeedsTurnError
@@ -60,7 +63,7 @@ class RequestQueue:
     def answer(self, view: View, body_size: int) -> Response:
         """Return the response of *view*, or raise `BusyError`."""
         if body_size <= MAX_SMALL_BYTES:
-            with suppress(_NeedsTurnError):
+            with suppress(_NeedsTurnError):  # a short body may still prove to be large, and is then queued
                 return self._answers.store_if_long(view())
 
         if not self._places.acquire(blocking=False):

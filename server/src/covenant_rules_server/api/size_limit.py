@@ -1,4 +1,8 @@
-"""Refuse a request that would fill the memory. Its cost follows units times criteria, not bytes."""
+"""Refuse a request that would fill the memory. Its cost follows units times criteria, not bytes.
+
+That cost is counted in *scores*: one for each unit, criterion, period and stage. The *parts* of a request are
+the arguments of `cr.load`, in which `path` is the covenant.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +61,7 @@ def check_record(record: object) -> None:
 
 
 def _check(years: list[YearSize], weight: int) -> None:
+    """Refuse years that are above the limit together, and send large ones below it to the queue."""
     scores = weight * sum(year.scores for year in years)
     if scores <= settings.MAX_SCORES:
         require_turn_if_large(scores)
@@ -67,6 +72,7 @@ def _check(years: list[YearSize], weight: int) -> None:
 
 
 def _size_of(parts: Mapping[str, Any], linked_units: int = 0) -> YearSize:
+    """Return the size of a year, for which only its covenant is loaded."""
     reported_units, stages = _count(units_in(parts.get("reports")))
     units = max(reported_units, _registered_units(parts.get("registrations")), linked_units)
     try:

@@ -1,4 +1,8 @@
-"""Find the units and stages that tables of reports name, without reading a figure."""
+"""Find the units and stages that tables of reports name, without reading a figure.
+
+They are only counted, to estimate the size of a request. A table has either a column of units, perhaps with
+a column of stages, or else a column for each unit.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ def units_in(reports: Any) -> Iterator[UnitAtStage]:
 
 
 def _in_rows(rows: Sequence[Mapping[str, Any]]) -> Iterator[UnitAtStage]:
+    """Yield the unit and stage of each JSON row. The texts only have to differ where the values do."""
     keys = list(dict.fromkeys(chain.from_iterable(rows)))
     unit_keys = [keys[column] for column in _columns_of("unit", keys)]
     if not unit_keys:
@@ -48,19 +53,22 @@ def _in_rows(rows: Sequence[Mapping[str, Any]]) -> Iterator[UnitAtStage]:
 
 
 def _in_csv(table: bytes) -> Iterator[UnitAtStage]:
+    """Yield the units and stages of a CSV text, whose header may stand under some rows of titles."""
     rows = _filled_rows(table)
-    top = list(islice(rows, MAX_TITLE_ROWS))
-    for position, header in enumerate(top):
+    top_rows = list(islice(rows, MAX_TITLE_ROWS))
+    for position, header in enumerate(top_rows):
         if _columns_of("unit", header):
-            yield from _under_header(header, chain(top[position + 1 :], rows))
+            yield from _under_header(header, chain(top_rows[position + 1 :], rows))
             return
-    widest = max(top, key=lambda row: sum(map(bool, row)), default=[])
-    for row in chain(top, rows):
-        if row[0] == widest[0]:  # A header that stands again may name further units.
+    # No column holds the units, so each unit has a column. The fullest row is taken for the header.
+    header = max(top_rows, key=lambda row: sum(map(bool, row)), default=[])
+    for row in chain(top_rows, rows):
+        if row[0] == header[0]:  # A header that stands again may name further units.
             yield from _in_header(row)
 
 
 def _filled_rows(table: bytes) -> Iterator[list[str]]:
+    """Return the rows that are not empty, split by the delimiter that most of the top lines contain."""
     lines = filter(str.strip, TextIOWrapper(BytesIO(table), encoding="utf-8-sig", errors="replace"))
     top = list(islice(lines, MAX_TITLE_ROWS))
     delimiter = max(DELIMITERS, key=lambda mark: sum(mark in line for line in top))
@@ -95,8 +103,8 @@ def _columns_of(role: str, header: Sequence[str]) -> list[int]:
     if role in header:
         return [header.index(role)]
     labelled = [column for column, label in enumerate(header) if _may_be_label(label)]
-    asked = {*labelled[:MAX_ASKED_LABELS], *labelled[-MAX_ASKED_LABELS:]}
-    return [column for column in sorted(asked) if _is_label_of(role, header[column])]
+    outer_columns = {*labelled[:MAX_ASKED_LABELS], *labelled[-MAX_ASKED_LABELS:]}
+    return [column for column in sorted(outer_columns) if _is_label_of(role, header[column])]
 
 
 def _may_be_label(text: str) -> bool:
@@ -105,7 +113,10 @@ def _may_be_label(text: str) -> bool:
 
 @lru_cache(maxsize=4_096)
 def _is_label_of(role: str, label: str) -> bool:
-    """Let the library read one row with *label* in the place of *role*, since only it knows the words of offices."""
+    """Say whether a *label* such as "Đơn vị" heads the column of *role*, which is `unit` or `stage`.
+
+    Only the library knows the words of offices, so it is given one sample row with *label* in the place of *role*.
+    """
     row = {"unit": "a", "stage": "b", "figure": "1"}
     name = row.pop(role)
     covenant = cr.covenant_of("Labels", [cr.Criterion("figure", "Figure", 1, rule="core.percentage")])

@@ -22,7 +22,7 @@ from covenant_rules_server.api.common import (
 from covenant_rules_server.api.documents import Account, Diagnostic, Standings
 from covenant_rules_server.api.size_limit import check_record, check_year
 
-Found = TypeVar("Found")
+Loaded = TypeVar("Loaded")
 
 # What is asked
 
@@ -38,7 +38,7 @@ class Year(FewUnknownKeys, extra="forbid"):
     awards: FileText | Values | None = None
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
 
-    def read(self, by: Callable[..., Found]) -> Found:
+    def read(self, by: Callable[..., Loaded]) -> Loaded:
         """Return what `check` or `load` makes of the parts."""
         parts = {"path": self.covenant, "registrations": self.registrations, "reports": self.reports}
         check_year(parts, makes_record=isinstance(self, Decision))
@@ -76,7 +76,7 @@ FAILURES: dict[int, Any] = {422: list[Diagnostic]}
 @api.post("/check", operation_id="check", response={200: list[Diagnostic], **FAILURES})
 def check(request: HttpRequest, year: Year) -> HttpResponse:
     """Tell all that is wrong with a bloc-year, or worth saying."""
-    return JsonResponse([found.to_dict() for found in year.read(cr.check)], safe=False)
+    return JsonResponse([diagnostic.to_dict() for diagnostic in year.read(cr.check)], safe=False)
 
 
 @api.post("/score", operation_id="score", response={200: Standings, **FAILURES})

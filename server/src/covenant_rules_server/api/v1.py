@@ -57,6 +57,7 @@ def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
     result = cr.score(bloc, stage=year.stage)[year.unit]
     ledger = result.ledger
     account = ledger.to_dict(year.language, notes=year.notes)
+    # The library's own dict is the answer, but with all points in this interface's form.
     described = zip(ledger.entries, account["entries"], strict=True)
     entries = [{**fields, "points": points_of(entry.points)} for entry, fields in described]
     nodes = [

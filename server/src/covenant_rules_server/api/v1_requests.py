@@ -47,7 +47,10 @@ def load_year(year: BlocYear) -> cr.Bloc:
 
 
 def load_arguments(year: BlocYear) -> dict[str, Any]:
-    """Return the arguments of `load` or `check`, within the limit. None is a `str`, which would be opened as a path."""
+    """Return the arguments of `load` or `check`, or refuse a year that is too large.
+
+    No argument is a `str`, which the library would open as a path.
+    """
     parts = {name: _part(year, name, plain_name) for name, plain_name in PLAIN_FIELDS.items()}
     covenant = parts.pop("covenant")
     if covenant is None:
@@ -59,9 +62,10 @@ def load_arguments(year: BlocYear) -> dict[str, Any]:
 
 
 def _part(year: BlocYear, name: str, plain_name: str) -> object:
+    """Return a part that came as text or as plain JSON, or None. A request with both is refused."""
     values = (getattr(year, name), getattr(year, plain_name))
-    given = [value for value in values if value not in (None, [])]
-    if len(given) > 1:
+    present = [value for value in values if value not in (None, [])]
+    if len(present) > 1:
         fields = {"text": cr.Text.same(name), "plain": cr.Text.same(plain_name)}
         raise cr.SpecError(cr.Diagnostic("E575", values=fields))
-    return given[0] if given else None
+    return present[0] if present else None

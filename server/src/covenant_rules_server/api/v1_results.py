@@ -24,7 +24,11 @@ SHARED_TEXTS = 4_096
 
 
 def results_response(standings: cr.Standings, schema: type[documents.Results], remarks: Json) -> HttpResponseBase:
-    """Answer with the results and *remarks*. The units bypass *schema*, whose models cost far more than scoring."""
+    """Answer with the results and *remarks* as JSON, streamed if it is long.
+
+    Only the envelope goes through *schema*. Its models would cost far more than scoring does, so each unit is
+    written as text, and put into the envelope's empty list of units.
+    """
     document = standings.to_dict()
     receipt = document["receipt"]
     rules = [{"id": rule, "fingerprint": fingerprint} for rule, fingerprint in receipt["rules"].items()]
@@ -114,8 +118,8 @@ def _unit_text(result: cr.Result, fields: Json) -> str:
         "penalty": points_of(card.penalty),
         "contents": earned_by(card.contents, card),
         "subtotals": earned_by(fields.get("subtotals", ()), card),
-        "criteria": [],
+        "criteria": [],  # their texts are put in below
         "periods": _parts_of(card.periods),
     }
-    described = {name: unit[name] for name in documents.UnitResult.model_fields}
-    return "".join(_pieces(described, "criteria", (_part_text(node, card) for node in card.criteria)))
+    documented_fields = {name: unit[name] for name in documents.UnitResult.model_fields}
+    return "".join(_pieces(documented_fields, "criteria", (_part_text(node, card) for node in card.criteria)))

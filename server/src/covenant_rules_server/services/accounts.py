@@ -1,4 +1,9 @@
-"""Accounts, roles, invitations, shared links and tokens."""
+"""Accounts, roles, invitations, shared links and tokens.
+
+A `Membership` gives an account a role in a year, or in the whole installation. A *shared link* is an account with a
+key and no password. An *assessor* appraises only certain people, and has one more membership for each of them.
+Every change is logged under the *actor* who makes it.
+"""
 
 from __future__ import annotations
 
@@ -62,20 +67,22 @@ def cancel_invitation(actor: Actor, invitation: Invitation) -> None:
 @transaction.atomic
 def accept(invitation: Invitation, member: Member) -> None:
     """Use an invitation up, save the new or changed account, and give it the role."""
-    if not open_invitations().filter(pk=invitation.pk).delete()[0]:
+    deleted, _by_table = open_invitations().filter(pk=invitation.pk).delete()
+    if not deleted:
         raise RefusedError(_("Lời mời này đã được dùng hoặc đã hết hạn."))
     member.save()
-    if invitation.account:
+    if invitation.account:  # it was for a new password
         actor_of(member).log(None, Event.Kind.PASSWORD)
     else:
         grant(actor_of(member), member, invitation.year, invitation.role, invitation.unit)
-    if invitation.by is None:
+    if invitation.by is None:  # the server itself invited the first administrator
         first_run_file().unlink(missing_ok=True)
 
 
 def grant(actor: Actor, member: Member, year: Year | None, role: str, unit: str = "") -> None:
     """Give an account a role."""
-    if Membership.objects.get_or_create(member=member, year=year, role=role, unit=unit)[1]:
+    _membership, is_new = Membership.objects.get_or_create(member=member, year=year, role=role, unit=unit)
+    if is_new:
         with words_of(year) if year else nullcontext():  # an invitation or a new year comes from no page of the year
             actor.log(year, Event.Kind.GRANT, f"{member.name}: {Role(role).label}", unit)
 
@@ -88,6 +95,7 @@ def dismiss(actor: Actor, membership: Membership) -> None:
 
 
 def _end_role(actor: Actor, membership: Membership) -> None:
+    """Delete a membership with what depends on it: a manager's invitations and tokens, an assessor's people."""
     if membership.role in (Role.HEAD, Role.ADMIN):
         scope = {"year": membership.year} if membership.year else {}
         for table in (Invitation, Token):
@@ -108,7 +116,7 @@ def assigned_to(membership: Membership) -> set[str]:
 def assign(actor: Actor, membership: Membership, people: Collection[str]) -> None:
     """Let an appraiser see and appraise these people, and no others."""
     member = membership.member
-    if membership.role == Role.APPRAISER:
+    if membership.role == Role.APPRAISER:  # an appraiser sees everybody, so they become an assessor
         _end_role(actor, membership)
         grant(actor, member, membership.year, Role.ASSESSOR)
     for assignment in _assignments(membership):
@@ -120,6 +128,7 @@ def assign(actor: Actor, membership: Membership, people: Collection[str]) -> Non
 
 
 def _assignments(membership: Membership) -> QuerySet[Membership]:
+    """Return the other memberships of the same account and year that each assign it one person."""
     roles = Membership.objects.filter(member=membership.member_id, year=membership.year_id, role=Role.ASSESSOR)
     return roles.exclude(unit="").exclude(pk=membership.pk)
 
@@ -129,6 +138,7 @@ def close_account(actor: Actor, member: Member) -> None:
     """End the password, sessions, roles, invitations and tokens of an account. Its acts stay in the log."""
     if member == actor.member:
         raise RefusedError(_("Không tự khóa tài khoản của mình được: nhờ một người quản trị khác."))
+    # An assessor's assignments, which name a unit, end with the role itself.
     for membership in member.memberships.exclude(role=Role.ASSESSOR, unit__gt=""):
         _end_role(actor, membership)
     Invitation.objects.filter(account=member).delete()
@@ -178,17 +188,24 @@ def match_units(year: Year, units: Collection[str]) -> None:
     for membership in year.memberships.exclude(unit=""):
         if membership.unit not in units:
             membership.delete()
+            # A shared link that has no role left is switched off.
             Member.objects.filter(pk=membership.member_id, memberships=None).update(key=None)
     for invitation in Invitation.objects.filter(year=year, role=Role.UNIT):
         if invitation.unit not in units:
             invitation.delete()
-    if year.folder_digests is None:
-        return
-    linked = set(links_of(year).values_list("role", "unit"))
-    for role, unit in [*((Role.UNIT, unit) for unit in units), (Role.APPRAISER, ""), (Role.HEAD, "")]:
-        if (role, unit) not in linked:
+    came_from_folder = year.folder_digests is not None
+    if came_from_folder:
+        _add_missing_links(year, units)
+
+
+def _add_missing_links(year: Year, units: Collection[str]) -> None:
+    """Make a shared link for each unit, for the appraiser and for the head, where there is none."""
+    linked_roles = set(links_of(year).values_list("role", "unit"))
+    unit_roles = [(Role.UNIT, unit) for unit in units]
+    for role, unit in [*unit_roles, (Role.APPRAISER, ""), (Role.HEAD, "")]:
+        if (role, unit) not in linked_roles:
             name = unit or f"@{role}"
-            if Member.objects.filter(name=name).exists():
+            if Member.objects.filter(name=name).exists():  # names of accounts are unique across all years
                 name = f"{name[:180]}#{Member.objects.count()}"
             member = Member.objects.create(name=name, key=new_key())
             Membership.objects.create(member=member, year=year, role=role, unit=unit)
@@ -211,6 +228,8 @@ def end_token(actor: Actor, token: Token) -> None:
 
 
 def _keep_a_manager(leaving: Membership) -> None:
+    """Refuse to take away the last head of a year, or the last administrator, who can still sign in."""
     others = Membership.objects.filter(year=leaving.year, role=leaving.role).exclude(pk=leaving.pk)
-    if leaving.role in (Role.HEAD, Role.ADMIN) and not others.exclude(member__password="", member__key=None).exists():
+    able_to_sign_in = others.exclude(member__password="", member__key=None)  # not a link that is switched off
+    if leaving.role in (Role.HEAD, Role.ADMIN) and not able_to_sign_in.exists():
         raise RefusedError(_("Đây là người cuối cùng có vai trò này: mời người thay trước."))

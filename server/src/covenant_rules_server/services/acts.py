@@ -35,18 +35,19 @@ class Actor:
 
 @contextmanager
 def writing(year: Year) -> Iterator[None]:
-    """Let one writer of a year follow the other, so that the ids of its acts grow in the order of their commits."""
+    """Open a transaction that locks a year, so that the ids of its acts grow in the order of their commits."""
     try:
         with transaction.atomic():
             _lock(year)
             yield
     except (RefusedError, cr.CovenantError):  # services refuse before they write
         raise
-    except BaseException:
+    except BaseException:  # after the rollback, the ids in the caches' keys may be given to other acts
         clear_caches()
         raise
 
 
 def _lock(year: Year) -> None:
+    """Lock the row of a year, or refuse if a restore has given it another `cache_key` since it was read."""
     if not Year.objects.select_for_update().filter(pk=year.pk, cache_key=year.cache_key).exists():
         raise RefusedError(_("Dữ liệu vừa được khôi phục từ bản sao lưu. Xin mở lại trang."))

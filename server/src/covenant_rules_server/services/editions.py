@@ -1,4 +1,9 @@
-"""Change the texts of a year: propose an edition, review what it would do, and put it into force."""
+"""Change the texts of a year: propose an edition, review what it would do, and put it into force.
+
+The edition in force is stored as a *sheet*, and one that waits for the head as a *proposal*. To *enact* is to put
+into force. A review lists the *misfits*, saved figures that would be cleared, and the *moves*, changed results.
+Facts such as ballots are either written in the texts or *entered* in the browser, which stores them as `Votes`.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +79,7 @@ class Review:
 
     @property
     def digest(self) -> str:
-        """What tells that the head confirmed just this."""
+        """A hash of what the head has to confirm, which shows whether that has changed since."""
         revoked = [move for move in self.effects.moves if move.revoked]
         return sha256(repr((self.draft.version, self.renames, self.effects.misfits, revoked)).encode()).hexdigest()
 
@@ -88,17 +93,19 @@ def draft_of(year: Year) -> Draft:
 
 
 def propose(actor: Actor, year: Year, draft: Draft) -> bool:
-    """Keep a changed draft for review, or put it into force if nothing depends on the texts yet; say which."""
+    """Put a draft into force if nothing depends on the texts yet, and return True; else keep it for review."""
     with writing(year):
         _check_current(year, draft)
         in_force = Snapshot.of(year.final_round()).rules
-        acts = (Figure.objects.filter(round__year=year), Signature.objects.filter(round__year=year), year.votes_set)
         if draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources:
             # A new edition would mark publications as outdated, so an untouched save makes none.
+            # One is still needed to end a waiting proposal, or to store which open rows are settled.
             if draft.proposal or draft.open_rows != Sheet.objects.get(pk=draft.sheet).open_rows:
-                _enact(actor, year, Review(draft, Renames(), entered_facts(year), Effects([], [])))
+                _enact(actor, year, Review(draft, Renames(), entered_facts(year), Effects(misfits=[], moves=[])))
             return True
-        if not (any(table.exists() for table in acts) or doubts(year, in_force, draft.rules)):
+        acts = (Figure.objects.filter(round__year=year), Signature.objects.filter(round__year=year), year.votes_set)
+        needs_review = any(table.exists() for table in acts) or doubts(year, in_force, draft.rules)
+        if not needs_review:
             _enact(actor, year, review(year, draft, Renames()))
             return True
         keep_proposal(actor, year, draft)
@@ -115,51 +122,59 @@ def keep_proposal(actor: Actor, year: Year, draft: Draft) -> None:
 def discard(actor: Actor, year: Year) -> None:
     """Drop the waiting proposal."""
     with writing(year):
-        if Proposal.objects.filter(year=year).delete()[0]:
+        deleted, _by_table = Proposal.objects.filter(year=year).delete()
+        if deleted:
             actor.log(year, Event.Kind.DISCARD)
 
 
 def review(year: Year, draft: Draft, renames: Renames) -> Review:
-    """Return what a draft would do. A section of facts that it changes replaces the one that was entered."""
-    now = Snapshot.of(year.final_round())
-    if renames.keys:
-        stranded = left_behind(now.rules, draft.rules, renames.between(now.rules, draft.rules), renames.unit)
+    """Return what a draft would do, after its targets have followed the *renames* that the head chose."""
+    in_force = Snapshot.of(year.final_round()).rules
+    if renames.keys:  # levels that still stand under an old key move to the new one
+        stranded = left_behind(in_force, draft.rules, renames.between(in_force, draft.rules), renames.unit)
         moves = {key: new_key for key, new_key in renames.keys.items() if key in stranded}
         draft = evolve(draft, rules=with_levels_moved(draft.rules, moves))
     if renames != Renames():
-        draft = evolve(draft, rules=with_renamed_targets(now.rules, draft.rules, renames))
-    registered = {registration.unit for registration in draft.rules.bloc.registrations}
-    gone = {unit for unit in now.rules.titles if renames.unit(unit) not in registered}
-
-    def rename(unit: str) -> str | None:
-        return None if unit in gone else renames.unit(unit)
-
-    old_facts = rename_units(now.rules.facts(), rename)
-    new_facts = rename_units(draft.rules.facts(), str)
-    entered = rename_units(entered_facts(year), rename)
-    facts = {
-        name: section
-        for name, section in entered.items()
-        if _stated(new_facts.get(name)) in (None, _stated(old_facts.get(name)))
-    }
-    facts = _fitting_facts(facts, draft.rules)
+        draft = evolve(draft, rules=with_renamed_targets(in_force, draft.rules, renames))
+    facts = _fitting_facts(_entered_facts_to_keep(year, in_force, draft.rules, renames), draft.rules)
     return Review(draft, renames, facts, effects(year, draft.rules.with_facts(facts), renames))
 
 
+def _entered_facts_to_keep(year: Year, old: Rules, new: Rules, renames: Renames) -> dict[str, Any]:
+    """Return the entered facts under the new ids of units, but for the sections that the new texts write anew."""
+    registered = {registration.unit for registration in new.bloc.registrations}
+    removed_units = {unit for unit in old.titles if renames.unit(unit) not in registered}
+
+    def new_id(unit: str) -> str | None:
+        return None if unit in removed_units else renames.unit(unit)
+
+    old_written = rename_units(old.facts(), new_id)
+    new_written = rename_units(new.facts(), str)  # this renames nothing, but gives both the same spelling
+    kept = {}
+    for name, section in rename_units(entered_facts(year), new_id).items():
+        new_section = _stated(new_written.get(name))
+        if new_section is None or new_section == _stated(old_written.get(name)):
+            kept[name] = section
+    return kept
+
+
 def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
-    """Return entered facts with the groups that *rules* declare. What goes with its rule, the review shows."""
+    """Return entered facts with the groups that *rules* declare, and without those about a rule that is gone."""
     facts = dict(entered)
     policy = rules.bloc.awards
     if "groups" in facts:
         facts["groups"] = {group: [] for group in rules.facts().get("groups") or {}} | facts["groups"]
-    awards = {award.id for award in policy.decisions} if policy else set()
-    for name, kept in (("registered", awards), ("proposed", awards), ("ballots", set(policy.ballot if policy else ()))):
+    award_ids = {award.id for award in policy.decisions} if policy else set()
+    ballot_ids = set(policy.ballot if policy else ())
+    # These sections are mappings by the id of an award or ballot.
+    for name, known_ids in (("registered", award_ids), ("proposed", award_ids), ("ballots", ballot_ids)):
         if name in facts:
-            facts[name] = {rule: stated for rule, stated in facts[name].items() if rule in kept}
+            facts[name] = {rule_id: content for rule_id, content in facts[name].items() if rule_id in known_ids}
+    # These are lists of rows, in which one column may name an award.
     for name, column in (("withdrawn", "from"), ("disqualified", "from"), ("decided", "award")):
         if name in facts:
-            facts[name] = [row for row in facts[name] if row.get(column) in (None, "all", *awards)]
-    if not any(violation_kinds(rules.policy())):
+            facts[name] = [row for row in facts[name] if row.get(column) in (None, "all", *award_ids)]
+    if not any(violation_kinds(rules.policy())):  # no condition asks about violations
         facts.pop("violations", None)
     return facts
 
@@ -190,6 +205,7 @@ def enact_targets(actor: Actor, year: Year, rules: Rules) -> None:
     if reviewed.effects.misfits:
         reasons = [f"{misfit.round}: {misfit.reason}" for misfit in reviewed.effects.misfits]
         raise RefusedError("\n".join([*reasons, _("Xóa số liệu ấy trên phiếu, rồi phê duyệt lại chỉ tiêu.")]))
+    # The targets are meant to change here, so that revokes nothing in their own round.
     moves = [move for move in reviewed.effects.moves if move.round.kind != Round.Kind.TARGETS]
     _enact(actor, year, evolve(reviewed, effects=Effects([], moves)))
 
@@ -212,6 +228,7 @@ def _stated(section: Any) -> Any:
 
 
 def _check_current(year: Year, draft: Draft) -> None:
+    """Refuse a draft if another edition or proposal was saved since it was read."""
     current = (last_id(Sheet.objects.filter(year=year)), last_id(Proposal.objects.filter(year=year)))
     if (draft.sheet, draft.proposal) != current:
         raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
@@ -223,33 +240,45 @@ def entered_facts(year: Year) -> dict[str, Any]:
 
 
 def _enact(actor: Actor, year: Year, reviewed: Review) -> None:
+    """Store a reviewed draft as the edition in force, and bring the year's acts, facts and roles into line with it."""
     Proposal.objects.filter(year=year).delete()
-    covenant = Snapshot.of(year.final_round()).rules.bloc.covenant
-    if asks_for_targets(reviewed.draft.rules.bloc.covenant) and not asks_for_targets(covenant):
-        rounds.add_rounds(year, reviewed.draft.rules, [Round.Kind.TARGETS])
-    if seems_to_rate_persons(reviewed.draft.rules.bloc.covenant) and not seems_to_rate_persons(covenant):
-        year.rates_persons = True
-        publishing.keep_among_members(actor, year)
-        year.save(update_fields=("rates_persons", "audience"))
+    _adapt_year(actor, year, reviewed.draft.rules)
     stamp = actor.stamp()
     renames = reviewed.renames
-    stored = {"units": renames.units, "keys": renames.keys} if renames.units or renames.keys else {}
-    sheet = Sheet.objects.create(**stamp, year=year, renames=stored, **text_fields(reviewed.draft))
-    if stored:
+    stored_renames = {"units": renames.units, "keys": renames.keys} if renames.units or renames.keys else {}
+    sheet = Sheet.objects.create(**stamp, year=year, renames=stored_renames, **text_fields(reviewed.draft))
+    if stored_renames:
         _rename_acts(year, renames)
     if reviewed.facts != entered_facts(year):
         Votes.objects.create(**stamp, year=year, facts=reviewed.facts, summary=_("Theo giao ước đã sửa"))
     accounts.match_units(year, reviewed.draft.rules.titles)
+    _apply_effects(reviewed.effects, sheet, stamp)
+
+
+def _adapt_year(actor: Actor, year: Year, new: Rules) -> None:
+    """Add a round of targets if the *new* covenant begins to ask for them, and go private if it now rates persons."""
+    old_covenant = Snapshot.of(year.final_round()).rules.bloc.covenant
+    if asks_for_targets(new.bloc.covenant) and not asks_for_targets(old_covenant):
+        rounds.add_rounds(year, new, [Round.Kind.TARGETS])
+    if seems_to_rate_persons(new.bloc.covenant) and not seems_to_rate_persons(old_covenant):
+        year.rates_persons = True
+        publishing.keep_among_members(actor, year)
+        year.save(update_fields=("rates_persons", "audience"))
+
+
+def _apply_effects(changes: Effects, sheet: Sheet, stamp: dict[str, Any]) -> None:
+    """Revoke the approvals of changed results, and clear each misfit and send its form back."""
+    # A form gets one step, so sending it back replaces a revocation.
     steps = {
         (move.round, move.unit): (Step.REVOKE, _("Giao ước được sửa làm kết quả của đơn vị thay đổi."))
-        for move in reviewed.effects.moves
+        for move in changes.moves
         if move.revoked
     }
-    for misfit in reviewed.effects.misfits:
-        cleared = {"round": misfit.round, "unit": misfit.unit, "stage": misfit.stage, "measure": misfit.key}
-        Figure.objects.create(**stamp, **cleared)
-        entered_in = misfit.round.parts.filter(period=period_of(misfit.key)).first() or misfit.round
-        steps[entered_in, misfit.unit] = (Step.SEND_BACK, f"{_('Theo giao ước đã sửa')}: {misfit.reason}")
+    for misfit in changes.misfits:
+        # Acts are only added, so a figure is cleared by a later one without a value.
+        Figure.objects.create(**stamp, round=misfit.round, unit=misfit.unit, stage=misfit.stage, measure=misfit.key)
+        month = misfit.round.parts.filter(period=period_of(misfit.key)).first()
+        steps[month or misfit.round, misfit.unit] = (Step.SEND_BACK, f"{_('Theo giao ước đã sửa')}: {misfit.reason}")
     for (round_, unit), (kind, reason) in steps.items():
         Signature.objects.create(**stamp, round=round_, unit=unit, kind=kind, reason=reason, figure=0, sheet=sheet)
 
@@ -265,7 +294,7 @@ def _rename_acts(year: Year, renames: Renames) -> None:
 
 
 def _rename(rows: QuerySet[Any], column: str, new_name: Callable[[str], str]) -> None:
-    """Rename by primary key, since two ids may change places."""
+    """Replace each value of *column* by its *new_name*. Rows are updated by primary key, since two names may swap."""
     by_name: dict[str, list[int]] = {}
     for pk, name in rows.values_list("pk", column):
         if new_name(name) != name:

@@ -1,4 +1,9 @@
-"""Save figures, their evidence, and what peers say of them."""
+"""Save figures, their evidence, and what peers say of them.
+
+A row of a form is named by its key. A unit writes at the stage `SELF`, as does a *juror* who gives it marks, and
+the appraiser writes at `FINAL`. *seen* is the round as the page showed it; a row that somebody else has saved since
+is *overtaken*. Stated points that new figures contradict are *displaced*, which clears them.
+"""
 
 from __future__ import annotations
 
@@ -54,26 +59,31 @@ def save_figures(
         now = _same_edition(seen)
         rights = FormRights.of(now, unit, stage, juror)
         questions = questionnaire(now, unit).by_key
-        before = seen.answers(unit)
+        on_page = seen.answers(unit)
         current = now.answers(unit)
+
+        # First, may this writer make each change?
         allowed = {}
         for key, answer in changes.items():
-            if answer == current.shown(stage, key)._replace(pk=0):
+            is_already_saved = answer == current.shown(stage, key)._replace(pk=0)
+            if is_already_saved:
                 continue
-            problem = rights.refusal(questions[key])
-            if not problem and current.latest(key) != before.latest(key):
-                problem = _overtaken_figure(current.latest(key))
-            if not problem and rights.needs_reason and answer.note in ("", before.shown(stage, key).note):
-                problem = _("Ghi lý do của lần sửa này ở ô bên cạnh.")
-            if problem:
-                outcome.problems[key] = problem
+            if refusal := rights.refusal(questions[key]):
+                outcome.problems[key] = refusal
+            elif current.latest(key) != on_page.latest(key):
+                outcome.problems[key] = _overtaken_figure(current.latest(key))
+            elif rights.needs_reason and answer.note in ("", on_page.shown(stage, key).note):  # no new reason
+                outcome.problems[key] = _("Ghi lý do của lần sửa này ở ô bên cạnh.")
             else:
                 allowed[key] = answer
+
+        # Then, does the library take the figures? Targets are checked when they are handed in.
         displaced: list[tuple[str, str]] = []
         if allowed and now.round.kind != Round.Kind.TARGETS:
             trial = try_entry(now, unit, stage, allowed, as_juror=bool(juror))
             outcome.problems |= trial.problems
             displaced = trial.displaced
+
         accepted = [(stage, key, answer) for key, answer in allowed.items() if key not in outcome.problems]
         _add_figures(actor, now, unit, [*_clearings(now, unit, stage, displaced), *accepted])
         outcome.saved = len(accepted)
@@ -92,7 +102,7 @@ def save_opinions(actor: Actor, seen: Snapshot, unit: str, speaker: str, opinion
         rights = FormRights.of(now, unit, None)
         questions = questionnaire(now, unit).by_key
         for key, opinion in opinions.items():
-            figure = now.answers(unit).latest(key)
+            figure = now.answers(unit).latest(key)  # its id, or 0 if the row was never filled in
             if refusal := rights.refusal(questions[key]):
                 outcome.problems[key] = refusal
             elif figure != seen.answers(unit).latest(key):
@@ -100,7 +110,8 @@ def save_opinions(actor: Actor, seen: Snapshot, unit: str, speaker: str, opinion
             elif figure:
                 about = {"round_id": now.round.holder_id, "figure_id": figure, "speaker": speaker}
                 verdict = {"agrees": opinion.value == "yes", "reason": opinion.note}
-                if Opinion.objects.filter(**about).values(*verdict).last() != verdict:
+                last_verdict = Opinion.objects.filter(**about).values("agrees", "reason").last()
+                if verdict != last_verdict:
                     Opinion.objects.create(**actor.stamp(), **about, **verdict)
                     outcome.saved += 1
     return outcome
@@ -114,12 +125,13 @@ def remove_file(actor: Actor, file: Evidence, reason: str) -> None:
 
 
 def overtaken(latest: Act, content: str) -> str:
-    """Return that somebody else was faster, and what to do."""
+    """Return the message that somebody else has just saved *content*, and that saving again would replace it."""
     message = _("{} vừa ghi “{}” lúc {}. Muốn giữ nội dung của mình thì bấm Lưu lần nữa.")
     return message.format(latest.person, content, f"{localtime(latest.at):%H:%M}")
 
 
 def _add_figures(actor: Actor, now: Snapshot, unit: str, entries: Sequence[tuple[str, str, Answer]]) -> None:
+    """Store each stage, key and answer. Where months have rounds, one without a period counts in none of them."""
     common = {**actor.stamp(), "round_id": now.round.holder_id, "unit": unit}
     has_months = bool(now.round.period) or now.round.parts.exists()
     Figure.objects.bulk_create(
@@ -136,14 +148,16 @@ def _add_figures(actor: Actor, now: Snapshot, unit: str, entries: Sequence[tuple
 
 
 def _clearings(
-    now: Snapshot, unit: str, writer: str, displaced: Sequence[tuple[str, str]]
+    now: Snapshot, unit: str, writer_stage: str, displaced: Sequence[tuple[str, str]]
 ) -> Iterator[tuple[str, str, Answer]]:
-    """Yield the figures that clear stated points. Where the appraiser's give way, the appraiser must look again."""
-    answers = now.of_round(now.round.part_of or now.round).answers(unit)
+    """Yield the stage, key and empty answer that clear each of the *displaced* stated points."""
+    answers = now.of_round(now.round.part_of or now.round).answers(unit)  # those of all months
     for stage, key in displaced:
         yield stage, key, Answer(note=_("Điểm ghi sẵn được bỏ vì đã có số liệu hoặc điểm chấm chéo khác với nó."))
-        if stage != writer and (SELF, key) not in displaced:
-            yield SELF, key, answers.own.get(key, Answer())  # a later own figure leaves a decision open
+        # Where the appraiser's points give way to another writer, the appraiser must look again. So the unit's own
+        # answer is saved once more: an own figure that is later than the decision marks the row as undecided.
+        if stage != writer_stage and (SELF, key) not in displaced:
+            yield SELF, key, answers.own.get(key, Answer())
 
 
 def _overtaken_figure(pk: int) -> str:
@@ -152,6 +166,7 @@ def _overtaken_figure(pk: int) -> str:
 
 
 def _same_edition(seen: Snapshot) -> Snapshot:
+    """Return the round as it is now, or refuse if its texts have changed since the page was shown."""
     now = Snapshot.of(seen.round)
     if now.version.sheet != seen.version.sheet:
         raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
@@ -167,6 +182,7 @@ def _attach(
     refusal: str,
     outcome: Outcome,
 ) -> None:
+    """Store the new files of a row and count them in *outcome*; with a *refusal*, report that there instead."""
     owner = {"round_id": round_.holder_id, "unit": unit, "removed": False}
     stored = Evidence.objects.filter(**owner)
     if (stored.aggregate(size=Sum(Length("data")))["size"] or 0) > MAX_EVIDENCE:
@@ -174,7 +190,7 @@ def _attach(
     for upload in uploads:
         data = upload.read()
         identity = {"measure": key, "name": cr.read_value(upload.name or "")[-200:], "digest": sha256(data).hexdigest()}
-        if stored.filter(**identity).exists():
+        if stored.filter(**identity).exists():  # the same form was sent again
             continue
         if refusal:
             outcome.problems[key] = refusal

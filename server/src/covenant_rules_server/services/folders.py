@@ -1,4 +1,9 @@
-"""Take the folder that the server is started with: as a new year, or as a change to the one that came from it."""
+"""Take the folder that the server is started with: as a new year, or as a change to the one that came from it.
+
+A year keeps a digest of each *part* of the folder (covenant, registrations, awards, links) and of its reports, so that
+the next start sees what has changed. A changed text may have to wait for the head as a *proposal*. What comes from
+the folder has no account: its `by` is None.
+"""
 
 from __future__ import annotations
 
@@ -51,17 +56,18 @@ def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
     with writing(year):
         current = Snapshot.of(year.final_round()).rules
         accounts.match_units(year, current.titles)  # version 0.1 kept the links of units that had left
-        known = year.folder_digests or _digests(current)
-        if changed := [part for part in PARTS if known[part] != digests[part]]:
-            is_edited = any(_digests(current)[part] != known[part] for part in changed)
-            _take_texts(year, rules, changed, needs_review=is_edited)
-        if Proposal.objects.filter(year=year, by=None).exists():
+        last_digests = year.folder_digests or _digests(current)
+        if changed_parts := [part for part in PARTS if last_digests[part] != digests[part]]:
+            was_edited_in_browser = any(_digests(current)[part] != last_digests[part] for part in changed_parts)
+            _take_texts(year, rules, changed_parts, needs_review=was_edited_in_browser)
+        waits_for_head = Proposal.objects.filter(year=year, by=None).exists()
+        if waits_for_head:
             notices.append(WAITING)
-            digests["reports"] = known.get("reports", "")  # they are read once the covenant is settled
-        elif bloc.reports and known.get("reports") != digests["reports"]:
+            digests["reports"] = last_digests.get("reports", "")  # they are read once the covenant is settled
+        elif bloc.reports and last_digests.get("reports") != digests["reports"]:
             entries = cr.read_entries(bloc, folder if folder.is_dir() else folder.parent)
             stages = answers_in(entries, bloc)
-            if stages and bloc.deciding_stage is None:
+            if stages and bloc.deciding_stage is None:  # the last one is then taken to decide
                 notices.append(OPEN_ORDER.format(list(stages)[-1]))
             if skipped := _take_reports(year, stages):
                 notices.append(NOT_TAKEN.format(", ".join(sorted(skipped))))
@@ -86,10 +92,11 @@ def _rules_of(bloc: cr.Bloc) -> Rules:
     sources = {name: cr.record(source.bloc, stage=source.stage).decode() for name, source in bloc.sources.items()}
     parts: dict[str, Any] = {part: bloc.texts.get(f"{part}.yaml") for part in PARTS}
     if sources:
-        # The signers were checked when the folder was loaded; the records that are kept here are made anew.
+        # A link may name the key that signed its record. That was checked when the folder was loaded,
+        # and the records that are kept here are made anew and unsigned, so the keys are dropped.
         links = cr.definition(bloc)["links"]
-        keys = [source.pop("key", None) for source in links["sources"].values()]
-        if any(keys):
+        dropped_keys = [source.pop("key", None) for source in links["sources"].values()]
+        if any(dropped_keys):
             parts["links"] = links
     rules = load_rules(parts, sources)
     blocs = {report.unit: report.bloc for report in bloc.reports if report.bloc}
@@ -103,6 +110,7 @@ def _rules_of(bloc: cr.Bloc) -> Rules:
 
 
 def _year_of(covenant: cr.Covenant) -> Year | None:
+    """Return the year that came from a folder with the same covenant and edition, if there is one."""
     for year in Year.objects.filter(folder_digests__isnull=False):
         sheet = Sheet.objects.filter(year=year, by=None).latest("pk")
         stored = stored_rules(year.cache_key, sheet.pk, 0).bloc.covenant
@@ -114,7 +122,7 @@ def _year_of(covenant: cr.Covenant) -> Year | None:
 def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: bool) -> None:
     """Propose the changed parts, and put them into force at once where nobody has anything to decide."""
     draft = editions.draft_of(year)
-    needs_review |= Proposal.objects.filter(year=year).exclude(by=None).exists()
+    needs_review |= Proposal.objects.filter(year=year).exclude(by=None).exists()  # the head has an edit waiting
     try:
         sources = rules.sources if "links" in changed else draft.rules.sources
         rules = load_rules(draft.rules.texts | {part: rules.texts[part] for part in changed}, sources)
@@ -135,46 +143,51 @@ def _take_reports(year: Year, stages: Stages) -> set[str]:
     final = year.final_round()
     midyear = {stage: units for stage, units in stages.items() if stage.replace("_", "-") == HALF_YEAR}
     others = {stage: units for stage, units in stages.items() if stage not in midyear}
-    if not (midyear and others):
+    if not (midyear and others):  # only a folder with both gets a mid-year round
         return _take_round(final, stages)
     rounds.add_rounds(year, Snapshot.of(final).rules, [Round.Kind.MIDYEAR])
     return _take_round(year.rounds.get(kind=Round.Kind.MIDYEAR), midyear) | _take_round(final, others)
 
 
 def _take_round(round_: Round, stages: Stages) -> set[str]:
+    """Store the folder's figures of each unit that has not begun this round, if the rules take them.
+
+    Return the other units, as far as the folder's figures differ from their stored ones.
+    """
     now = Snapshot.of(round_)
-    signed = set(round_.signature_set.values_list("unit", flat=True))
+    signed_units = set(round_.signature_set.values_list("unit", flat=True))
     stamp = Actor().stamp()
     figures = []
     skipped = set()
     for unit in dict.fromkeys(unit for units in stages.values() for unit in units):
-        steps = list(_steps(unit, stages))
-        answers = Answers(unit, {}, {})
-        for stage, changes in steps:
-            answers = answers.updated(stage, changes)
+        changes_by_stage = list(_changes_by_stage(unit, stages))
+        from_folder = Answers(unit, {}, {})
+        for stage, changes in changes_by_stage:
+            from_folder = from_folder.updated(stage, changes)
         stored = now.answers(unit)
-        if stored.at(FINAL) or unit in signed or not _fits(now.rules, answers):
-            if _values(stored) != _values(answers):
+        has_begun = stored.at(FINAL) or unit in signed_units
+        if has_begun or not _fits(now.rules, from_folder):
+            if _values(stored) != _values(from_folder):
                 skipped.add(unit)
             continue
         figures += [
             Figure(**stamp, round=round_, unit=unit, stage=stage, measure=key, value=answer.value, note=answer.note)
-            for stage, changes in steps
+            for stage, changes in changes_by_stage
             for key, answer in changes.items()
         ]
     Figure.objects.bulk_create(figures)
     return skipped
 
 
-def _steps(unit: str, stages: Stages) -> Iterator[tuple[str, dict[str, Answer]]]:
-    """Yield what each stage changes: the units speak first, and the later stages decide over them."""
-    standing: dict[str, Answer] = {}
+def _changes_by_stage(unit: str, stages: Stages) -> Iterator[tuple[str, dict[str, Answer]]]:
+    """Yield what each stage of the folder changes for a unit: the first as `SELF`, and each later one as `FINAL`."""
+    previous: dict[str, Answer] = {}
     for position, units in enumerate(stages.values()):
         if unit in units:
-            said = {**dict.fromkeys(standing, Answer()), **units[unit]}  # what a stage leaves out no longer counts
-            changes = {key: answer for key, answer in said.items() if answer != standing.get(key, Answer())}
-            yield FINAL if position else SELF, changes
-            standing = said
+            answers = {**dict.fromkeys(previous, Answer()), **units[unit]}  # what a stage leaves out is cleared
+            changes = {key: answer for key, answer in answers.items() if answer != previous.get(key, Answer())}
+            yield (SELF if position == 0 else FINAL), changes
+            previous = answers
 
 
 def _values(answers: Answers) -> dict[str, str]:

@@ -1,4 +1,8 @@
-"""Publish the results of a round, and change who sees them."""
+"""Publish the results of a round, and change who sees them.
+
+The record of each publication continues that of the one before, so they form a chain. *seen* is the version that
+the head's page showed: the ids of the latest edition (`sheet`), facts (`votes`) and figure.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +40,7 @@ def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
         "minutes": papers.get("bien-ban.docx") or cr.render(standings, "docx"),  # several blocs have one paper each
     }
     with writing(round_.year):
+        # Check again under the lock: while the papers were made, somebody may have saved or published.
         _check_ready(Snapshot.of(round_), snapshot.version)
         if earlier.last() != previous:
             raise RefusedError(_("Kết quả vừa được công bố."))
@@ -64,6 +69,7 @@ def keep_among_members(actor: Actor, year: Year) -> None:
 
 
 def _check_ready(now: Snapshot, seen: Version) -> None:
+    """Refuse to publish targets, a round in which some unit is not settled, or one that has changed since *seen*."""
     if now.round.kind == Round.Kind.TARGETS:
         raise RefusedError(_("Chỉ tiêu có hiệu lực ngay khi được phê duyệt, không cần công bố."))
     check_sources(now.rules)

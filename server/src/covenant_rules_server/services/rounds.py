@@ -26,6 +26,7 @@ def add_rounds(year: Year, rules: Rules, kinds: Iterable[str]) -> None:
             due = covenant.registration_due if kind == Round.Kind.TARGETS else None
             year.rounds.get_or_create(kind=kind, defaults={"position": POSITIONS[kind], "due": due})
             continue
+        # Each period gets a round, as a part of the year-end. Positions 0 and 1 are those of `POSITIONS`.
         final = year.final_round()
         for position, period in enumerate(covenant.periods, start=2):
             fields = {"position": position, "title": period.title.vi, "opens": period.valid.first, "part_of": final}

@@ -1,4 +1,8 @@
-"""The steps of a unit in a round: submit, appraise, approve, and back."""
+"""The steps of a unit in a round: submit, appraise, approve, and back.
+
+Each step is stored as a signature. *seen* is the version that the page showed: the ids of the latest edition (`sheet`)
+and figure. Nobody signs for what they have not seen, so a step on a *stale* page is refused.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +44,7 @@ def check_submission(snapshot: Snapshot, unit: str) -> None:
         return
     if problem := targets_problem(snapshot.rules, snapshot.answers(unit)):
         raise RefusedError(problem)
-    with_targets(snapshot.rules, snapshot.answers, {unit: localdate()})
+    with_targets(snapshot.rules, snapshot.answers, {unit: localdate()})  # this raises if the library refuses them
 
 
 def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:
@@ -49,7 +53,8 @@ def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:
         now = Snapshot.of(round_)
         progress = progress_of(now, unit)
         unseen = Figure.objects.filter(pk__in=_figures_since(now, unit, seen)).exclude(by=actor.member)
-        if problem := _obstacle(now, unit, progress, is_stale=seen.sheet != now.version.sheet or unseen.exists()):
+        is_stale = seen.sheet != now.version.sheet or unseen.exists()
+        if problem := _obstacle(now, unit, progress, is_stale=is_stale):
             raise RefusedError(problem)
         if not progress.is_appraised:
             _sign(actor, now, unit, Step.APPRAISE)
@@ -60,7 +65,7 @@ def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) 
     problems = []
     with writing(round_.year):
         now = Snapshot.of(round_)
-        submitted_on = {}
+        submitted_on = {}  # the units to approve, each with the day on which it handed in, or else today
         for unit, progress in progress_of_all(now).items():
             if unit not in units or progress.status == Status.APPROVED:
                 continue
@@ -72,7 +77,7 @@ def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) 
                 submitted_on[unit] = localdate(submission.at if submission else None)
         if submitted_on and round_.kind == Round.Kind.TARGETS:
             editions.enact_targets(actor, round_.year, with_targets(now.rules, now.answers, submitted_on))
-            now = Snapshot.of(round_)
+            now = Snapshot.of(round_)  # the approvals are signed under the new edition
         for unit in submitted_on:
             _sign(actor, now, unit, Step.APPROVE)
     return problems
@@ -100,6 +105,7 @@ def _has_changed(now: Snapshot, unit: str, seen: Version) -> bool:
 
 
 def _obstacle(now: Snapshot, unit: str, progress: Progress, *, is_stale: bool) -> str:
+    """Return why a form cannot be appraised or approved; nothing where it can."""
     title = spoken(now.rules.titles[unit])
     if is_stale:
         return _("{} vừa có thay đổi nên chưa được ghi nhận; xin xem lại rồi bấm lần nữa.").format(title)

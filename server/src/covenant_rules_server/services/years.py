@@ -1,4 +1,8 @@
-"""Open a year and its rounds, change its settings, and copy it to the next."""
+"""Open a year and its rounds, change its settings, and copy it to the next.
+
+A *movement* is a themed covenant with its own first and last day. A year's *links* take figures or units from
+*sources*, the records of other bloc-years. Its `office` holds the heading and the signers of its papers.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +70,7 @@ def remove_year(actor: Actor, year: Year) -> None:
             raise RefusedError(_("Năm này đã có số liệu nên không xóa được."))
         Event.objects.filter(year=year).update(year=None)
         actor.log(None, Event.Kind.SETTINGS, f"{_('Xóa năm này')}: {year.title} · {year.edition}")
-        year.rounds.exclude(part_of=None).delete()
+        year.rounds.exclude(part_of=None).delete()  # the months first, since they protect their year-end round
         for table in (Invitation, Token, Membership, Proposal, Sheet, Round):
             table.objects.filter(year=year).delete()
         year.delete()
@@ -95,18 +99,24 @@ def copy_to_next_year(actor: Actor, year: Year, warnings: list[cr.Diagnostic] | 
     with writing(year):
         if year.successors.exists():
             raise RefusedError(_("Năm sau của khối này đã được mở."))
-        kept = {name: getattr(year, name) for name in ("title", "peers", "rates_persons")}
-        successor = open_year(actor, Draft(rules, []), previous=year, office=_next_office(year, rules), **kept)
-        held = {Round.Kind.TARGETS, *year.rounds.values_list("kind", flat=True)}
-        from_folder = year.folder_digests is not None  # it began at its year-end, so it says nothing of other rounds
-        add_rounds(successor, rules, [kind for kind in possible_rounds(rules) if from_folder or kind in held])
-        for round_ in year.rounds.all():
-            dates = {name: _a_year_later(getattr(round_, name)) for name in ("opens", "due", "disputes_until")}
-            successor.rounds.filter(kind=round_.kind, period=round_.period).update(**dates)
+        settings = {name: getattr(year, name) for name in ("title", "peers", "rates_persons")}
+        successor = open_year(actor, Draft(rules, []), previous=year, office=_next_office(year, rules), **settings)
+        _copy_rounds(year, successor, rules)
         for membership in year.memberships.select_related("member"):
-            if not membership.unit or membership.unit in rules.titles:
+            if not membership.unit or membership.unit in rules.titles:  # not the role of a unit that has left
                 accounts.grant(actor, membership.member, successor, membership.role, membership.unit)
     return successor
+
+
+def _copy_rounds(year: Year, successor: Year, next_rules: Rules) -> None:
+    """Give *successor* the rounds of *year* with their dates a year later, and one for targets if it asks for any."""
+    wanted_kinds = {Round.Kind.TARGETS, *year.rounds.values_list("kind", flat=True)}
+    from_folder = year.folder_digests is not None  # it began at its year-end, so it says nothing of other rounds
+    kinds = [kind for kind in possible_rounds(next_rules) if from_folder or kind in wanted_kinds]
+    add_rounds(successor, next_rules, kinds)
+    for round_ in year.rounds.all():
+        dates = {name: _a_year_later(getattr(round_, name)) for name in ("opens", "due", "disputes_until")}
+        successor.rounds.filter(kind=round_.kind, period=round_.period).update(**dates)
 
 
 def _next_office(year: Year, next_rules: Rules) -> dict[str, Any]:
@@ -129,22 +139,27 @@ def _next_rules(year: Year, warnings: list[cr.Diagnostic] | None) -> Rules:
     now = Snapshot.of(year.final_round())
     rules = now.rules
     bloc, stage = results.current_bloc(now)
-    edition = str(int(year.edition) + 1) if year.edition.isdecimal() else None
-    parts = cr.next_year(bloc, edition=edition, warnings=warnings)
-    publication = results.latest_publication(year, Round.Kind.FINAL)
-    if publication is None:
+    next_edition = str(int(year.edition) + 1) if year.edition.isdecimal() else None
+    parts = cr.next_year(bloc, edition=next_edition, warnings=warnings)
+
+    if publication := results.latest_publication(year, Round.Kind.FINAL):
+        record = bytes(publication.record)
+    else:
         check_sources(rules)
-    record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
-    if rules.definition("links").get("units"):  # its units came from blocs that it is no longer linked to
+        record = cr.record(bloc, stage=stage)
+
+    # A province took its units from its blocs. Those links end, so the units are written into its registrations.
+    if rules.definition("links").get("units"):
         parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
-    # The library has dropped the links to movements that have ended.
+    # Next year may draw on this year, on itself, and on movements. The library has dropped those that have ended.
     records = {name: rules.sources[name] for name in _movements(rules)} | {LAST_YEAR: record.decode()}
     parts["links"] = _lasting_links(parts["links"] or {}, {*records, *rules.own_sources})
-    linked = parts["links"].get("sources", {})
-    return load_rules(parts, {name: text for name, text in records.items() if name in linked})
+    linked_sources = parts["links"].get("sources", {})
+    return load_rules(parts, {name: text for name, text in records.items() if name in linked_sources})
 
 
 def _movements(rules: Rules) -> set[str]:
+    """Return the names of the sources that are records of movements, but for those that supply units."""
     themed = {name for name, source in rules.bloc.sources.items() if source.covenant.themed}
     return themed.intersection(rules.sources).difference(rules.bloc.links.member_blocs)
 
@@ -163,4 +178,5 @@ def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:
 def _a_year_later(day: date | None) -> date | None:
     if day is None:
         return None
-    return date(day.year + 1, day.month, min(day.day, monthrange(day.year + 1, day.month)[1]))
+    _weekday, days_in_month = monthrange(day.year + 1, day.month)
+    return date(day.year + 1, day.month, min(day.day, days_in_month))  # 29 February becomes the 28th

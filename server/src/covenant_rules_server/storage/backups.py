@@ -81,25 +81,32 @@ def restore(source: Path, person: str = "") -> Path:
     check_backup(source)
     tables = list(apps.get_app_config(APP).get_models())
     with _scratch_folder(backup_folder()) as folder:
-        upgraded = Path(shutil.copyfile(source, Path(folder, "backup")))
-        with sqlite_files.connect(upgraded) as database:
-            executor = MigrationExecutor(database)
-            executor.migrate(executor.loader.graph.leaf_nodes(APP))
+        upgraded = _upgraded_copy(source, folder)
         with transaction.atomic():
-            emptied: list[type[models.Model]] = [*tables, Session]
-            emptied.sort(key=lambda table: table is not Year)  # a save locks its year first, too
+            # Sessions are emptied too, so everybody signs in again. `Year` comes first, as a save locks it first too.
+            emptied: list[type[models.Model]] = [Year, *(table for table in tables if table is not Year), Session]
             names = [connection.ops.quote_name(table._meta.db_table) for table in emptied]
             if connection.vendor == "postgresql":  # on SQLite the transaction itself keeps writers out
                 _execute([f"LOCK TABLE {', '.join(names)} IN EXCLUSIVE MODE"])
             replaced = back_up(new_backup_path("before-restore"))
-            before = _digests_of_years()
+            digests_before = _digests_of_years()
+
             _execute(f"DELETE FROM {name}" for name in names)  # noqa: S608  (the names of our own tables)
             with sqlite_files.connect(upgraded) as database:
                 _copy_rows(tables, database.alias, connection.alias)
             _execute(connection.ops.sequence_reset_sql(no_style(), tables))
-            Year.objects.update(cache_key=new_key())
-            _announce(before, person)
+            Year.objects.update(cache_key=new_key())  # the ids in cached keys may mean other acts now
+            _announce(digests_before, person)
     return replaced
+
+
+def _upgraded_copy(backup: Path, folder: Path) -> Path:
+    """Copy a backup into *folder*, and migrate the copy to this version."""
+    copy = Path(shutil.copyfile(backup, Path(folder, "backup")))
+    with sqlite_files.connect(copy) as database:
+        executor = MigrationExecutor(database)
+        executor.migrate(executor.loader.graph.leaf_nodes(APP))
+    return copy
 
 
 def applied_migrations(executor: MigrationExecutor) -> list[tuple[str, str]]:
@@ -146,18 +153,22 @@ def _announce(before: dict[int, str], person: str) -> None:
 
 
 def _dump_postgresql(target: Path) -> None:
-    """Copy the tables as they are, also before an upgrade, when they do not yet match the models."""
-    latest = applied_migrations(MigrationExecutor(connection))[-1:]
-    is_locked = connection.in_atomic_block
+    """Copy the PostgreSQL tables into the SQLite file *target*.
+
+    Before an upgrade they do not yet match the models, so *target* is migrated only as far as they are.
+    """
+    last_applied = applied_migrations(MigrationExecutor(connection))[-1:]
+    is_within_restore = connection.in_atomic_block  # which has locked the tables already
     with sqlite_files.connect(target) as database:
-        state = MigrationExecutor(database).migrate(latest)
+        state = MigrationExecutor(database).migrate(last_applied)
         with transaction.atomic(), transaction.atomic(database.alias):
-            if not is_locked:
+            if not is_within_restore:  # read all tables as of one moment
                 _execute(["SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"])
             _copy_rows(state.apps.get_models(), connection.alias, database.alias)
 
 
 def _copy_rows(tables: Iterable[type[models.Model]], source: str, target: str) -> None:
+    """Copy tables between two connections in batches. Rows with files go one by one, to save memory."""
     for table in tables:
         has_files = any(isinstance(field, models.BinaryField) for field in table._meta.fields)
         size = 1 if has_files else BATCH

@@ -38,7 +38,7 @@ def open_database() -> list[str]:
     if connection.vendor == "sqlite":
         with connection.cursor() as cursor:  # with a write-ahead log, the one file would not hold everything
             cursor.execute("PRAGMA journal_mode = DELETE")
-    else:
+    else:  # note that the data are in PostgreSQL, so that a start without that option can warn
         settings.POSTGRESQL_MARKER.write_text(str(settings.POSTGRESQL), encoding="utf-8")
     SessionStore.clear_expired()
     return notices

@@ -24,7 +24,8 @@ def is_sound(path: Path) -> bool:
                 return False
             return bool(database.execute("SELECT 1 FROM sqlite_master WHERE name = 'django_migrations'").fetchone())
     except sqlite3.DatabaseError as error:
-        if error.sqlite_errorcode & 0xFF in DAMAGE:
+        primary_code = error.sqlite_errorcode & 0xFF  # the higher bits of an extended code only add detail
+        if primary_code in DAMAGE:
             return False
         raise OSError(f"{path}: {error}") from error  # locked or unreadable, which a restore would not mend
 
