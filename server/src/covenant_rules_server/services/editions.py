@@ -153,7 +153,8 @@ def _entered_facts_to_keep(year: Year, old: Rules, new: Rules, renames: Renames)
     kept = {}
     for name, section in rename_units(entered_facts(year), new_id).items():
         new_section = _stated(new_written.get(name))
-        if new_section is None or new_section == _stated(old_written.get(name)):
+        is_written_anew = new_section is not None and new_section != _stated(old_written.get(name))
+        if not is_written_anew:
             kept[name] = section
     return kept
 

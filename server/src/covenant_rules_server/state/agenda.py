@@ -164,6 +164,7 @@ class _RoundAgenda:
         marks = awaited_marks(snapshot, unit)
         # A mid-year review counts for nothing, and many of its figures come only with the year's end.
         undetermined = round_.kind != Round.Kind.MIDYEAR and is_undetermined(snapshot, unit)
+        # Gaps are the empty rows that no juror is going to fill in.
         gaps = missing_keys(snapshot, unit) - marks.keys() if undetermined else set()
 
         is_locked = round_.year.locks and progress.status == Status.APPROVED

@@ -110,6 +110,7 @@ def effects(year: Year, new: Rules, renames: Renames) -> Effects:
 
 def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str]) -> Iterator[Move]:
     """Yield a revocation for each unit whose appraised or approved targets the new edition changes."""
+    # Only a changed covenant can renumber the targets.
     has_new_covenant = new.texts["covenant"] != snapshot.rules.texts["covenant"]
     new_keys = renames.between(snapshot.rules, new) if has_new_covenant else {}
     for unit in sorted(appraised):
@@ -136,7 +137,7 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
     round_ = snapshot.round
     round_rules = rules_of_round(new, round_.kind)
     answers, misfits = _carry_answers_over(snapshot, new, round_rules, renames)
-    if not round_.period:  # the year-end round holds the figures of periods
+    if not round_.period:  # those of a month are listed once, with the year-end round that stores its figures
         outcome.misfits.extend(misfits)
     bloc, stage = results.decided_bloc(round_, new, results.read_all(round_rules, answers.__getitem__))
     standings = cr.score(bloc, stage=stage, period=round_.period or None)

@@ -42,8 +42,9 @@ def missing_keys(snapshot: Snapshot, unit: str) -> set[str]:
     if snapshot.round.kind == Round.Kind.TARGETS:
         return missing_targets(snapshot.rules, snapshot.answers(unit))
     questions = questionnaire(snapshot, unit).by_key
-    missing = {row for key in _missing_figures(snapshot, unit) for row in _rows_giving(key)}
-    return {key for key in missing if key in questions and not questions[key].spare}
+    # A missing figure counts only if the form asks for it, in its own row or through a list of tasks.
+    possible_rows = {row for key in _missing_figures(snapshot, unit) for row in _rows_giving(key)}
+    return {key for key in possible_rows if key in questions and not questions[key].spare}
 
 
 def missing_periods(snapshot: Snapshot, unit: str) -> set[str]:
@@ -106,7 +107,7 @@ def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
     )
     if snapshot.round.kind == Round.Kind.MIDYEAR or not decides_by_figures:
         return set()
-    if not results.scorecard(snapshot, unit).is_classified:
+    if not results.scorecard(snapshot, unit).is_classified:  # no rank, class or award waits for it
         return set()
     form = questionnaire(snapshot, unit)
     group = results.group_of(snapshot, unit)

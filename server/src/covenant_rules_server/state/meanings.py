@@ -83,7 +83,11 @@ def _are_alike(old_place: tuple[str, ...], new_place: tuple[str, ...]) -> bool:
 
 @cached(MAX_YEARS)
 def subjects(rules: Rules) -> dict[str, cr.Text]:
-    """Return the title of everything that a figure can be about, by its key without a period."""
+    """Return the title of every row that a form can have, by its key without a period.
+
+    A measure has a row for its value and one for its rejection (`invalid:`). A content or criterion has rows for
+    stated, agreed and self-given points and for an exemption. Slots, waivers of lines and targets have theirs too.
+    """
     covenant = rules.bloc.covenant
     titles = {"not_applicable:": cr.Text(vi="Kỳ không đánh giá", en="Period not assessed")}
     titles |= {task_key(name, None): task_list.title for name, task_list in covenant.tasks.items()}
@@ -125,7 +129,7 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
             )
         else:
             by_key[subject] = Meaning(title, place=outline.criterion_places.get(key.name, ()))
-    # A target of the covenant is a level of its indicator, which may be replaced under the same criterion.
+    # A criterion may keep its title and get another indicator. So a target is named after the figure that it is for.
     for target in _shared_targets(rules):
         title = TARGET_OF.filled(target.unit_hint)
         by_key[target.key] = evolve(by_key[target.key], title=title, counted_in=_counted_in(target.quantity, title))

@@ -49,7 +49,7 @@ class Question:
 
     @property
     def cell(self) -> str:
-        """Which part of the row of a slot it asks for; nothing for any other question."""
+        """The part of a slot's row that it asks for, such as `title` for `slot:2.1:title`; else nothing."""
         key = Key.parse(self.key)
         return key.part if key.mark == Mark.SLOT else ""
 

@@ -3,7 +3,7 @@
 The library gives the form as pages of rows: one page for each content, and a last one for special cases. Here each
 row becomes a `Question`. A row is named by its key, such as `late@t3` or `points:1.2`; that of a heading begins
 with `#`. A *spare* row is shown only once it has an answer. A *juror* is a unit that gives a *mark* on another's
-form. A *linked* figure comes from another bloc-year, so nobody is asked for it.
+form. A *linked* figure is taken from other results, such as last year's, so nobody is asked for it.
 """
 
 from __future__ import annotations
@@ -160,7 +160,7 @@ def _special_sections(questions: Iterable[Question]) -> tuple[list[Section], lis
 
 
 def _told_apart(questions: list[Question]) -> list[Question]:
-    """Return the rows of a content; those that share a title but not a rule are named by their rules, too."""
+    """Return the rows of a content. Those that share a title but are scored differently get their rule in the title."""
     rules_by_title = defaultdict(set)
     for question in questions:
         if question.is_asked and not question.spare:
@@ -248,7 +248,7 @@ def _source(row: Any, covenant: cr.Covenant) -> str:
 
 
 def _is_marked_in_points(row: Any, covenant: cr.Covenant) -> bool:
-    """Say whether a row is about points that people give. Their `target` is only the most that they may give."""
+    """Say whether all measures of a row are points that people give. Its `target` is then only the most to give."""
     if not row.target:
         return False
     if row.kind == "measure":

@@ -158,7 +158,10 @@ def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
 def _rows(
     rules: Rules, unit: str, stage: str, key: str, answer: Answer, warnings: list[cr.Diagnostic]
 ) -> list[dict[str, str]]:
-    """Return the rows of a figure. A list of tasks gives its sums, and adds what is odd in it to *warnings*."""
+    """Return the library's rows for one answer: one for a figure, and one for each sum of a list of tasks.
+
+    The library adds the tasks up. Its warnings about single tasks are appended to *warnings*.
+    """
     if not tasks.is_task_list(key):
         return [{"unit": unit, "measure": key, "value": answer.value, "note": answer.note}]
     try:

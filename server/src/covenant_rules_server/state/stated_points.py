@@ -26,15 +26,15 @@ class Overruled:
 
 def without_impossible_points(rules: Rules, bloc: cr.Bloc) -> tuple[cr.Bloc, list[Overruled]]:
     """Return a bloc without the stated points that its reports together contradict, and those points."""
-    # Only a stage in which such a dependent unit has stated points needs to be read again.
+    # Only a stage in which a unit that depends on others has stated points needs to be read again.
     stages = dict.fromkeys(
         report.stage for report in bloc.reports if report.stated and rules.depends_on_others(report.unit)
     )
     overruled: list[Overruled] = []
     replaced: dict[tuple[str, str], cr.Report | None] = {}  # by unit and stage; None if nothing is left of a report
     for stage in stages:
-        reports, impossible = _read_together(evolve(bloc, reports=bloc.at(stage).values()))
-        replaced |= {(points.unit, stage): reports.get(points.unit) for points in impossible}
+        remaining_reports, impossible = _read_together(evolve(bloc, reports=bloc.at(stage).values()))
+        replaced |= {(points.unit, stage): remaining_reports.get(points.unit) for points in impossible}
         overruled += impossible
     if not replaced:
         return bloc, []
@@ -45,7 +45,7 @@ def without_impossible_points(rules: Rules, bloc: cr.Bloc) -> tuple[cr.Bloc, lis
 def _read_together(bloc: cr.Bloc) -> tuple[dict[str, cr.Report], list[Overruled]]:
     """Read the reports of one stage together, and drop the stated points that the library calls impossible.
 
-    Return the remaining reports by unit, and what was dropped. The line of an error is the number of its row.
+    Return the remaining reports by unit, and what was dropped.
     """
     overruled: list[Overruled] = []
     rows = list(cr.read_entries(bloc).figures)
@@ -53,6 +53,7 @@ def _read_together(bloc: cr.Bloc) -> tuple[dict[str, cr.Report], list[Overruled]
         try:
             return {report.unit: report for report in cr.with_frame(bloc, rows).reports}, overruled
         except cr.CovenantError as error:
+            # The line of an error is the number of its row, counted from 1.
             reasons = {
                 problem.span.line: problem
                 for problem in error.diagnostics

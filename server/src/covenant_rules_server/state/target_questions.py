@@ -157,7 +157,8 @@ def _heading_and_target_cell(
 
     title = filling.title or criterion.title
     if description := _description_in(filling, rules, unit):
-        # Without a slot's rule all units report under one measure, whose title says nothing of this target.
+        # The `unit_hint` should name what is counted. Usually the measure's title does. But in a slot without a rule
+        # all units report under one measure with a general title, so the name that the unit typed is taken.
         if targets.typed_measure(filling) and description.figure.vi != title.vi:
             cell = evolve(cell, quantity=description.quantity, unit_hint=title.vi)
         else:
