@@ -76,11 +76,13 @@ def _text(value: object) -> str:
     if value is None or isinstance(value, str):
         return value or ""
     text = f"{value:f}" if isinstance(value, Decimal) else plain_text(value)
+    # A date or a huge number, say, has no such text, so the table is left to the ordinary reader.
     if text is None:
         raise IrregularError
     whole, _, decimals = text.partition(".")
     if not isinstance(value, Decimal) and len(decimals) != DIGITS_PER_GROUP:
         return text
+    # A database pads a `Decimal` with zeros, which are dropped. If three decimals remain, a fourth is added.
     decimals = decimals.rstrip("0")
     if len(decimals) == DIGITS_PER_GROUP:
         decimals += "0"

@@ -88,8 +88,12 @@ class FigureBundler:
         self._notes = MemoizedFunction(_plain_note)
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, _line: int) -> None:
-        """Add the figures and notes in neighbouring *rows* to *unit*."""
+        """Add the figures and notes in neighbouring *rows* to *unit*.
+
+        Any cell that needs a closer look raises `NotPlainError`.
+        """
         try:
+            # For speed, each step maps over a slice of a whole column. Columns are numbered from 1, hence `- 1`.
             keys = list(map(self._keys.__getitem__, columns[self._measure_column - 1][rows]))
         except KeyError as error:  # a title, a special row or a typo instead of a key
             raise NotPlainError from error
@@ -156,26 +160,36 @@ class TaskBundler:
         self._numbers = itemgetter(*(roles[name] - 1 for name in TASK_NUMBERS))
         self._note_column = roles.get(NOTE)
         self._notes = MemoizedFunction(_plain_note)
+        # The same few texts fill most rows, so each distinct one is parsed only once.
         self._names = MemoizedFunction(_task_name)
         self._coefficients = MemoizedFunction(partial(_whole_number, COEFFICIENT, WEIGHT_SCALE))
         self._counts = MemoizedFunction(partial(_whole_number, COUNT, 1))
+        # A list may be spelt in several ways, which all lead to one entry under its id and period.
         self._lists_as_written = MemoizedFunction(self._list)
         self._lists: dict[tuple[str, str], _List] = {}
+        # What was computed for a list serves it in all periods, and a figure serves all sums of its quantity.
         self._weights: dict[str, MemoizedFunction[tuple[str, ...], int]] = {}
         self._figures: dict[tuple[Quantity, int], MemoizedFunction[int, Fraction]] = {}
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, line: int) -> None:
-        """Add the tasks in neighbouring *rows* of one list to the sums of *unit*; the first stands on *line*."""
+        """Add the tasks in neighbouring *rows* of one list to the sums of *unit*; the first stands on *line*.
+
+        For speed, each step maps over a slice of a whole column, and the lookups parse each distinct text only once.
+        """
+        # All these rows name the same list and period, so the first speaks for them.
         list_and_period = tuple([columns[column - 1][rows.start] for column in self.run_columns])
         task_list = self._lists_as_written[list_and_period]
+        # Turn the five numbers of each task into the one integer that it adds to the list's sums.
         number_columns = map(itemgetter(rows), self._numbers(columns))
         numbers_by_task = zip(*number_columns, strict=True)
         weights = list(map(task_list.weights.__getitem__, numbers_by_task))
+        # Keep a hash of each task, by which `finish` notices one that stands twice.
         names = map(self._names.__getitem__, columns[self.column - 1][rows])
         unit.tasks.extend(map(hash, zip(repeat(task_list), names, weights)))
         if self._note_column is not None:
             # The notes are not kept. Looking one up raises if it is not plain.
             set(map(self._notes.__getitem__, columns[self._note_column - 1][rows]))
+        # Diagnostics about a sum point at the first task of its list.
         if task_list not in unit.sums:
             unit.first_lines.append(line)
         unit.sums[task_list] = sum(weights, unit.sums.get(task_list, 0))
@@ -184,6 +198,7 @@ class TaskBundler:
         """Unpack the sums of *unit* into its values, and return a function that yields where they stand."""
         if len(set(unit.tasks)) < len(unit.tasks):  # equal hashes: a task may stand twice
             raise NotPlainError
+        # One integer holds the five sums of a list. Take the lowest one, and shift the next into its place.
         lowest_sum_mask = 2**SUM_BITS - 1
         for task_list, packed_sums in unit.sums.items():
             remaining = packed_sums
@@ -208,6 +223,7 @@ class TaskBundler:
         """Return the list *name* in a *period*, sharing what other lists and periods have parsed already."""
         keys = [id_at_period(f"{name}.{part}", period or None) for part in SUMS]
         measures = self._vocabulary.measures
+        # The covenant does not ask for these sums, as when the period is left out; the ordinary reader says so.
         if not all(key in measures for key in keys):
             raise NotPlainError
         # The sums are whole numbers: coefficients are scaled by the first factor, and `task_counts` by the others.
@@ -225,6 +241,7 @@ class TaskBundler:
         coefficient_text, *count_texts = numbers
         counts = task_counts(*map(self._counts.__getitem__, count_texts), rules=rules)
         coefficient = self._coefficients[coefficient_text]
+        # Each sum must still fit its bits after all rows of the file are added up.
         may_overflow_into_next_sum = coefficient * max(counts) >> (SUM_BITS - _MAX_ROWS_BITS)
         if may_overflow_into_next_sum:
             raise NotPlainError

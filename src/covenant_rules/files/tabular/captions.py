@@ -40,17 +40,19 @@ def read_caption(
     stem = PurePath(grid.file).stem.replace("_", " ")
     # Of `Kỳ báo cáo: Quý I` (period: first quarter) this is `Quý I`.
     without_labels = [line.rpartition(":")[2].strip() for line in lines]
+    # A period counts only if all places that name one agree.
     periods = set(filter(None, map(vocabulary.period, [*without_labels, sheet, stem])))
     # The line nearest to the table decides.
     units_of_measure = (money_unit(line) or stated_unit(line) for line in reversed(lines))
     stated_names = _stated_names(lines)
     stage = usual_stage(sheet) or ""
     if stage and vocabulary.unit(sheet) and not undone("stage-is-no-unit"):
-        # The worksheet's name is both a commune, Thống Nhất, and a stage, `Thống nhất` (agreed). It means only one.
+        # The worksheet's name is both a commune, Thống Nhất, and a stage, `Thống nhất` (agreed). It means only one,
+        # though old records took it for both.
         if is_capitalised(sheet) and has_one_unit:
-            stage = ""
+            stage = ""  # it is spelt as a name, and the table needs one: it is the commune
         elif stated_names:
-            sheet = ""
+            sheet = ""  # a line above the table says whose it is: it is the stage
     return Figures(
         unit=_unit(stated_names, lines, sheet, stem, vocabulary),
         is_unit_stated=bool(stated_names),
@@ -100,6 +102,7 @@ def _unit(
         return stem if sheet_names_no_unit else sheet
     if stated_names and not any(map(vocabulary.unit, stated_names)):
         return stated_names[0]  # it is not registered, and is refused later under this name
+    # Without a labelled name, any line of the titles may be a unit's. The worksheet and the file must not differ.
     candidates = [*(stated_names or lines), sheet, stem]
     units = set(filter(None, map(vocabulary.unit, candidates)))
     return units.pop() if len(units) == 1 else ""

@@ -87,12 +87,16 @@ def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
     text = texts[chosen]
     warnings = list(_lost_letters(text, shown))
 
+    # Look for a letter that may have been misread. Text in an old Vietnamese font is wrong in either code page.
     uncertain_letter = _OLD_FONT.search(text, 0, _SAMPLE)
+    # Otherwise the choice is in doubt, unless both give the same text or only the Vietnamese one is free of
+    # misspellings. A page that could not decode the file counts as misspelt.
     is_surely_vietnamese = misspellings.get(VIETNAMESE) == 0 and misspellings.get(WESTERN, 1) > 0
     if not (
         uncertain_letter or is_surely_vietnamese or texts.get(VIETNAMESE) == texts.get(WESTERN)
     ):
         uncertain_letter = re.search(_DIFFERS_BY_CODE_PAGE, text)
+    # A warning of lost letters already sends the reader to check the file.
     if uncertain_letter and not warnings:
         span, word = _word_at(text, uncertain_letter.start(), shown)
         warnings.append(diagnostic(UNCERTAIN_CODE_PAGE, span, code_page=chosen, word=word))
@@ -111,9 +115,10 @@ def _lost_letters(text: str, shown: str) -> Iterator[Diagnostic]:
 
 
 def _stands_for_letter(text: str, position: int) -> bool:
-    """Say whether the question mark at *position* replaces a letter, and ends no question and begins no query.
+    """Say whether the question mark at *position* stands for a letter that was lost in saving.
 
-    It does inside a word, as in `k?t`, and after consonants alone, as in `s?`.
+    It does inside a word, as in `k?t`, and after consonants alone, as in `s?`. It does not in a web address, or at
+    the end of a real question.
     """
     if _LINK.match(text, position):
         return False

@@ -83,6 +83,7 @@ class CsvBlocks(Sequence[str]):
         data = self._data
         end = data.find(b"\n", start + BLOCK_BYTES) + 1 or len(data)
         quotes = data.count(b'"', start, end)
+        # After an odd number of quotes a cell is still open, so the block takes further lines until that is closed.
         while quotes % 2 and end < len(data):
             previous = end
             end = data.find(b"\n", previous) + 1 or len(data)
@@ -96,6 +97,7 @@ class CsvBlocks(Sequence[str]):
             text = data.replace(b"\r\n", b"\n").decode()
         except UnicodeDecodeError as error:
             raise IrregularError from error
+        # A lone carriage return ends a line too, but the lines were counted by line feeds.
         if "\r" in text:
             raise IrregularError
         return text.removesuffix("\n")
@@ -153,6 +155,7 @@ class CsvBlocks(Sequence[str]):
         if f"{delimiter} " in joined:
             return None
         cells = joined.split(delimiter)
+        # `a,1\nb,2` is now `[a, 1, \n, b, 2]`, so each column is every third cell.
         step = width + 1
         if len(cells) != rows * step - 1 or cells[width::step].count("\n") != rows - 1:
             return None
@@ -170,6 +173,7 @@ class CsvBlocks(Sequence[str]):
                 reader = self._parsed(lines_from_here, number)
             next_number = number + 1
             _, row = next(reader)
+            # The ordinary reader words the error for a row that is too wide. Like it, leave out blank rows.
             if len(row) > MAX_COLUMNS:
                 raise IrregularError
             if "".join(row).strip():

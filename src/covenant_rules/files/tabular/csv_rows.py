@@ -31,6 +31,7 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
     """
     grid = table.grid
     layout = table.layout
+    # A row must reach the last column that is not optional, and have nothing beyond the last label.
     width = max(layout.header.labels)
     optional_columns = {layout.roles.get(role) for role in (STAGE, NOTE, BLOC)}
     shortest = max(column for column in range(width + 1) if column not in optional_columns)
@@ -48,6 +49,7 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
                 diagnostic(WRONG_ROW_LENGTH, grid.span(row, 1), found=length, wanted=width)
             )
             continue
+        # Digits in a note or stage right after a whole number may be its decimals: `95,5`.
         code = None
         for column in text_columns_after_figures:
             if column <= length and values[column - 1] and _looks_parted(table, row, column):
@@ -72,12 +74,14 @@ def _looks_parted(table: Table, row: int, column: int) -> bool:
 
 def _may_be_parted(table: Table, row: int, vocabulary: Vocabulary) -> bool:
     """Say whether some figure of the row could go on in the next cell, as decimals or thousands."""
+    # Old records kept such a row, with only a warning.
     if undone("comma-may-part-a-number"):
         return False
     layout = table.layout
     for column, figures in layout.figures.items():
         if not _looks_parted(table, row, column + 1):
             continue
+        # The measure is named by the column's header, or else by the row.
         key = figures.measure or vocabulary.measure(table.grid.text(row, layout.roles[MEASURE]))
         measure = vocabulary.covenant.measures.get((key or "").partition("@")[0])
         if measure is None or measure.quantity.decimals != 0:  # `95,5` may be 95.5

@@ -26,6 +26,7 @@ def shows_month_first(tables: Iterable[Table]) -> bool:
     """Say whether some date has the month first and none the day. Names and notes prove nothing."""
     is_month_first = False
     for table in tables:
+        # A skipped column shows the file's habit as well as one that is read.
         for column in (*table.layout.figures, *table.layout.skipped):
             values = (table.grid.value(row, column) for row in table.rows)
             texts = {value for value in values if isinstance(value, str)}

@@ -59,7 +59,7 @@ def _is_summary(
     if grid.is_excerpt or len(grid.values) > MAX_COMPARED_ROWS:
         return True  # The table is too large to compare, so the label is taken at its word.
     if not unit_rows:
-        return False
+        return False  # There is nothing that it could sum up.
     serial = layout.roles.get(ROW_NUMBER)
     if serial and grid.text(unit_rows[0], serial) and not grid.text(label_rows[0], serial):
         return True  # The units are numbered, and this row is not.
@@ -69,6 +69,7 @@ def _is_summary(
         return not layout.header.uses_ids
     if any(len(texts) > 1 for texts in label_figures.values()):
         return True  # A unit gives each figure once, but each group has its subtotal.
+    # Compare each of its figures with those of the units. A summary usually stands above or below them all.
     unit_figures = _figures_by_subject(grid, layout, unit_rows)
     comparisons = []
     for subject, (text,) in label_figures.items():
@@ -105,6 +106,7 @@ def with_columns_of_units(
     units = {column: figures for column, figures in layout.figures.items() if figures.unit}
     added = {}
     for column in layout.skipped:
+        # Only a column that is headed like `Tổng hợp`, and is not empty, may be a unit that was taken for a total.
         candidate = new_unit(column, layout.header, vocabulary, Label.DOUBTFUL)
         if candidate is None or not any(grid.text(row, column) for row in rows):
             continue
@@ -114,6 +116,7 @@ def with_columns_of_units(
             for peer, figures in units.items()
             if evolve(figures, unit=candidate.unit) == candidate
         ]
+        # With nothing to compare it with, it stays skipped.
         if not peers:
             continue
         comparisons = []
@@ -121,6 +124,7 @@ def with_columns_of_units(
             others = [grid.text(row, peer) for peer in peers]
             is_rate = _is_rate(grid.text(row, layout.roles[MEASURE]), vocabulary)
             comparisons.append(Comparison(grid.text(row, column), others, is_rate))
+        # It is a unit unless its figures are the sums or means of its peers, as in a first or last column of totals.
         is_between_peers = peers[0] < column < peers[-1]
         if not summarises(candidate.unit, comparisons, is_outermost=not is_between_peers):
             added[column] = candidate

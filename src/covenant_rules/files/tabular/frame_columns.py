@@ -93,6 +93,7 @@ def check_single_floats(column: Any, name: str, start: Span) -> Iterator[Diagnos
     size = compute.abs(floats)
     # The significant digits: without leading zeros, the point and the exponent.
     digits = compute.replace_substring_regex(size.cast("string"), r"^[0.]+|\.|e.*", "")
+    # A number with decimals is in doubt beyond seven digits. A whole number is exact below 2**24.
     is_long = compute.and_(
         compute.greater(compute.utf8_length(digits), _SURE_DIGITS),
         compute.not_equal(size, compute.floor(size)),

@@ -65,11 +65,13 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
             return read_arrow(arrow_table(frame, shown), shown)
         if not holds_rows(frame):
             raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
+    # One row beyond the limit is enough to refuse a source, which may be endless.
     rows = [*islice(named_rows(frame, shown), MAX_ROWS + 1)]
     for row in rows:
         if not isinstance(row, dict | Mapping):
             raise TypeError(NAMELESS_ROW.format(shown=shown, kind=type(row).__name__))
     keys, values = _aligned(rows, shown)
+    # The keys become the header, row 0. They may be numbers or other objects, which are turned into text.
     are_keys_text = {str}.issuperset(map(type, keys))
     header = keys if are_keys_text else tuple(map(key_text, keys))
     numbered = dict(enumerate([header, *map(_plain_row, values)])) if keys else {}
@@ -161,6 +163,7 @@ def to_python_scalar(value: Any) -> Any:
     """
     if type(value) in (str, int, float):
         return value
+    # Text gets here only as a subclass, such as numpy's, and becomes an ordinary `str`.
     if isinstance(value, str) or is_huge_decimal(value):
         return key_text(value)
     if type(value).__name__ in ("NAType", "NaTType"):

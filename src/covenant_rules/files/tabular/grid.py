@@ -210,6 +210,7 @@ class Grid:
         for top, left, bottom, right in self.merged:
             rows = range(top, min(bottom, last_row) + 1)
             columns = range(left, min(right, self.width) + 1)
+            # A small file can merge a huge area, so the cells are counted before they are listed.
             count += len(rows) * max(1, len(columns))
             if count > MAX_MERGED_CELLS:
                 raise ReportError(diagnostic(TOO_MANY_CELLS, self.span(top, left)))
@@ -234,6 +235,7 @@ class Grid:
         if self.keys and row < 1:
             # Mappings have no header, so a key is shown in the first row that has a value for it.
             row = self._first_rows.get(column, 1)
+        # The header of a frame is row 0, but locations count from 1.
         row = max(row, 1)
         if self.lines:
             return self._span_in_line(row, column)

@@ -74,6 +74,7 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
     """Return the header that `rows[index]` is part of; None where no column under it holds names."""
     row = rows[index]
     texts = {column: cell_text(value) for column, value in enumerate(grid.values[row], 1)}
+    # The rows below show what each column holds. A second row of the header would mislead, and is left out.
     sample = rows[index + 1 : index + 1 + SAMPLE_ROWS]
     if len(sample) > 1 and _may_be_subheader(grid, sample[0], texts):
         sample = sample[1:]
@@ -85,6 +86,7 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
     unit_names: frozenset[str] = frozenset()
     if UNIT not in names:  # the units may stand side by side in the header
         unit_names = names_of_units(labels.values(), vocabulary, usual_stage)
+    # The exact header `unit` marks a program's table.
     uses_ids = UNIT in texts.values()
     return Header(tuple(header_rows), labels, names, uses_ids, unit_names)
 
@@ -110,7 +112,10 @@ def _header_rows(
 
 
 def _may_be_subheader(grid: Grid, row: int, above: Mapping[int, str]) -> bool:
-    """Say whether a row may be a second row of the header: it has no figure, and begins right of the units' column."""
+    """Say whether a row may be the second row of a header, such as `Kế hoạch | Thực hiện` under `Quý I`.
+
+    Such a row has no figure, and leaves the column of the units blank.
+    """
     start = min(grid.filled_columns(row), default=0)
     lacks_unit = any(column_role(above.get(column, "")) == UNIT for column in range(1, start))
     return lacks_unit and not any(map(is_figure, grid.values[row]))
@@ -132,6 +137,7 @@ def _name_columns(
     if {UNIT, MEASURE} <= set(texts.values()) <= {*LONG_TABLE_COLUMNS, *OPTIONAL_COLUMNS}:
         # A shortcut for `unit,measure,value`, which needs no index of the measures' titles.
         return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}
+    # What each other label announces, or None. A column that is headed by a measure holds figures, and no names.
     roles = {
         column: column_role(text)
         for column, text in texts.items()
@@ -141,12 +147,14 @@ def _name_columns(
     def labelled(*wanted: str | None) -> list[int]:
         return [column for role in wanted for column in roles if roles[column] == role]
 
+    # In an office's table, names may also stand under a label that does not announce them.
     unlabelled = []
     if UNIT not in exact:
         sample = [row for row in sample if not _lists_names(grid, row, vocabulary)]
         candidates = labelled(ASIDE, TASK, None)
         unlabelled = _may_hold_names(grid, candidates, texts, sample, vocabulary)
 
+    # The units are in the column with the most registered names.
     unit_columns = labelled(PERSON, UNIT)
     unit = exact.get(UNIT) or _best_column(
         grid, [*unit_columns, *unlabelled], sample, vocabulary.units
@@ -157,16 +165,19 @@ def _name_columns(
     if task is None and labelled(*TASK_NUMBERS) and vocabulary.covenant.tasks:
         task = next(iter(labelled(TASK, MEASURE)), None)
 
+    # The measures are in the column with the most known titles. A list of tasks has none.
     measure = None
     unit_of_measure = None
     if not task:
         candidates = [column for column in [*labelled(MEASURE), *unlabelled] if column != unit]
         measure = exact.get(MEASURE) or _best_column(grid, candidates, sample, vocabulary.keys)
         if measure is None:
+            # A title may be split over two columns, as `Diện tích` (area) and `ha`.
             pairs = product(candidates, labelled(UNIT_OF_MEASURE, UNIT))
             measure, unit_of_measure = _measures_with_units(grid, pairs, sample, vocabulary)
 
     if unit is None:  # no column holds a registered unit, so the label decides
+        # But a `Đơn vị` whose cells are units of measure, such as `%` or `ha`, names nobody.
         candidates = [
             column
             for column in unit_columns
@@ -285,10 +296,11 @@ def _continues_header(
     columns = grid.filled_columns(row)
     if not columns or columns[0] <= max(names.values()):
         return False  # a name or a serial number begins a report
-    # Without merged cells, a second row shows by a gap above it, or holds units of measure.
+    # A blank above one of its cells is the rest of a group such as `Quý I`. But a whole number is a figure.
     is_under_group = any(not grid.text(top, column) for column in columns)
     if is_under_group:
         return not any(grid.text(row, column).isdecimal() for column in columns)
+    # Otherwise it continues the header only if it gives the units of measure, as `(%)` or `ha`.
     return any(
         is_unit_of_measure(grid.text(row, column).strip("()"))
         or vocabulary.name_with_unit(grid.text(top, column), grid.text(row, column))

@@ -140,6 +140,7 @@ def names_other_figures(label: str, edition: str) -> bool:
     """
     bare = _bare(label.partition("(")[0])
     years = re.findall(r"20\d\d", edition)
+    # An edition may span years, as `2025-2026` does. If it names none, no year can be told to be another.
     if dated := _OF_YEAR.fullmatch(bare):
         return bool(years) and not min(years) <= dated[1] <= max(years)
     return _NOT_RESULTS.fullmatch(bare) is not None

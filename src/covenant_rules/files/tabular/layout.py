@@ -108,11 +108,12 @@ class Layout:
 
 def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     """Return the meaning of the columns under *header*."""
+    # First take the columns whose labels are known as they stand.
     roles, column_by_figures, repeated, others = _known_columns(header, vocabulary)
     known = {column: figures for figures, column in column_by_figures.items()}
 
-    # Results under a rarer wording count if only one column has that meaning. If several have,
-    # they are skipped beside other figures, and refused as repeated where there are no others.
+    # Then those that word their results otherwise, such as `Ước thực hiện` (estimated result). If two mean the same,
+    # both are skipped; but where the table has no other figures, they are refused as repeated.
     worded = _worded_results(others, column_by_figures, header, vocabulary)
     for figures, columns in worded.items():
         if len(columns) == 1 or not column_by_figures:
@@ -121,8 +122,10 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
             repeated |= dict.fromkeys(later, first)
             others = [column for column in others if column not in columns]
 
+    # Of the rest, a column that may be a new unit or a misspelt measure is still read, and all others are skipped.
     unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
     skipped = [column for column in others if column not in unmatched]
+    # A program's column with an unknown id is an error.
     unknown = [column for column in skipped if is_unknown_id(header.labels[column][-1], header)]
     names_new_units = bool(unmatched) and UNIT not in roles and not vocabulary.unit_titles
     return Layout(
@@ -154,6 +157,7 @@ def _known_columns(header: Header, vocabulary: Vocabulary) -> _KnownColumns:
     for column, labels in header.labels.items():
         if column in header.names.values():
             continue
+        # A program's header such as `note` or `stage` never means a measure.
         is_reserved = labels[-1] in _RESERVED
         # A list of tasks has counts, which are roles, and no figures.
         figures = None if is_reserved or TASK in roles else _figures(labels, header, vocabulary)
@@ -173,13 +177,18 @@ def _known_columns(header: Header, vocabulary: Vocabulary) -> _KnownColumns:
 
 
 def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> Layout:
-    """Return *layout* without the units that prove to be mere labels, once the *caption* says whose table it is."""
+    """Return *layout*, corrected now that the *caption* above the table may say whose figures these are.
+
+    A column's label that was read as the name of a unit may then prove to be an ordinary label.
+    """
     header = layout.header
-    if UNIT in header.names:
+    if UNIT in header.names:  # the rows name the units, so no label was read as one
         return layout
     # `Thống nhất` (agreed) was read as the commune Thống Nhất, but heads a stage.
     if stages := stages_named_like_units(header.labels.values(), vocabulary, caption.unit):
         return layout_of(evolve(header, stages=stages), vocabulary)
+    # A registered unit is no mere label, and only a line such as `Đơn vị: …` can overrule a header. Old records
+    # always kept the label as a unit.
     if vocabulary.unit_titles or not caption.is_unit_stated or undone("only-column-is-no-unit"):
         return layout
     # No units are registered, so an unknown label such as `Kết quả rà soát` (result of the review) was read as one.
@@ -188,6 +197,7 @@ def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> L
     if len(names) > 1 or any(map(is_written_as_name, names)):
         return layout
     without_units = {}
+    # The label may still state a unit of money, as `Kết quả rà soát (tỷ đồng)` does.
     for column, figures in layout.figures.items():
         unit_of_measure = figures.unit_of_measure or money_unit(figures.unit)
         without_units[column] = evolve(figures, unit="", unit_of_measure=unit_of_measure)
@@ -210,6 +220,7 @@ def _worded_results(
         taken.add(("", ""))
     for column in others:
         reworded = plain_labels(header.labels[column], vocabulary)
+        # Nothing was reworded, so the column is as unknown as before.
         if reworded == header.labels[column]:
             continue
         figures = _figures(reworded, header, vocabulary)
@@ -234,16 +245,19 @@ def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> st
 
 
 def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> Figures | None:
-    """Return what the labels of a column say, read upwards; None unless it holds known figures.
+    """Return whose figures a column holds, and of what, by its *labels*; None if they are no known figures.
 
-    One label may be the column's *name*: a measure or a unit. An unknown label above the name is the title of a
-    group. Below the name it makes the column something else, such as a plan or last year's figure.
+    For `("Ngân sách (tỷ đồng)", "Thu", "Quý I")` these are the figures of the measure `Thu` (revenue) in the first
+    quarter, in billions. The labels are read from the bottom up. One of them may name a measure or a unit, and
+    `is_named` says that it was found. An unknown label above it only titles a group of columns. An unknown label
+    below it makes the column something else, such as a plan or last year's figure.
     """
     figures = Figures()
     rows_name_measures = MEASURE in header.names
     is_named = False
     for depth in reversed(range(len(labels))):
         label = labels[depth]
+        # The lowest label that is a measure's title, alone or with the one above it, names the column.
         if not rows_name_measures and not is_named:
             joined = _joined_with_label_above(labels, depth, vocabulary)
             if measure := vocabulary.measure(joined) or vocabulary.measure(label):
@@ -259,6 +273,7 @@ def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) ->
         elif qualified := _qualified(figures, label, header, vocabulary):  # such as `Quý I`
             figures = qualified
         elif not is_named or _heads_other_figures(label, labels[depth + 1], vocabulary):
+            # An unknown label below the name, or `Kế hoạch` (plan) above it: these are no results.
             return None
         elif not figures.unit_of_measure:  # a group may state one: `Ngân sách (tỷ đồng)`
             figures = evolve(figures, unit_of_measure=money_unit(label))
@@ -320,6 +335,7 @@ def _unmatched_figures(
     columns: Collection[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
 ) -> dict[int, Figures]:
     """Return the unknown *columns* that must not be skipped, since they may be a new unit or a misspelt name."""
+    # A label can be a mistyped name only where the header, and not each row, names the measures or the units.
     if not columns or TASK in header.names or {UNIT, MEASURE} <= header.names.keys():
         return {}  # nothing is unknown, or each row names its task, or its unit and measure
     if UNIT in header.names:
@@ -328,8 +344,10 @@ def _unmatched_figures(
     units_present = {figures.unit for figures in known}
     has_column_without_unit = "" in units_present  # such as `Thực hiện`, in one unit's table
     has_all_units = vocabulary.unit_titles and units_present >= vocabulary.unit_titles.keys()
+    # In either case no unit is lacking that an unknown label could stand for.
     if has_column_without_unit or has_all_units:
         return {}
+    # The columns left of the measures' names describe the rows, and are no units.
     units = {column: new_unit(column, header, vocabulary) for column in columns}
     return {
         column: unit for column, unit in units.items() if unit and column > header.names[MEASURE]

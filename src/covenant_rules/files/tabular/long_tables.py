@@ -95,9 +95,14 @@ class LongTable:
         self._seen_stages: set[object] = set()
 
     def cells(self, problems: list[Diagnostic]) -> Iterator[Cell]:
-        """Return bundles and single cells in the order of the file; no problem is added before they are taken."""
+        """Read the whole file, and return its cells in the order of its rows.
+
+        The rows of most units come as one bundle each. Diagnostics are added to *problems* only as the result is
+        iterated, so a caller can still fall back on the ordinary reader if this raises `IrregularError`.
+        """
         for block in self._file.blocks(self._width):
             self._take_block(block)
+        # Each unit whose rows were all valid becomes one bundle. The rows of any other join the unusual lines.
         origin = self._origin()
         bundles = []
         for owner, unit in self._units.items():
@@ -111,6 +116,7 @@ class LongTable:
             if len(self._file) <= MAX_LINES:  # it may still take the whole file, or says why not
                 raise IrregularError
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=limit))
+        # The ordinary reader gets the unusual lines under the same header, and words their diagnostics.
         grid = evolve(self._grid(self._odd_lines), is_excerpt=True)
         others = file_cells([grid], grid.file, self._vocabulary, problems)
         return merge(bundles, others, key=attrgetter("row"))
@@ -120,11 +126,14 @@ class LongTable:
         roles = self._table.layout.roles
         header_end = self._table.header_end
         lines, columns, uneven = block
+        # A row that is too short or too long is left to the ordinary reader, unless it is the header of another
+        # table.
         for line, row in uneven.items():
             if line > header_end:
                 unit_cell = row[roles[UNIT] - 1 : roles[UNIT]]  # none if the row is too short
                 self._refuse_header(unit_cell)
                 self._odd_lines.append(line)
+        # The first block also holds the titles and the header, which are no reports.
         first_under_header = bisect_right(lines, header_end)
         if first_under_header == len(lines):
             return
@@ -135,6 +144,7 @@ class LongTable:
             owner = tuple([column[run.start] for column in owner_columns])
             unit = self._units.get(owner) or self._new_unit(owner)
             unit.lines.extend(lines[run])
+            # After one cell that needs a diagnostic, all rows of this unit and stage go to the ordinary reader.
             if self._unnamed_columns and self._fills_unnamed_column(columns, run):
                 unit.is_plain = False
             if unit.is_plain:
@@ -165,7 +175,11 @@ class LongTable:
             raise IrregularError
 
     def _new_unit(self, owner: tuple[str, ...]) -> UnitRows:
-        """Begin the rows of an *owner* that appears for the first time, and decide whether they can be plain."""
+        """Begin the rows of a unit, stage and bloc that appear together for the first time, as written in *owner*.
+
+        They may be bundled (`is_plain`) only if the name is surely a unit's, and the ordinary reader would have
+        nothing to say of these three cells.
+        """
         written: dict[str, object] = dict(zip(self._owner_roles, owner, strict=True))
         name = cell_text(written[UNIT])
         stage = cell_text(written.get(STAGE))
@@ -179,7 +193,8 @@ class LongTable:
             # In a program's table without registered units, any name is one but a total or a signer.
             is_unit = not may_be_no_unit(name)
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
-        # The first unit of each stage is odd, so that the ordinary reader gives its warnings about the whole file.
+        # The first unit of each stage goes to the ordinary reader, which then gives its warnings about the whole
+        # file.
         # A stage of digits may be the decimals of the figure before it.
         is_plain = is_unit and stage in self._seen_stages and not stage.isdigit()
         if is_unit:
@@ -207,6 +222,7 @@ class LongTable:
         positions = self._bundler.finish(unit)
         single_cells = partial(self._single_cells, unit.lines)
         bundle = Bundle(unit.values, unit.notes, positions, unit.lines, single_cells)
+        # The cell's measure and note are blank, since the bundle has those of each figure.
         facts = self._facts.pop(owner)
         column = self._bundler.column
         return Cell(
@@ -242,6 +258,7 @@ def is_long_table(table: Table) -> bool:
     """Say whether each row names its unit, and is one task, or one figure under the id of its measure."""
     layout = table.layout
     roles = layout.roles.keys()
+    # A repeated or unknown column is an error, which the ordinary reader words.
     if UNIT not in layout.header.names or layout.repeated or layout.unknown:
         return False
     if TASK in roles:

@@ -59,6 +59,7 @@ def parse_mark(mark: str, value: object) -> bool:
     """
     if isinstance(value, BadCell):
         raise NumberError(value.problem())
+    # In old records any answer meant yes.
     if undone("mark-can-say-no"):
         return bool(cell_text(value))
     if isinstance(value, str) and is_written_float(value):  # a program's `1.0`
@@ -73,6 +74,7 @@ def parse_mark(mark: str, value: object) -> bool:
     except NumberError:  # it is no simple yes or no
         if mark == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
             return True  # a reason such as `Không có biên giới` (has no border)
+        # `2` or `Chưa rõ` (not clear yet) is refused. But `Không hợp lệ` (not valid) is a known way to say yes.
         is_ambiguous = _NUMBER.fullmatch(words) or _DENIES.match(words)
         if is_ambiguous and not _HOLDS[mark].fullmatch(words):
             raise

@@ -53,6 +53,7 @@ def _stated_units(table: Table) -> Iterator[tuple[str, str, Position]]:
     (header_measure,) = measures_in_header  # empty if each row names its own
     grid = table.grid
     for row, unit in listed_units(table):
+        # A dash stands for no unit.
         if unit.strip("-–—") and any(grid.text(row, column) for column in figure_columns):
             name = header_measure or grid.merged_text(row, roles.get(MEASURE, 0))
             yield name, unit, (row, unit_column)
@@ -69,6 +70,8 @@ def _is_other_unit(unit: str, measure: Measure, edition: str) -> bool:
         return False
     if unit_affects_value(unit, quantity, measure.title.vi):
         return False  # it is converted or refused
+    # It is the title's own unit, in English.
     if unit.casefold() == last_brackets(measure.title.en).casefold():
         return False
+    # A factor of 1 means that it is only another spelling of the title's unit.
     return conversion_factor(unit, quantity, measure.title.vi) != 1

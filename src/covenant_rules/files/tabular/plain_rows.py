@@ -38,6 +38,7 @@ def plain_figures(
         by_quantity.setdefault(vocabulary.measures[key].quantity, _KnownCells(key, vocabulary))
         for key in columns
     ]
+    # Turn each batch of rows into columns, parse those, and turn them back into rows.
     for start in range(0, len(rows), ROWS_AT_ONCE):
         batch = rows[start : start + ROWS_AT_ONCE]
         cells_by_column = list(zip(*batch, strict=True))
@@ -45,6 +46,7 @@ def plain_figures(
             reader.figures(cells_by_column[number - 1])
             for reader, number in zip(readers, columns.values(), strict=True)
         ]
+        # Only a row in which some cell gave no figure needs a look at each cell.
         rows_with_gaps = {index for figures in figures_by_column for index in _gaps(figures)}
         for index, row_figures in enumerate(zip(*figures_by_column, strict=True)):
             if index in rows_with_gaps:

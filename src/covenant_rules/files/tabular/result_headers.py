@@ -45,6 +45,7 @@ def _plain_label(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
     """
     name, unit_of_measure = split_unit(clean_name(label[:MAX_LABEL_LENGTH]))
     match = _RESULTS.fullmatch(fold_for_search(name))
+    # The name of a registered unit or of a measure stays, even if it reads like a wording of results.
     if match is None or vocabulary.units(label) or vocabulary.keys(label):
         return (label,)
     time = match["time"]
@@ -60,6 +61,7 @@ def _plain_label(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
         return (OTHER_YEAR,)
     results = f"{RESULTS} ({unit_of_measure})" if unit_of_measure else RESULTS
     period = name[match.start("time") :]  # the time, with its diacritics
+    # Any other time, such as `năm 2026`, adds nothing and is dropped.
     if vocabulary.period(period):
         return (period, results)
     return (results,)

@@ -82,6 +82,7 @@ def read_facts(
             return None
         texts[role] = cell_text(value)
 
+    # The row's own period comes before the one above the table. It is None if the covenant has no such period.
     period: str | None = table.caption.period
     if name := texts.get(PERIOD):
         label = header.labels[roles[PERIOD]][-1]

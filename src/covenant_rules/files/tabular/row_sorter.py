@@ -102,7 +102,10 @@ class RowSorter:
         return bool(is_label)
 
     def begins_with_report(self) -> bool:
-        """Say whether the grid's first row with values is a report, and no header."""
+        """Say whether the grid's first row with values is a report, and no header.
+
+        If so, the grid may be the rest of a table that the end of a page has cut.
+        """
         for row in self.grid.values:
             values = self._values(row)
             if values and not self._is_column_numbering(row):
@@ -134,6 +137,7 @@ class RowSorter:
         cells = self.grid.values[row]
         first_text = next(filter(None, map(cell_text, cells)), "")
         is_only_dashes = not name and not any(cell_text(cell).strip(DASHES) for cell in cells)
+        # A filler, a total and a row such as `A 1 2 3` are no reports, whatever numbers they hold.
         if is_only_dashes or self._may_be_total(name, first_text) or self._is_column_numbering(row):
             return False
         if self._heads_group(row) or is_merged_label(self.table, row):  # a subtotal or a heading
@@ -148,6 +152,7 @@ class RowSorter:
             self.is_under_table = True
         if self.is_under_table:
             return False
+        # Words in a column of figures may be answers, such as `Đạt` (met). A name alone may be a unit yet to report.
         return bool(values) or (bool(name) and self._lists_unit(row))
 
     def _may_be_total(self, name: str, first_text: str) -> bool:
@@ -169,6 +174,7 @@ class RowSorter:
         has_row_for_each_unit = self.role == UNIT and len(layout.header.names) <= 1
         if not has_row_for_each_unit:
             return False
+        # Old records looked for such groups only in an office's table.
         if layout.header.uses_ids and undone("subtotal-under-ids"):
             return False
         # The number has a column of its own, or begins the name.
@@ -214,12 +220,15 @@ def is_merged_label(table: Table, row: int) -> bool:
     """
     grid = table.grid
     column = table.layout.roles.get(UNIT)
+    # Old records did not tell a label by its merged cells.
     if column is None or not grid.merged or undone("merged-label-is-no-unit"):
         return False
     anchor = grid.anchors.get((row, column))  # the top left cell of the merged area
     if anchor is None:
         return False
     _, leftmost_column = anchor
+    # Look at the columns on either side that the merged name may cover, such as the serial number on its left. If the
+    # rows nearby have a number there, this row lacks what each unit has.
     neighbours = {leftmost_column, column + 1} - {column, *table.layout.value_columns}
     nearby_rows = [*table.rows[-1:], *range(row + 1, row + SAMPLE_ROWS)]
     for neighbour in neighbours:

@@ -79,6 +79,7 @@ def file_cells(
         return
     if not any(table.rows for group in tables.values() for table in group):
         problems.append(diagnostic(NO_ROWS, Span(shown, 1, 1)))
+    # Dates are read day first. If the file writes some as `03/25/2026`, then its `03/05/2026` is refused as unclear.
     is_month_first = vocabulary.dates and shows_month_first(chain(*tables.values()))
     for grid in filled:
         if tables.get(grid):
@@ -168,6 +169,7 @@ def _cells(
         skipped.update(_skipped(table, vocabulary))
         for name, position in table.doubtful_units.items():  # read as units, but named like totals
             problems.append(diagnostic(TOTAL_AS_UNIT, grid.span(*position), unit=name))
+        # Without registrations any name becomes a unit, even a ditto mark.
         if UNIT in table.layout.roles and not vocabulary.unit_titles:
             problems += _warn_of_ditto(table)
     if skipped:
@@ -213,6 +215,7 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
             yield diagnostic(REPEATED_COLUMN, span(row, column), column=label)
         else:
             yield diagnostic(REPEATED_COLUMN, span(row, column), column=label, other=other)
+    # A list of tasks needs all five numbers. A long table needs both a column of measures and one of values.
     if TASK in layout.roles:
         allowed: tuple[str, ...] = (UNIT, TASK, *TASK_NUMBERS, STAGE, PERIOD, LIST, NOTE)
         missing = [name for name in TASK_NUMBERS if name not in layout.roles]
@@ -232,6 +235,7 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
         yield diagnostic(
             UNKNOWN_COLUMN, span(row, column), column=labels[column][-1], columns=columns
         )
+    # The unit may be named in each row, in the header, or above the table.
     has_units = UNIT in layout.roles or any(figures.unit for figures in layout.figures.values())
     if not has_units and not table.caption.unit:
         yield diagnostic(NO_UNIT_NAMED, span(row, min(labels)))

@@ -81,6 +81,7 @@ def _unstated_keys(table: Table, vocabulary: Vocabulary) -> Iterator[str]:
         if vocabulary.unit_of_measure(name) or grid.merged_text(row, roles.get(UNIT_OF_MEASURE, 0)):
             continue
         for column, figures in table.layout.figures.items():
+            # Once is enough for a measure that stands in many rows.
             if figures.unit_of_measure or (name, column) in yielded:
                 continue
             if is_figure(grid.value(row, column)):

@@ -94,6 +94,7 @@ class Table:
         header = self.layout.header
         if header.uses_ids or not {UNIT, MEASURE} <= header.names.keys():
             return {}
+        # After the end of a page, the first row may go on with the last unit of the page before.
         row_above_first = min(self.rows, default=0) - 1
         unit_by_row = {row_above_first: self.unit_above}
         implied = {}
@@ -103,6 +104,7 @@ class Table:
             if name and name == previous:  # this table repeats its names, so a blank is a mistake
                 return {}
             previous = name
+            # A skipped or empty row in between ends the unit's list.
             unit_by_row[row] = name or unit_by_row.get(row - 1, "")
             if unit_by_row[row] and not name:
                 implied[row] = unit_by_row[row]
@@ -133,6 +135,7 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
 
 def continued_tables(grid: Grid, previous: Table, vocabulary: Vocabulary) -> list[Table]:
     """Return the tables in a Word table, which may be the rest of the *previous* one after the end of a page."""
+    # It can go on only if no more than a page number stands between the two, and they have as many columns.
     is_adjacent = _BETWEEN_PAGES.fullmatch(grid.caption) is not None
     may_go_on = is_adjacent and grid.width == previous.grid.width
     continuation = Table(grid, previous.layout, previous.caption, is_continuation=True)
@@ -145,6 +148,7 @@ def continued_tables(grid: Grid, previous: Table, vocabulary: Vocabulary) -> lis
         return _sort_rows(continuation, vocabulary)
     tables = find_tables(grid, vocabulary)
     if tables:
+        # It has a header of its own, but what was said above the previous table may still hold for it.
         has_titles = tables[0].layout.header.rows[0] > min(grid.values)
         _inherit_caption(tables[0], previous, is_adjacent=is_adjacent and not has_titles)
     return tables
@@ -163,7 +167,10 @@ def _inherit_caption(table: Table, previous: Table, *, is_adjacent: bool) -> Non
 
 
 def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
-    """Return the *first* table of a grid and those that begin further down, with each row added to its table."""
+    """Walk down a grid, and add each row to its table, as a report or as a skipped row.
+
+    The result is the *first* table, and any that begin further down under another header or a unit's name.
+    """
     grid = first.grid
     rows = list(grid.values)
     tables = [first]
@@ -171,6 +178,7 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
     may_take_shortcut = not vocabulary.unit_titles and first.is_long_frame
     for index, row in enumerate(rows):
         table = tables[-1]
+        # In a program's long frame, most rows have an ordinary name and a figure, and need none of the tests below.
         if may_take_shortcut and sorter.is_plainly_named_report(row):
             table.plainly_named.add(row)
             table.rows.append(row)
@@ -198,6 +206,7 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
             table.rows.append(row)
         else:
             table.skipped_rows.append(row)
+    # Without registrations, a row that was skipped as a total may be a unit with such a name.
     if not vocabulary.unit_titles:
         for table in tables:
             _take_doubtful_units(table, vocabulary)
@@ -229,7 +238,7 @@ def _first_layout(
     grid: Grid, rows: Sequence[int], vocabulary: Vocabulary, *, loosely: bool
 ) -> Layout | None:
     """Return the layout of the first header among the top rows of a grid, or None."""
-    # Only a program's mappings have keys.
+    # A program's rows are mappings, whose keys mostly decide the layout alone; that result is cached.
     if UNIT in grid.keys and (layout := _layout_of_keys(vocabulary, tuple(grid.keys))):
         return layout
     is_frame = 0 in grid.values
@@ -272,13 +281,17 @@ def _layout_at(
 def _reaches_known_name(
     grid: Grid, rows: Sequence[int], layout: Layout, vocabulary: Vocabulary
 ) -> bool:
-    """Say whether a known unit or measure comes in *rows* before words in a column of figures, as a header has."""
+    """Say whether the *rows* under a supposed header lead on to a known unit or measure.
+
+    They do not if a column of figures holds words before that: the real header is then further down.
+    """
     for row in rows:
         for column in layout.header.names.values():
             name = grid.text(row, column)
             if vocabulary.units(name) or vocabulary.keys(name):
                 return True
         texts = [grid.text(row, column) for column in layout.figures]
+        # A dash stands for a missing figure, and is no word. In old records it counted as one.
         if not undone("dash-hides-no-header"):
             texts = [text for text in texts if text.strip(DASHES)]
         if any(text and not is_figure(text.strip("()")) for text in texts):

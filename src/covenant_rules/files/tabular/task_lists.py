@@ -72,6 +72,7 @@ def task_cells(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
         task = parser.recall(numbers)
         if task is None:  # some number is new, blank or invalid
             has_coefficient = bool(cell_text(numbers[0]))
+            # A row `Tổng cộng` without a coefficient is the list's total. Old records read it as a task.
             if not has_coefficient and is_total(name) and not undone("total-is-no-task"):
                 table.skipped_rows.append(row)
                 continue
@@ -79,6 +80,7 @@ def task_cells(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
                 continue  # a spare row of a form
             task = parser.parse(numbers, row, name, unit)
         task_list = cell_text(values[roles[LIST] - 1]) if LIST in roles else ""
+        # The list's name stays as it is written, even if blank; it is resolved when the tasks are added up.
         key = f"{task_list}@{period}" if period else task_list
         yield Cell(unit, stage, key, task, name, origin, row, column, bloc)
 
@@ -121,6 +123,7 @@ class _TaskParser:
             except NumberError as error:
                 span = self.table.grid.span(row, column)
                 self.problems += [evolve(problem, span=span) for problem in error.diagnostics]
+        # The loop went on after an invalid number, so that each gets its error.
         if len(parsed) != len(numbers):
             return None
         coefficient, *counts = parsed

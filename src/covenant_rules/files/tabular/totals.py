@@ -52,6 +52,7 @@ def label_kind(text: str) -> Label:
     """
     if not is_total(text):
         return Label.NAME
+    # Old records took each such label for a total.
     if undone("name-is-no-total"):
         return Label.TOTAL
     written = clean_name(text).casefold()
@@ -81,6 +82,8 @@ def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: b
         matches = _match(comparison, ".") | _match(comparison, ",")  # with either decimal mark
         if not matches:  # there are no numbers to compare
             continue
+        # A unit may hit the mean by chance, so that counts only if the label or its place suggests a summary. A
+        # weighted mean cannot be computed here, but lies between the others.
         is_mean = _Match.MEAN in matches and (says_mean or is_outermost)
         may_be_weighted_mean = _Match.BETWEEN in matches and is_usual_mean
         if _Match.SUM in matches or is_mean or may_be_weighted_mean:
@@ -109,6 +112,7 @@ def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
     others = [number for number in numbers if number is not None]
     if own is None or not others:
         return set()
+    # Where all are equal, being their mean proves nothing.
     if all(number == own for number in others):
         return {_Match.SAME, _Match.BETWEEN}
     matches = {_Match.BETWEEN if min(others) <= own <= max(others) else _Match.OUTSIDE}

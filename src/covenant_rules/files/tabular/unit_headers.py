@@ -39,11 +39,10 @@ def names_of_units(
     vocabulary: Vocabulary,
     is_like_header: Callable[[str], object],
 ) -> frozenset[str]:
-    """Return the texts that name units, although `is_like_header` takes them for labels.
+    """Return the header texts that are names of units, although `is_like_header` takes them for labels.
 
-    A registered name is one, except in the cells of `stages_named_like_units`. Without registrations, a text with
-    a capital on each word is a name if the table does not write its labels so, and its row has another such text
-    that resembles no label.
+    The commune `Thống Nhất` reads like the stage `Thống nhất` (agreed). Where units are registered, such a text is a
+    name if one of them has it. Otherwise its capitals must tell, and the other names in its row.
     """
     texts_by_depth: dict[int, list[str]] = defaultdict(list)
     for texts in headers:
@@ -52,12 +51,14 @@ def names_of_units(
                 texts_by_depth[depth].append(text)
     rows = texts_by_depth.values()
     ambiguous = {text for texts in rows for text in texts if is_like_header(text)}
+    # Old records took each such text for a label.
     if not ambiguous or undone("name-is-no-header"):
         return frozenset()
     if vocabulary.unit_titles:
         return frozenset(filter(vocabulary.unit, ambiguous))
     # The label above the criteria shows how this table writes labels: `Nội dung`, or `Nội Dung`.
     sure_labels = [text for texts in rows for text in texts if _heads_titles(text)]
+    # Capitals tell nothing if that habit is unknown, or if the labels have them too.
     if not sure_labels or any(map(is_capitalised, sure_labels)):
         return frozenset()
     names: set[str] = set()
@@ -65,6 +66,7 @@ def names_of_units(
         candidates = {text for text in texts if _may_be_name(text, vocabulary)}
         # A row with `Tự chấm` (self-score) lists stages, and no units.
         holds_stages = any(_SELF_SCORE.search(fold_for_search(text)) for text in texts)
+        # One clear name in the row shows that it lists units, so the ambiguous texts beside it are names too.
         if candidates - ambiguous and not holds_stages:
             names |= candidates & ambiguous
     return frozenset(names)
@@ -73,11 +75,12 @@ def names_of_units(
 def stages_named_like_units(
     headers: Collection[Sequence[str]], vocabulary: Vocabulary, own_unit: str
 ) -> HeaderCells:
-    """Return the cells that head a stage, although a registered unit has that name too.
+    """Return the header cells that name a stage, although a registered unit has that name too.
 
-    Such a cell has no other unit in its row. It stands beside another stage, or else something other than
-    itself says whose the column is: a cell above or below it, or the table, which names its *own_unit*.
+    `Thống nhất` may be the stage "agreed" or the commune Thống Nhất. It is the stage if it stands beside another
+    stage, or if it is known already whose the column is: from a cell above or below, or from the table's *own_unit*.
     """
+    # Only a registered unit can clash with a stage. Old records did not look for this case.
     if not vocabulary.unit_titles or undone("stage-is-no-unit"):
         return frozenset()
     cells = {cell for texts in headers for cell in enumerate(texts)}
@@ -87,6 +90,7 @@ def stages_named_like_units(
         if unit is None:  # it is not both a stage and a unit
             continue
         beside = {other for other_depth, other in cells if other_depth == depth} - {text}
+        # Among other units it is a unit.
         if any(map(vocabulary.unit, beside)):
             continue
         columns = [texts for texts in headers if (depth, text) in enumerate(texts)]

@@ -96,6 +96,7 @@ def parse_value(
     """
     if type(value) is Fraction:
         return quantity.accept(value)
+    # Find the unit of measure that the value is in: its table may state one, and so may its cell's format.
     unit = ""
     if isinstance(value, InUnit):
         unit = value.unit
@@ -177,16 +178,19 @@ def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic
     if not isinstance(value, CellNumber) or quantity.unit in UNITS_IN_WORDS:
         return None
     if isinstance(value, ScaledNumber):  # its format shows thousands or millions
+        # Warn if the reading that counts drops the format's word, and the two readings are different amounts.
         reading = value.reading(table_unit, quantity, title)
         if value.unit != reading.unit and not value.is_consistent:
             return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
         value = reading
+    # Compare the conversion that was applied with the one that the word in the cell's format asks for.
     factor = _factor(value, _unit_of(value, table_unit, quantity, title), quantity, title)
     if value.unit and conversion_factor(value.unit, quantity, title) != factor:
         # A word such as `người` (people) only says what is counted, unless the table states a unit too.
         is_plain_noun = is_unit_of_measure(value.unit) and not is_currency(value.unit)
         if not is_plain_noun or table_unit:
             return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
+    # Only a number that is not converted is rounded as it is displayed.
     if factor == 1 and is_read_as_displayed(value, quantity):
         return diagnostic(READ_AS_DISPLAYED, value=value.shown, shown=value.displayed)
     return None
@@ -203,8 +207,9 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
         return MemoizedFunction(
             partial(_parse_plain_word, quantity), _REMEMBERED_NUMBERS
         ).__getitem__
-    # What is valid without the slow check `is_value_of`. From 0 to 100, these are the integers up to 100,
-    # and those up to 99 with decimals behind them. A quantity with a step always needs the check.
+    # Work out once which numbers are surely valid, to spare them the slow check `is_value_of`. For a quantity from 0
+    # to 100, these are the integers up to 100, and those up to 99 with decimals behind them.
+    # A quantity with a step always needs the check.
     limits = quantity.range
     lowest = 0 if limits.low is None else ceil(limits.low)
     highest = sys.maxsize if limits.high is None else floor(limits.high)
@@ -305,6 +310,7 @@ def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
     digits, unit = split_amount(text)
     readings = numbers_by_decimal_mark(digits)
     has_unit = unit or text is not value  # in millions, even a count may have decimals
+    # Of two readings of a whole number, drop the one that the measure cannot take.
     if len(readings) > 1 and quantity.decimals == 0 and not has_unit:
         readings = {
             mark: number for mark, number in readings.items() if is_value_of(number, quantity)
@@ -349,6 +355,7 @@ def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) 
         # A level may be named as the format writes the number, such as `1.10` or `Loại 1` (class 1).
         formatted = str(value)
         return quantity.parse(formatted if formatted in quantity.names else value.shown)
+    # A computed 66.666 that is displayed as 66.7 counts as the writer saw it, unless it is converted.
     is_rounded = factor == 1 and is_read_as_displayed(value, quantity)
     digits = value.displayed if is_rounded else value.shown
     return quantity.accept(rescale(Fraction(digits), factor))

@@ -213,6 +213,7 @@ def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | 
         return None
     text = plain_text(value)
     number = None if text is None else parser(text)
+    # Other text is left to the ordinary reader, since it may depend on the file's decimal mark or need a warning.
     if number is not None or isinstance(value, str):
         return number
     measure = vocabulary.measures[key]
