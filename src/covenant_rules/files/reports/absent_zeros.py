@@ -31,7 +31,11 @@ ABSENT_ZERO = "W529"
 def check_absent_zeros(
     bloc: Bloc, locate_unit: Callable[[str], Span | None]
 ) -> Iterator[Diagnostic]:
-    """Warn once of each such figure that a unit lacks; units with a report come before those without."""
+    """Warn once of each figure that a unit lacks, where a 0 would earn the most and a blank earns nothing.
+
+    Units with a report come before those without.
+    """
+    # A shortcut: neither the covenant nor any unit's own indicator has such a figure.
     if not best_at_zero(bloc.covenant) and not _may_lose_in_a_slot(bloc):
         return
     registered = roster_of(bloc).registrations
@@ -64,14 +68,16 @@ def absent_zeros(evidence: UnitEvidence) -> list[str]:
 
 
 def keys_at_stake(evidence: UnitEvidence) -> dict[str, list[str]]:
-    """Return the keys that count for a unit and may be best at zero, each with the ids of the lines that use it.
+    """Return the figures of a unit for which 0 may be the best result, each with the ids of the lines that use it.
 
-    A figure that was rejected is left out.
+    A rejected figure is left out, since it was not left blank.
     """
+    # In a slot, the unit's own numbers may decide whether less is better, so those lines are kept as possible.
     fillings = evidence.registration.slots.values()
     lines_with_arguments = [line for filling in fillings for line, _ in filling.arguments]
     measures_by_line = best_at_zero(evidence.shared, *lines_with_arguments)
     keys: dict[str, list[str]] = {}
+    # Only the lines and periods that count for this unit matter.
     if measures_by_line:
         for line, period in live_lines(evidence):
             for measure in measures_by_line.get(line.id, ()):
@@ -115,6 +121,7 @@ def _direction(line: Line, name: str) -> Direction:
     """Return whether the points of a line rise or fall as the measure *name* grows."""
     proved = direction(line.formula, name)
     if proved is Direction.UNKNOWN:
+        # A rule such as "full points if there is no case" can be proved only after a rewriting.
         proved = direction(rewrite(line.formula, _as_ceiling), name)
     # The formula proves nothing, but its rule declares that less of its one input is better.
     if proved is Direction.UNKNOWN and line.rule.better is Better.LOWER and len(line.sources) == 1:

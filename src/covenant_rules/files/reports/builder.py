@@ -105,6 +105,7 @@ _PARSED_ONCE = (str, CellNumber, int)
 
 def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
     """Return *bloc* with the reports that *cells* make up, and with their units if it has none; check them all."""
+    # Gather the cells by unit and stage, and fill in what a correcting stage inherits.
     vocabulary = Vocabulary.of(bloc)
     gathered = draft_reports(vocabulary, cells, problems)
     completed = complete_corrections(gathered, bloc.covenant, problems)
@@ -120,18 +121,21 @@ def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]
     def locate(unit: str, stage: str, key: str) -> Span:
         return drafts[unit, stage].cells[key].at
 
+    # Whether points on a form are agreed ones depends on the unit's figures, so it is known only now.
     have_drafts_changed = _mark_agreed_points(bloc, drafts.values(), locate)
     if have_drafts_changed:
         bloc = evolve(bloc, reports=tuple(draft.report() for draft in drafts.values()))
     for report in bloc.reports:
         mark_checked(report, bloc.covenant)  # parsing has checked each figure's limits
 
+    # Each cell is valid by itself. Now check them together, and look for likely slips.
     check_reports(bloc, locate, problems)
     problems += check_stages(drafts.values())
     problems += check_percentages(drafts.values(), vocabulary, bloc)
     problems += check_points_as_rates(drafts.values(), vocabulary)
     if not vocabulary.unit_titles:  # no units are registered, so a misspelt name made a new one
         problems += check_units(drafts.values())
+    # These two need the units' figures to be sound, since they work out what is missing and what is earned.
     if not any(problem.severity is Severity.ERROR for problem in problems):
         problems += check_absent_zeros(bloc, unit_locator(drafts.values()))
         problems += check_self_scores(bloc, locate)
@@ -152,6 +156,7 @@ def is_illustrative(report: Report) -> bool:
     """Say whether some figure of a report is made up for a demonstration, as its note says."""
     if not report.notes:
         return False
+    # Old records ignored only the case of the note, and no other difference in its spelling.
     normalise = str.casefold if undone("made-up-in-any-spelling") else name_key
     markers = tuple(map(normalise, ILLUSTRATIVE))
     return any(normalise(note).startswith(markers) for note in report.notes.values())
@@ -173,6 +178,7 @@ def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> 
         on_form_with_note = {
             name: cell for name, cell in stated_cells.items() if cell.origin.may_agree and cell.note
         }
+        # Only a form has one row for both stated and agreed points. An unregistered unit has nothing to compare with.
         if not on_form_with_note or draft.unit not in roster_of(bloc).registrations:
             continue
         evidence = evidence_of(bloc, draft.stage).of(draft.unit)
@@ -274,13 +280,15 @@ class _Builder:
             self.problems.append(diagnostic(SKIPPED, cells[0].named, parts=parts))
 
     def _is_misspelt(self, cells: list[Cell]) -> bool:
-        """Say whether the *cells* of one lookalike are meant for a measure that it resembles, which their units lack.
+        """Say whether an unknown name, under which these *cells* stand, is a typo for a measure that it resembles.
 
-        One unit that gives both the lookalike and that measure shows that they differ.
+        It is if the units still lack such a measure. But one unit that gives both shows that they are two things, and
+        the unknown one is then a spare column or row.
         """
         name, _, named_period = cells[0].measure.partition("@")
         periods = [named_period] if named_period else self.vocabulary.covenant.period_ids
         resembled = cells[0].origin.lookalikes[name]
+        # Begin with all that it resembles, and strike out what one of its units has reported.
         lacking = {id_at_period(measure, period) for measure in resembled for period in periods}
         for cell in cells:
             if drafts := self.drafts.beside(cell):
@@ -307,6 +315,7 @@ class _Builder:
             if type(value) is Bundle:
                 self._take_bundle(cell, value, draft)
                 continue
+            # A task is kept until its whole list is read. Sums that came bundled must then be taken apart too.
             if origin.lists_tasks:
                 if draft not in self.with_single_tasks:
                     self._unbundle_tasks(draft)
@@ -359,11 +368,13 @@ class _Builder:
         """Take one cell that is no task or bundle: put its value into *draft*, let it wait, or refuse it."""
         key = cell.measure
         value = cell.value
+        # Many units give the same value, which is parsed only once if it needs no warning.
         is_cacheable = type(value) in _PARSED_ONCE
         cached = self.parsed.get((key, value)) if is_cacheable else None
         if cached is None and not cell_text(value):
             self._take_blank(cell, draft)
             return
+        # The cell takes its key, unless an earlier one has it.
         earlier = draft.cells.setdefault(key, cell)
         if earlier is not cell:
             self._refuse_repeat(earlier, cell, draft)
@@ -372,10 +383,11 @@ class _Builder:
         elif isinstance(value, str) and len(value) > LARGEST_CELL:
             self.problems.append(diagnostic(VALUE_TOO_LONG, cell.at, value=value[:40] + "…"))
         elif may_be_thousands(value) and not cell.is_lookalike:
-            # A lookalike gets here only to be refused, after the waiting cells were taken.
+            # `2.500` waits until the file shows its decimal mark. A misspelt name cannot wait:
+            # it gets here only to be refused, after the waiting cells were taken.
             self.waiting.append((cell, draft))
         else:
-            number = self._parse(cell, draft, None)
+            number = self._parse(cell, draft, decimal_mark=None)
             if number is None:  # a special row, or an error
                 return
             measure = self.measures[key]
@@ -420,6 +432,7 @@ class _Builder:
         # Only where each row names its key is the note about this very cell.
         has_reason = cell.note and cell.origin.measure_column
         if has_reason and mark in (WAIVER, NOT_APPLICABLE, INVALID):
+            # In old records a reason alone never meant yes.
             holds = mark != WAIVER and not undone("reason-alone-means-yes")
             answer = word("ledger.yes" if holds else "ledger.no")
             self.problems.append(
@@ -484,6 +497,7 @@ class _Builder:
         if name.partition("@")[0] in self.vocabulary.covenant.computed:
             return diagnostic(COMPUTED_MEASURE, cell.named, measure=name[:80])
         titles = {measure.title.vi for measure in self.measures.values()}
+        # Suggest a title for a name of several words, and an id for any other.
         is_like_title = " " in name
         near = did_you_mean(name, titles if is_like_title else self.measures)
         code = COMPUTED_MEASURE if name in BUILT_IN_MEASURES else UNKNOWN_MEASURE
@@ -513,13 +527,14 @@ class _Builder:
             file = cell.origin.grid.file
             decimal_mark = cell.origin.decimal_mark or decimal_marks.get(file)
             number = self._parse(cell, draft, decimal_mark)
+            # The reading is sure if the file's format fixes the mark, or if this unit's other numbers show it.
             unit_shows_mark = decimal_mark and (file, draft.unit) in units_with_a_mark
             is_mark_certain = cell.origin.decimal_mark or unit_shows_mark
             if number is None or is_mark_certain or cell.measure in warned:
                 continue
             measure = self.measures[cell.measure]
             quantity = measure.quantity
-            if decimal_mark:
+            if decimal_mark:  # only other units show it, and this one may write differently
                 warning = borrowed_mark_warning(
                     cell.value, quantity, measure.title.vi, decimal_mark
                 )
@@ -556,6 +571,7 @@ class _Builder:
         for (draft, name, period), cells in self._tasks_by_list().items():
             for earlier, cell in repeated_tasks(cells):
                 self._refuse_repeat(earlier, cell, draft)
+            # Old records counted a row of totals as one more task.
             totals = [] if undone("total-is-no-task") else total_rows(cells)
             for total in totals:
                 cells.remove(total)
@@ -589,17 +605,17 @@ class _Builder:
     def _take_sum(self, first_task: Cell, key: str, value: Fraction, draft: Draft) -> None:
         """Take one sum of a list as a figure that stands at its first task; refuse a figure reported under that key."""
         cell = Cell(
-            draft.unit,
-            draft.stage,
-            key,
-            value,
-            "",
-            first_task.origin,
-            first_task.row,
-            first_task.column,
+            unit=draft.unit,
+            stage=draft.stage,
+            measure=key,
+            value=value,
+            note="",
+            origin=first_task.origin,
+            row=first_task.row,
+            column=first_task.column,
         )
         reported = draft.cells.setdefault(key, cell)
         if reported is cell:
-            self._parse(cell, draft, None)
+            self._parse(cell, draft, decimal_mark=None)  # checks its limits, and stores it
         else:  # the error points at the reported figure, as the one that repeats the sum
             self._refuse_repeat(cell, reported, draft)

@@ -53,6 +53,7 @@ def cells_of_figures(
         for key, row, column in positions():
             yield Cell(unit, stage, key, figures[key], "", origin, row, column)
 
+    # The figures have no notes. The cell names no measure, since the bundle has the key of each.
     bundle = Bundle(numbers, {}, positions, rows, cells)
     return [Cell(unit, stage, "", bundle, "", origin, 1, 1)]
 

@@ -44,10 +44,14 @@ def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Di
 def _explain(
     check: ValueCheck, value: Fraction, evidence: UnitEvidence, locate: Locate
 ) -> Iterator[Diagnostic]:
-    """Yield the diagnostic of a *check* that *value* has failed, unless that does not matter for this unit."""
-    if check.pair is not None:
+    """Yield the diagnostic for a computed *value* that has failed its *check*, unless it does not matter here.
+
+    A value beyond a line's limits or steps is an error only if the unit has reported all figures behind it.
+    """
+    if check.pair is not None:  # a part exceeds its whole, which has its own wording
         yield from explain_excess(check.pair, check.period, evidence, locate)
         return
+    # Find the measures behind the value, and whether this unit has reported them all itself.
     variables = [split_variable_name(symbol.name) for symbol in symbols(check.node)]
     # A measure has no role, and its name ends any key: `bloc:mean:late` is about `late` too.
     measures = [key[-1] for _, key in variables]
@@ -60,6 +64,7 @@ def _explain(
         if check.quantity.range.contains(value) or code == OFF_STEP:
             return  # a mean of marks need not keep their steps
         code = OUT_OF_RANGE  # a warning
+    # The other checks matter only if the figures count for this unit.
     do_figures_count = any(map(evidence.is_compared, measures))
     if not do_figures_count and code not in (OFF_STEP, LINE_OUT_OF_RANGE):
         return

@@ -55,6 +55,7 @@ def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     if any(problem.severity is Severity.ERROR for problem in merge_problems):
         return  # formulas have no value for such merged figures
     for evidence in units:
+        # A quick look spares most units these two slow checks.
         if may_fail(evidence):
             yield from check_computed_values(evidence, locate)
             yield from check_far_results(evidence, locate)
@@ -113,6 +114,7 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
         return  # no period counts, so every range is 0..0; `_check_idle_periods` names the points
     exempt = evidence.participation.exempt
     for name, points in report.stated.items():  # a name is like `1.2`, or `1.2@h1` for one period
+        # A meeting may overrule the figures, so agreed points are held only against the criterion's own limits.
         if name in report.agreed:
             key = f"{AGREED}:{name}"
             code = AGREED_BEYOND_RANGE
@@ -149,8 +151,8 @@ def _escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
 
 
 def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
-    """Warn once if a unit reports something for periods that do not count for it."""
-    idle_endings = evidence.idle
+    """Warn once if a unit reports something for periods that do not count for it, such as a month of leave."""
+    idle_endings = evidence.idle  # how the keys of those periods end, such as `@t3`
     if not idle_endings:
         return
     report = evidence.report
@@ -207,6 +209,7 @@ def _check_blocs(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
         if name_key(first) != name_key(name):
             at = _first_cell(report, locate)
             yield diagnostic(TWO_BLOCS, at, unit=report.unit, first=first, second=name)
+    # A unit without a bloc is a problem only if there are several that it could belong to.
     first_report = reports_with_bloc[0]
     evidence = evidence_of(bloc, first_report.stage)
     if len(evidence.bloc_names) <= 1:

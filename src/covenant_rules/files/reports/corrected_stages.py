@@ -46,6 +46,7 @@ def complete_corrections(
         first = next(iter(stages[stage].values()))
         # It inherits from the nearest stage of its chain that has reports.
         originals = next((stages[name] for name in chain if name in stages), {})
+        # It corrects a stage that nobody has reported, so its reports are likely incomplete.
         if chain and not originals:
             at = next((cell.at for cell in first.cells.values()), None)
             problems.append(diagnostic(NOTHING_TO_CORRECT, at, stage=first.stage, earlier=chain[0]))
@@ -103,6 +104,7 @@ def _inherit(draft: Draft, original: Draft) -> list[str]:
         draft.cells[key] = cell
         if key in original.notes:
             draft.notes.setdefault(key, original.notes[key])
+        # The value lies in the dict for its kind of row: that of `waiver:1.2/1` is `waivers["1.2/1"]`.
         for attribute in _ATTRIBUTES_BY_MARK[mark]:
             values = getattr(original, attribute)
             if name in values:

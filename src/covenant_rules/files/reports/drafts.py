@@ -249,11 +249,13 @@ class Drafts:
 
         The draft also takes the bloc that the cell names; it is an error if it had another.
         """
+        # Most cells spell their unit and stage as an earlier one did, and need no search.
         unit_and_stage = cell[:2]
         draft = self._by_spelling.get(unit_and_stage) or self._open(cell)
         if draft is None:
             return None
         draft.thaw()
+        # Old records ignored the column of the bloc.
         if cell.bloc and cell.bloc != draft.bloc and not undone("bloc-column-obeyed"):
             if draft.bloc and name_key(draft.bloc) != name_key(cell.bloc):
                 self.problems.append(
@@ -266,9 +268,10 @@ class Drafts:
         return draft
 
     def begin_rows(self, cell: Cell, plain: PlainRows) -> Iterator[Cell]:
-        """Begin a frozen draft for each of the *plain* rows in *cell*, but yield as bundles those that need more.
+        """Begin a draft for each of many valid rows of a frame at once, which is faster than taking them one by one.
 
-        These are the first, by which the caller opens the stage, and those whose unit is unknown or has a draft.
+        Rows that need the ordinary way are yielded instead: the first, by which the caller registers the stage, and
+        those whose unit is unknown or has a draft already.
         """
         yield plain.cell(0)
         rows = _Rows(plain, cell.origin, _without_values(cell.origin.grid))
@@ -317,6 +320,7 @@ class Drafts:
         unit = self._unit(cell)
         if unit is None:
             return None
+        # In old records each spelling was a stage of its own.
         stage = cell.stage if undone("stage-spellings-are-one") else stage_key(cell.stage)
         self._stage_spellings.setdefault(stage, set()).add(cell.stage)
         if len(self._stage_spellings) > MAX_STAGES:

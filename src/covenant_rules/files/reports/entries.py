@@ -174,6 +174,7 @@ def _figure_rows(bloc: Bloc, *, with_every_no: bool = False) -> Iterator[dict[st
     """
     for report in bloc.reports:
         answers = answers_by_key(report, bloc)
+        # A special row that had a cell, but does not hold, was answered with a no.
         if with_every_no:
             in_force = set(special_keys(report))
             for key in report.places:  # every key that had a cell
@@ -195,6 +196,7 @@ def _task_rows(bloc: Bloc, cells: Iterable[Cell]) -> Iterator[dict[str, str]]:
 
     The cell of a task has its list and period as the measure, its numbers as the value, and its name as the note.
     """
+    # The cells still have their names as they were typed. Group them by the ids that these mean.
     vocabulary = Vocabulary.of(bloc)
     stages = {stage_key(stage): stage for stage in bloc.stages}
     lists = bloc.covenant.tasks
@@ -206,6 +208,7 @@ def _task_rows(bloc: Bloc, cells: Iterable[Cell]) -> Iterator[dict[str, str]]:
         task_list = index.find(written) or next(iter(lists))  # a blank means the only list
         stage = stages[stage_key(cell.stage)]
         by_list.setdefault((unit, stage, task_list, period), []).append(cell)
+    # A total can be told only beside the other tasks of its list.
     for (unit, stage, task_list, period), tasks in by_list.items():
         common = {"unit": unit, "stage": stage, "list": task_list, "period": period}
         totals = total_rows(tasks)

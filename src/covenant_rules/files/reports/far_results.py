@@ -88,6 +88,7 @@ def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Compar
     """Yield a comparison for each target of *criterion* and each period, where the figures decide its outcome."""
     for target in _targets_in(criterion):
         is_far = TargetChecker(target, covenant).far_result()
+        # Nothing is left to check if the outcome is the same for any figures, or no figure is compared.
         is_constant = range_of(is_far).exact is not None
         if is_constant or target.figure is None:
             continue

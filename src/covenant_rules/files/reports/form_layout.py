@@ -256,8 +256,10 @@ def lay_out_pages(
     Each page has the rows of all units in turn. *more* has by unit the further keys that must get a row.
     """
     registrations = Vocabulary.of(bloc).reporters
+    # Besides what earns points, a form asks for what awards and ties need, and what a unit's successors need.
     deciding = _deciding_figures(bloc)
     for_successors = _figures_of_successors(bloc)
+    # At mid-year, last year's figures are asked for the same months only.
     same_months = same_months_figures(bloc.covenant) if is_half_year(stage) else set()
     forms = [
         _UnitForm(
@@ -361,6 +363,7 @@ def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str
         answers[f"{Kind.NOT_APPLICABLE}:{name}"] = (YES, reason)
     for name, reason in report.invalid.items():
         answers[f"{Kind.INVALID}:{name}"] = (YES, reason)
+    # Add the notes. One may also stand beside a cell that has no value.
     for key, note in report.notes.items():
         if key in answers:
             value, _ = answers[key]
@@ -539,6 +542,7 @@ class _UnitForm:
             unit_of_measure = quantity.name.in_(self.language)
             if not title.endswith(f"{unit_of_measure})"):
                 title = f"{title} ({unit_of_measure})"
+        # On a mid-year form, last year's figure is asked for the same months only.
         if key in self.same_months:
             title += say("links.same_months", self.language)
         to_fill_in = [""] * (len(COLUMNS) - PRINTED_COLUMN_COUNT)
@@ -611,6 +615,7 @@ class _UnitForm:
                 # A setting that is `like` one of the line's figures is written in that figure's unit.
                 figure = line.sources.get(setting.like or "")
                 quantity = setting.quantity if figure is None else figure.quantity
+                # A count, say, is written as a bare number; other targets are followed by their unit of measure.
                 is_bare = quantity.unit in (*UNPRINTED_UNITS, Unit.COUNT)
                 unit_of_measure = "" if is_bare else f" {quantity.name.in_(self.language)}"
                 texts.append(quantity.format(value, self.language) + unit_of_measure)
@@ -633,6 +638,7 @@ class _UnitForm:
         ]
         last_year = [self._last_page_row(key) for key in self._unscored_baselines()]
 
+        # A further key, such as one that a report already has, gets an extra row unless it has one by now.
         with_row = {row.key for rows in (deciding, last_year, *sections.values()) for row in rows}
         with_row |= self.asked.keys()
         # A self-score stands on the row of its criterion.
@@ -641,6 +647,7 @@ class _UnitForm:
             if key not in with_row:
                 sections[kind_of_key(key)].append(evolve(self._last_page_row(key), extra=True))
 
+        # Put the page together, with a heading above each section that has rows.
         rows = [self._unit_row("")]
         if deciding:
             title = word("papers.section_deciding")
@@ -692,6 +699,7 @@ class _UnitForm:
             title = ", ".join(filter(None, (title, period.title.in_(self.language))))
             return evolve(row, key=key, texts=(number, title, *other_texts))
         node = self.nodes.get(name)
+        # Points or an exemption for a content or criterion. Only points take a number.
         if kind in (Kind.POINTS, Kind.NOT_APPLICABLE) and node is not None:
             quantity = STATED_POINTS if kind is Kind.POINTS else None
             points = number_text(node.points, self.language)

@@ -108,6 +108,7 @@ class MarkReader:
         """Take a waiver, exemption or rejection if its value means yes, and warn if that value is unclear."""
         mark, _, name = cell.measure.partition(":")
         holds = parse_mark(mark, cell.value)
+        # The reason was typed in place of the answer, so it becomes the note.
         if _holds_its_reason(mark, cell):
             cell = cell._replace(note=cell_text(cell.value))
             draft.notes[cell.measure] = cell.note
@@ -194,6 +195,7 @@ class MarkReader:
             self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.at, period=period.id))
             return
         is_of_node = period is None and self._without_period(name) not in covenant.jurors
+        # Leave and a juror's absence are always allowed, but a content or criterion must provide for an exemption.
         if is_of_node:
             node = self._node(cell, name)
             if node is None:

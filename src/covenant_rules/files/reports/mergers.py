@@ -37,6 +37,7 @@ def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
 
     A line was checked only for allowed values. So it is an error if some line cannot score this one, else a warning.
     """
+    # Old records took merged figures unchecked.
     if not evidence.registration.merged_from or undone("merged-figures-validated"):
         return
     report = evidence.report
@@ -46,6 +47,7 @@ def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
         measure, _, period = name.partition("@")
         quantity = evidence.shared.measures[measure].quantity
         in_range = quantity.range.contains(value)
+        # A mean of whole counts, say, may be 2.5.
         is_between_steps = quantity.grain and value % quantity.grain
         if in_range and not is_between_steps:
             continue

@@ -26,6 +26,7 @@ USUAL_AMOUNT = 200
 
 def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     """Yield a warning for each such figure, with the value that was probably meant."""
+    # A figure can stand out only beside several others.
     if len(bloc.reports) <= FEWEST_OTHERS:
         return
     for stage in bloc.stages:
@@ -33,6 +34,7 @@ def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
         figures = [report.values for report in reports]
         for measure in bloc.covenant.measures.values():
             quantity = measure.quantity
+            # Only a measure with decimals can have taken `2.500` for 2.5, and only a percentage 100 % for 1.
             is_amount = quantity.unit in (Unit.MONEY, Unit.NUMBER) and quantity.decimals
             if not is_amount and quantity.unit is not Unit.PERCENT:
                 continue
@@ -82,6 +84,7 @@ def _misscaled(
             suspects.append(report)
         elif numerator > denominator:
             return []  # some unit has a low percentage, so 1 % may be true as well
+    # The figures of the usual size must be several, and no fewer than the small ones, to count as the norm.
     if len(others) < max(FEWEST_OTHERS, len(suspects)):
         return []
     factor = FULL_PERCENT if is_percent else THOUSAND

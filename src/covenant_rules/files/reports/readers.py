@@ -86,6 +86,7 @@ def read_reports(
     )
     for file in files:
         try:
+            # One of several files is not the year's whole reports, so its text is not kept.
             yield from _read(file, bloc, problems, texts if len(files) == 1 else {})
         except CovenantError as error:
             problems += error.diagnostics
@@ -148,9 +149,11 @@ def _read(
         read_grids(data, shown)  # only to raise if the file cannot be opened
         return ()
 
+    # A Parquet file is decoded once, for both the shortcut and the ordinary reader.
     parquet = None
     if data.startswith(PARQUET_MAGIC):
         parquet = report_table(parquet_table(data, shown), shown, Vocabulary.of(bloc), problems)
+    # The shortcut for large tables gives None if it does not apply.
     cells = _read_long_file(data, parquet, shown, bloc, problems)
     if cells is not None:
         if parquet is None and len(data) <= MAX_TEXT_BYTES:
@@ -168,6 +171,7 @@ def _read(
         if scores is not None:
             return scores
 
+    # The bloc keeps the text of a CSV file, as of its other files, but only if that is in UTF-8.
     is_csv_file = any(grid.lines for grid in grids)
     if is_csv_file and b"\0" not in data:  # zero bytes show UTF-16
         with suppress(UnicodeDecodeError):
@@ -193,6 +197,7 @@ def frame_cells(
     frame = normalise_frame(frame, Vocabulary.of(bloc))
     if has_columns(frame):
         table = report_table(frame, shown, Vocabulary.of(bloc), problems)
+        # A large table with one figure or task in each row has a shortcut, which gives None for any other.
         if len(table) >= LARGE_FRAME_ROWS:
             cells = _read_long_table(table, shown, bloc, problems, is_file=False)
             if cells is not None:

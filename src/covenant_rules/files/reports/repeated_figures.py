@@ -100,6 +100,7 @@ class Shortcuts:
 def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
     """Return the shortcuts of a unit; None if it is not registered, or other reports may count."""
     registration = roster_of(bloc).registrations.get(unit)
+    # The function sees only this unit's figures, so no other report, nor a link between units, may matter.
     if registration is None or bloc.reports or bloc.links.own is not None:
         return None
     targets: Mapping[tuple[str, ...], Pair] = {
@@ -129,7 +130,11 @@ def _shared_shortcuts(_covenant: Covenant, _kind_of_unit: Hashable) -> Shortcuts
 
 
 def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Compiled | None:
-    """Return the shortcut for reports with the figures *keys*; None for a title, a special row or a linked figure."""
+    """Return one function that scores any figures under these *keys*, for a unit like that of the *example*.
+
+    It is None if some key is no plain measure (a title, a special row or a linked figure), or if the formulas need
+    more than this unit's numbers.
+    """
     vocabulary = Vocabulary.of(example.bloc)
     if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
         return None
@@ -139,12 +144,14 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     contents = compiled.points.roots[compiled.sections["contents"]]
     card_formulas = [compiled.formula.total, compiled.formula.overall.points, *contents]
     conditions = failure_conditions(example.shared).values()
+    # Whatever is the same in each call, such as a fact about the unit, becomes a constant.
     roots = _of_arguments_alone([*card_formulas, *conditions], example)
     if roots is None:
         return None
     points = roots[: len(card_formulas)]
     failures = roots[len(card_formulas) :]
 
+    # What varies is passed in: the figures, and the targets that the unit has registered.
     figures = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
     targets = [symbol for symbol in tree.symbols(*roots) if _is_signed(symbol, example)]
     arguments = [*figures, *targets]
@@ -157,6 +164,7 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     readers = [partial(_read, key, vocabulary) for key in keys]
     function = _function(points, failures, arguments, readers)
 
+    # Keep with the function which targets to pass to it, and which contents apply to such a unit.
     target_keys = [key for _, key in (split_variable_name(target.name) for target in targets)]
     exempt = example.participation.exempt_throughout
     applies = {content: content not in exempt for content in compiled.node_ids["contents"]}
@@ -185,6 +193,7 @@ def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[No
             value = example.symbol_value(role, key) or node.quantity.range
             if value.exact is not None and not _is_signed(node, example):
                 constants[node.name] = value.exact
+    # `put_in` fills this with the new form of each node.
     rewritten: dict[Node, Node] = {}
     try:
         tree.put_in(nodes, constants, rewritten)
@@ -194,13 +203,17 @@ def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[No
 
 
 def _always_open(roots: Sequence[Node], arguments: Container[str]) -> set[Node]:
-    """Return the nodes that `Calculation.run` leaves open, whatever values the *arguments* have."""
+    """Return the parts of formulas that never get a number, because they need a figure that is not passed in.
+
+    With only `a` among the *arguments*, `a + b` is such a part. `a * b` is not, since it is 0 if `a` is.
+    """
     open_nodes: set[Node] = set()
     for node in tree.arrange(roots):  # operands come before their operation
         if isinstance(node, Symbol):
             is_open = node.name not in arguments
         elif not isinstance(node, Apply):
             is_open = False
+        # A choice may have a number if its condition and at least one branch do.
         elif node.op is Op.WHEN:
             condition, *branches = node.args
             is_open = condition in open_nodes or open_nodes.issuperset(branches)
@@ -233,10 +246,12 @@ def _function(
     from covenant_rules.formula.straight_line import compile_formulas  # noqa: PLC0415
 
     positions = {symbol.name: position for position, symbol in enumerate(inputs)}
+    # The fast way: every variable is an argument, so the formulas can become Python code.
     if _names([*points, *failures]) <= positions.keys():
         with suppress(UnsupportedFormulaError):
             return compile_formulas([*points, tree.any_of(*failures)], inputs, {}, readers)
 
+    # The slower way: put the arguments into a calculation, and run it step by step.
     calculation = Calculation.of([*points, *failures])
     # For each argument, its place among the calculation's numbers and its position among the inputs.
     argument_places = [
@@ -256,6 +271,8 @@ def _function(
         results = [numbers[place] for place in calculation.results]
         is_total_open = None in results[:2]  # the total and the unrounded total
         has_failure = rationals.ONE in results[len(points) :]
+        # None sends the figures the ordinary way, which gives a range or a diagnostic. A last 0 says that no check
+        # fails.
         if is_total_open or has_failure:
             return None
         return [*results[: len(points)], rationals.ZERO]

@@ -23,6 +23,7 @@ def explain_excess(
     part = id_at_period(pair.part, period)
     whole = id_at_period(pair.whole, period)
     covenant = evidence.shared
+    # Given a ≤ b ≤ c, an a above c is reported only where b is unknown.
     for name in pair.between:
         is_known = name in covenant.measures or name in covenant.computed
         if is_known and value_of(id_at_period(name, period), evidence).exact is not None:
