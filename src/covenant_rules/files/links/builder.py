@@ -69,15 +69,18 @@ def apply_links(
 
     Unless the caller *concludes* classes and awards, the groups, earlier awards and vetoes are left out.
     """
+    # The list is kept for the check of the sources' years, since it may be emptied below.
     earlier_sources = shape.earlier
     shape = without_own_part(shape)
     if not concludes:
         # So a body may take its people's points while they take its class, without a cycle.
         shape = evolve(shape, groups={}, earlier=())
+    # Links between this year's units need a list of those units.
     has_units = bool(bloc.registrations or shape.units)
     if own_part(shape).sources and not has_units:
         problems.add(NO_UNITS, ("sources",), key=True)
 
+    # Score the sources, and turn the names of units under `match` into ids.
     extracts, standings = _open_sources(shape, finder, problems, with_vetoes=concludes)
     if not has_errors(problems):
         shape = with_source_unit_ids(shape, extracts)
@@ -87,6 +90,7 @@ def apply_links(
     if has_errors(problems):
         return bloc
 
+    # Warn of units that may be paired wrongly, of sources of an unexpected year, and of results that do not compare.
     builder = LinkBuilder(bloc, shape, extracts, problems)
     for name, succession in builder.successions.items():
         is_earlier = is_earlier_year(extracts[name], bloc.covenant)
@@ -99,6 +103,7 @@ def apply_links(
     if shape.earlier:
         builder.check_earlier()
 
+    # Work out each unit's figures and groups.
     links = Links(
         extracts=FrozenDict(extracts),
         member_blocs=shape.units,
@@ -131,11 +136,13 @@ def _open_sources(
 def link_awards(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
     """Return *bloc* with the vetoes and the earlier awards of its sources; its own awards must be read first."""
     links = bloc.links
+    # `match` may call units by their titles, so find again which units here are which in each source.
     whole_shape = with_source_unit_ids(shape, links.extracts)
     whole_shape = with_own_unit_ids(whole_shape, bloc, links.extracts)
     shape = without_own_part(whole_shape)
     by_source = successions(bloc.registrations, shape, links.extracts)
 
+    # Note the units that a source bars from awards here, and the sources whose vetoes count.
     vetoes = Vetoes(bloc, shape, by_source, problems)
     vetoing = tuple(filter(vetoes.carries, links.extracts))
     links = evolve(links, barred=FrozenDict(vetoes.carried()), shape=whole_shape, vetoing=vetoing)
@@ -186,6 +193,8 @@ def with_own_unit_ids(
         there = UnitNames(extract.units)
         match = {}
         for name, counterparts in written_match.items():
+            # `X: []` says either that X is new here, or that the source's X has ended. An exact id of the source is
+            # tried first, then the names here, and then the names there.
             may_have_ended = not counterparts
             unit = name if may_have_ended and name in extract.units else here.id_for(name)
             if may_have_ended and unit not in here.titles:

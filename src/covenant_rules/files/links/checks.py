@@ -81,6 +81,8 @@ def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
     is_total = not link.of and link.take is not Take.RANK
     has_periods = link.take is Take.FIGURE or is_total
     is_group_by_period = is_group and link.period == EACH_PERIOD
+    # For each key of the link, whether it is acceptable. A group only has members or not, so it needs a yes or no,
+    # and has no use for rounding, stages, a default, or a sum or mean over units.
     fits_by_key = {
         "from": bool(link.from_),
         "of": _has_fitting_names(link),

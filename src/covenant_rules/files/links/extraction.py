@@ -83,6 +83,7 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
             people = conclusions.policy.year.people
             people_titles = {person.person: person.title for person in people}
 
+    # Results are only an illustration if the figures, or the facts behind the awards, were made up.
     has_invented_facts = conclusions is not None and conclusions.policy.year.illustrative
     return Extract(
         title=covenant.title,
@@ -107,6 +108,7 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
 
 def idle_units(standings: Standings) -> tuple[str, ...]:
     """Return the units that have nothing to assess."""
+    # The code for awards calls them bystanders, and finds them without any rules of awards.
     empty_policy = Policy(standings.covenant.id, rounded=True)
     return tuple(sorted(Numbers(empty_policy, standings).bystanders))
 
@@ -125,6 +127,7 @@ def extract_columns(
             continue
         periods = _periods_taken(link, standings.covenant)
         with problems.collecting_errors((*path, "of")):
+            # A class or an award is of the whole year, so it has one column whatever the periods.
             if conclusions is not None and link.take in DECISIONS:
                 columns[column_key(link)] = _decision_column(conclusions, link, name)
                 continue
@@ -233,11 +236,13 @@ def _total_column(standings: Standings, link: Link, source: str) -> ResultColumn
         title = Text.joined(", ", [title, term_titles[term]])
         in_term = {result.unit: result.card.periods[term] for result in standings}
         totals = {unit: total for unit, total in in_term.items() if total is not None}
+    # A percentage is of the points that apply to the unit, in the periods that are taken.
     if link.take is Take.PERCENT:
         if not covenant.scale:
             raise SpecError(diagnostic(NO_SCALE, source=source))
         cut_covenant = covenant if link.period is None else covenant_for_period(covenant, term)
         return ResultColumn(title, dict(_percentages(standings, cut_covenant, totals)))
+    # Points carry their maximum, so that sources with different ones can be warned of.
     standard_points = sum((content.points for content in covenant.contents), Fraction(0))
     return ResultColumn(title, totals, scale=covenant.scale or standard_points)
 
@@ -308,6 +313,7 @@ def _decision_column(conclusions: Conclusions, link: Link, source: str) -> Resul
     names = [_require_id(name, titles, source) for name in link.of]
     counts_people = link.among is not None
     for name in names:
+        # An award for people can only be counted, with `among`; one for units cannot be.
         if (name in for_people) != counts_people:
             raise SpecError(diagnostic(WRONG_RECIPIENTS, name=name))
 
@@ -323,6 +329,7 @@ def _decision_column(conclusions: Conclusions, link: Link, source: str) -> Resul
     if not counts_people:
         return ResultColumn(title, values)
 
+    # Count the holders in each unit: among all its people, its leaders, or the others. YES adds 1, and MAYBE 0 to 1.
     wants_leaders = link.among is Among.LEADERS
     for person in policy.year.people:
         if link.among is Among.PEOPLE or person.leader == wants_leaders:

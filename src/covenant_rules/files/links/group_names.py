@@ -21,6 +21,7 @@ def group_names(bloc: Bloc) -> dict[str, Text]:
     names = {}
     for group, link in shape.groups.items():
         extract = bloc.links.extracts.get(link.from_[0])
+        # With `is` or `default`, the members need not be just the winners.
         takes_plain_award = link.take is Take.AWARD and not link.is_ and not link.default
         if extract is None or not takes_plain_award:
             continue

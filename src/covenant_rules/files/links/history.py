@@ -51,23 +51,30 @@ class History:
         return self.bloc.awards or Policy(self.bloc.covenant.id, rounded=True)
 
     def awards(self) -> tuple[EarlierAward, ...]:
-        """Return all earlier awards under this year's ids, and warn where a condition may miss one."""
+        """Return the awards of all earlier years, under the ids that they and their holders have in this year.
+
+        It also warns where a condition, such as "had the flag last year", may miss an award because an id has
+        changed.
+        """
         policy = self.policy
         extracts = self.bloc.links.extracts
         # The awards whose earlier holders some condition asks for. Only these are worth a warning.
         queried = {
             condition.award for condition in conditions_of(policy) if isinstance(condition, Held)
         }
+        # Awards are recognised across years by id and title.
         titles_here = _without_years({rule.id: rule.title for rule in policy.decisions})
         titles_by_source = {
             source: _without_years(extracts[source].awards) for source in self.shape.earlier
         }
+        # An award that one year has under the same id and title is not paired with a namesake in another year.
         same_in_some_source = {
             award
             for titles_there in titles_by_source.values()
             for award in ids_with_agreeing_titles(titles_here, titles_there)
         }
 
+        # Translate each source's history, and collect the awards that some earlier year, or a typed fact, knows.
         known_earlier = {typed.award for typed in policy.year.earlier or ()}
         history: list[EarlierAward] = []
         for source, titles_there in titles_by_source.items():
@@ -78,6 +85,7 @@ class History:
             known_earlier.update(pairing.pairs, titles_there.keys() - titles_here.keys())
             history += self._awards_from(source, pairing, queried)
             self._report_uninherited(source, pairing, queried)
+        # A condition on an award that no earlier year knows finds no holder, which is likely a mistake.
         self._report_unknown((queried & titles_here.keys()) - known_earlier, titles_by_source)
         return tuple(dict.fromkeys(history))
 
@@ -93,7 +101,10 @@ class History:
     def _awards_from(
         self, source: str, awards: Pairing, queried: set[str]
     ) -> Iterator[EarlierAward]:
-        """Yield the history of one source, with this year's ids for its awards and their holders."""
+        """Yield who had which award according to one earlier year, under this year's ids for both.
+
+        *awards* pairs this year's awards with that year's. *queried* are those that some condition asks about.
+        """
         extract = self.bloc.links.extracts[source]
         counterparts = self.successions[source].counterparts
         people = self._pair_people(source, reports_holders=bool(queried))
@@ -111,9 +122,10 @@ class History:
         if undone("linked-by-title"):  # a record from before that fix, which paired by id alone
             reused_ids = set(self.shape.sources[source].match)
 
+        # Hand each earlier award to whoever stands for its holder now.
         award_ids_here = {there: here for here, there in awards.pairs.items()}
         for earlier in extract.history:
-            if earlier.who in heirs:
+            if earlier.who in heirs:  # the holder goes on, perhaps under another id
                 holders = heirs[earlier.who]
             elif earlier.who in reused_ids:
                 continue

@@ -101,6 +101,8 @@ class LinkBuilder:
                 continue
             measure_id = name.partition("@")[0]
             measure = covenant.measures[measure_id]
+            # Take each unit's result from the sources, fit it to the measure, and store it for each period that gets
+            # it.
             units_with_result: set[str] = set()
             origins = self._origins_for_all_periods(link)
             for period_link, periods in self._split_by_period(link, periods_of[name], path):
@@ -121,7 +123,7 @@ class LinkBuilder:
             memberships = dict(self._values(link, path, {}))
             # If no unit was found by its id or title, `match` names the few that matter, such as the heads.
             has_paired_units = any(self.successions[source].pairing.pairs for source in link.from_)
-            if not memberships:
+            if not memberships:  # the link found nobody at all
                 self._warn_of_unmatched(list(self.units), link.from_, path)
             elif has_paired_units:
                 self._warn_of_unmatched(self._without_counterpart(link.from_), link.from_, path)
@@ -155,6 +157,7 @@ class LinkBuilder:
         if link.period != EACH_PERIOD:
             yield link, periods
             return
+        # A period without weight does not count, so a source may lack it.
         uncounted = [period.id for period in self.bloc.covenant.periods if not period.weight]
         for period in periods:
             period_link = evolve(link, period=period)
@@ -189,6 +192,7 @@ class LinkBuilder:
         """Yield each unit's figure, or else the link's default, rounded for *measure*; stop at the first error."""
         if not self._check_unit_of_measure(link, measure, path):
             return
+        # A unit for which the sources have no result gets the default.
         if link.default is not None:
             origin = word("links.default").filled(self._labels(link.from_))
             default = LinkedValue(Interval.point(link.default), origin, _stage_keys(link))
@@ -244,6 +248,7 @@ class LinkBuilder:
 
         # Of a leader's staff nobody may have worked in a month; then none of them failed.
         allows_empty_sum = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
+        # Any other unit takes the results of its counterparts. Several need `over` to say how they combine.
         for unit, givers in counterparts.items():
             if unit in merged:
                 continue
@@ -301,9 +306,11 @@ class LinkBuilder:
             if not registration.merged_from:
                 continue
             shares = self._predecessors(registration, {name: columns[name] for name in sources})
+            # The measure does not say how to merge, or the figure of some predecessor is lacking.
             if merge is None or not shares:
                 self._warn_of_unmerged(unit, columns, path)
                 continue
+            # The origin, which an account cites, names the predecessors and the sources.
             titles = [self.extracts[former.source].units[former.unit] for former in shares]
             values = [columns[former.source].values[former.unit] for former in shares]
             description = word("links.merged").filled(
@@ -327,12 +334,14 @@ class LinkBuilder:
             if any(unit in column.values for column in columns.values()):
                 return {}
         else:
+            # The unit's own earlier self counts in full. It may lack a figure only if it had nothing to assess.
             for source, column in columns.items():
                 for counterpart in self.counterparts[source].get(unit, ()):
                     if counterpart in column.values:
                         shares[_SourceUnit(source, counterpart)] = WHOLE_SHARE
                     elif counterpart not in self.extracts[source].idle:
                         return {}
+        # Each unit that was merged into it must be found in exactly one source.
         for former in registration.merged_from:
             candidates = []
             for source, column in columns.items():
@@ -350,6 +359,7 @@ class LinkBuilder:
         """Warn where a unit that absorbed others is left with the figure that it had alone."""
         if not any(unit in self.counterparts[source] for source in columns):
             return  # it has no figure at all, which another warning says
+        # The absorbed units that have a figure there, which this unit does not take.
         formers = [
             name
             for source, column in columns.items()

@@ -89,6 +89,7 @@ def check_years(
     expected = {name: own_year for name, year in years.items() if year and year > own_year}
     for (_, name), link in links_of(shape):
         known_years = [year for source in link.from_ if (year := years[source]) is not None]
+        # A measure such as `revenue_before` should come from last year.
         if _is_baseline(str(name), link):
             expected |= dict.fromkeys(link.from_, own_year - 1)
         elif link.over is None and known_years:
@@ -96,6 +97,7 @@ def check_years(
             expected |= dict.fromkeys(link.from_, min(own_year, max(known_years)))
     # The blocs whose units take part here are of this year.
     expected |= {name: own_year for name in shape.units if name not in shape.earlier}
+    # The source `last-year` should be what its name says.
     if LAST_YEAR in years:
         expected[LAST_YEAR] = own_year - 1
 
@@ -117,6 +119,7 @@ def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
     for name, link in shape.figures.items():
         takes_plain_figure = link.take is Take.FIGURE and link.is_ is None
         is_limited_in_time = bool(link.stages or link.period)
+        # A link with `stages` or `period` says itself which time it is for.
         if not takes_plain_figure or is_limited_in_time:
             continue
         # Unless this year reports the same figure, the old one is no baseline.
@@ -133,6 +136,7 @@ def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
 
 def check_stages(bloc: Bloc, shape: Links, problems: Problems) -> None:
     """Warn of links that compare six months with twelve, unless all reports are of the year's end."""
+    # Without any reports yet, a mid-year stage may still come.
     if bloc.stages and not any(map(is_half_year, bloc.stages)):
         return
     for name in whole_year_links(bloc, shape):
@@ -164,6 +168,7 @@ def conversion_factor(source_title: str, measure: Measure) -> Fraction:
     >>> conversion_factor("Thu (tỷ đồng)", revenue), conversion_factor("Thu", revenue)
     (Fraction(1000, 1), Fraction(1, 1))
     """
+    # Old records took a linked figure as it stood.
     if undone("linked-multiplier-converted"):
         return Fraction(1)
     if measure.quantity.unit not in MAY_HAVE_MULTIPLIER or has_unclear_unit(source_title, measure):
@@ -199,7 +204,11 @@ def _states_unit(title: str) -> bool:
 def check_columns(
     covenant: Covenant, shape: Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> None:
-    """Warn of figures whose unit of measure is unclear, and of points that are out of different maximums."""
+    """Warn where linked numbers may not be comparable.
+
+    A figure may be in another unit of measure than this year's, and points may be out of 100 in one source and out of
+    1,000 in another.
+    """
     for path, link in links_of(shape):
         columns = {source: _sample_column(extracts[source], link) for source in link.from_}
         if link.take is Take.FIGURE:

@@ -85,6 +85,7 @@ def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc
     if has_errors(problems):
         return bloc
 
+    # Run the links on results that are all unknown, to learn which unit will take which figure from whom.
     open_extracts = {name: _with_open_results(extract) for name, extract in extracts.items()}
     builder = LinkBuilder(bloc, shape, open_extracts, problems)
     givers = _givers(builder.counterparts, problems)
@@ -135,9 +136,14 @@ def _givers(
 
 @once_per_value
 def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagnostic]]:
-    """Return the links of *bloc* with the awaited figures computed at *stage*, and the errors that stopped that."""
+    """Compute the figures that leaders take from their staff, and return the links of *bloc* with them filled in.
+
+    A leader may be among another's staff, so this takes rounds of scoring. The second result has the errors that
+    stopped them.
+    """
     links = evolve(bloc.links, own=None)  # or scoring the year would start to settle it again
     year = evolve(_with_whole_year(bloc, own), links=links)
+    # Nothing can be computed if a unit whose results are taken is not in this bloc, or some unit cannot be scored.
     units = [registration.unit for registration in bloc.registrations]
     lacks_givers = not own.givers <= set(units)
     if lacks_givers or _has_impossible_figures(year, stage):
@@ -147,12 +153,14 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     scored_units = units if takes_own_decisions(own.shape) else own.givers
     # Scorecards are cached with their bloc, so those of *bloc* itself serve again when it is scored.
     card_owner = bloc if year.covenant is bloc.covenant else year
+    # Score once those units that take no figure from others and are not compared with others; no round changes them.
     independent = {}
     for unit in scored_units:
         if unit in own.awaited or compares_units(evidence_of(card_owner, stage).of(unit).shared):
             continue
         independent[unit] = scorecard_of(card_owner, unit, stage)
 
+    # Some of the units to score depend on others, as a deputy who is both staff and leader does.
     if len(independent) < len(scored_units):
         # A shortcut saves the first round. After an error, plain rounds find the first figure that does not fit.
         head_start = _with_first_level(year, stage, own, independent)
@@ -177,6 +185,7 @@ def _run_rounds(
     links = year.links
     for _ in own.awaited:  # each round settles at least one more level of superiors
         problems = Problems(own.places, [])
+        # Score the units with the figures known so far, and take from that what the links ask for.
         cards = [independent.get(unit) or scorecard_of(year, unit, stage) for unit in scored_units]
         standings = _standings(year, stage, cards)
         conclusions = None
@@ -185,11 +194,13 @@ def _run_rounds(
         extracts = _extracts(standings, conclusions, own.shape, problems)
         if has_errors(problems):
             return links, problems.found
+        # Compute the leaders' figures from those results.
         computed = LinkBuilder(year, own.shape, extracts, problems).figures()
         if has_errors(problems):
             return links, problems.found
 
         links = evolve(links, figures=_with_computed(bloc.links.figures, own.awaited, computed))
+        # Stop once all are exact, or the round has changed nothing.
         values = (figure.value for figures in computed.values() for figure in figures.values())
         is_settled = all(value.exact is not None for value in values)
         if not undone("linked-sum-is-not-cut"):
@@ -206,10 +217,10 @@ def _run_rounds(
 def _with_first_level(
     year: Bloc, stage: str, own: OwnResults, settled: Mapping[str, Scorecard]
 ) -> Bloc:
-    """Return *year* with the figures of the leaders whose givers all have *settled* scorecards.
+    """Return *year* with the figures of those leaders whose whole staff has its final, *settled* scorecards.
 
-    The first round would give the same, but only after scoring those leaders with open ranges, which is slow.
-    *year* stays as it is unless one more round would then settle the rest.
+    This only saves time: the first round would give the same, but after scoring those leaders with unknown figures,
+    which is slow. *year* stays as it is unless one more round would then compute all the rest.
     """
     takes = {link.take for link in own.shape.figures.values()}
     if not takes <= {shapes.Take.POINTS, shapes.Take.PERCENT}:
@@ -219,6 +230,7 @@ def _with_first_level(
     if has_errors(problems):
         return year  # the first round reports them
     builder = LinkBuilder(year, own.shape, extracts, problems)
+    # Keep only the figures of leaders whose whole staff is scored already.
     first_level = dict(builder.figures())
     for givers_of in builder.counterparts.values():
         for unit, givers in givers_of.items():

@@ -119,7 +119,7 @@ class SourceFinder:
         path = ("sources", name)
         source = shape.sources[name]
         stored = self.given.get(name)
-        if isinstance(stored, Extract):
+        if isinstance(stored, Extract):  # a record keeps what it took from its sources
             extract = stored
             standings = None
         else:
@@ -127,6 +127,7 @@ class SourceFinder:
             if opened is None:
                 return None, None
             extract, standings = opened
+        # `hash` and `stage` in `links.yaml` pin the source, so that a later change of it is noticed.
         if source.hash not in (None, extract.hash):
             problems.add(OTHER_HASH, (*path, "hash"), source=name, hash=extract.hash)
         if source.stage is None:
@@ -160,6 +161,7 @@ class SourceFinder:
             # A record of an earlier release is judged as it was then, without the library's later fixes.
             with undoing(getattr(standings, "undone", ())):
                 extract = evolve(extract, barred=barred_units(standings))
+            # Its awards could not be read, so vetoes that are written there may be missed.
             if not reads_awards and decides_standing(shape, name):
                 problems.add(UNKNOWN_VETOES, path, key=True, source=name)
         if lacks_reports(standings.bloc):
@@ -207,8 +209,10 @@ class SourceFinder:
         # `key` is the public key that must have signed: alone, or as one line of a whole PEM file.
         if source.key is not None and signer not in source.key.split():
             problems.add(OTHER_SIGNER, ("sources", name, "key"), source=name)
+        # A signature proves little unless a key says whose it must be. What a program gives itself is trusted.
         elif signer is not None and source.key is None and name not in self.given:
             problems.add(UNKNOWN_SIGNER, ("sources", name), key=True, source=name)
+        # A record has its standings. A source that was loaded hands on its warnings, and may still need scoring.
         if isinstance(year, Recorded):
             year = year.standings
         elif isinstance(year, Bloc | Standings):
@@ -242,6 +246,7 @@ class SourceFinder:
         path = path.resolve()
         key = (path, concludes)
         in_progress = [other for other, year in self.visited.items() if year is None]
+        # Load it at the first visit. A failure is remembered too, and raised again for each year that links it.
         if key not in self.visited and len(in_progress) < MAX_DEPTH:
             self.visited[key] = None  # marks it as in progress while its own sources are opened
             try:

@@ -93,8 +93,10 @@ def pair_by_id_and_title(
     for key in (_title_key, _place_key):
         free_here = {name: here[name] for name in here.keys() - pairs.keys()}
         free_there = {name: there[name] for name in there.keys() - pairs.values()}
+        # First, those with the same id and the same title.
         pairs.update({name: name for name in ids_with_agreeing_titles(free_here, free_there, key)})
 
+        # Second, those whose id has changed, but whose title only one on each side has.
         candidates_there = free_there.keys() - pairs.values() - set(taken)
         unique_there = _ids_by_unique_title(there, candidates_there, key)
         unique_here = _ids_by_unique_title(here, free_here.keys() - pairs.keys(), key)
@@ -103,6 +105,7 @@ def pair_by_id_and_title(
             if title not in unique_there or undone("linked-by-title"):
                 continue
             id_there = unique_there[title]
+            # Its true counterpart is in another source, so this one only shares its title.
             if id_here in found_elsewhere and id_here not in there:
                 namesakes.add(id_there)
                 continue
@@ -112,6 +115,7 @@ def pair_by_id_and_title(
             if key is _place_key or has_two_ids:
                 by_title.append(id_here)
 
+    # Last, those that share only their id, and so were presumably renamed.
     by_id = sorted((here.keys() - pairs.keys()) & (there.keys() - pairs.values()))
     pairs.update({name: name for name in by_id})
     unpaired = namesakes - set(pairs.values())
@@ -204,6 +208,7 @@ def succession(
     is_this_year = source.path in THIS_YEAR
     here = {registration.unit: registration.title for registration in registrations}
     formers = _find_formers(registrations, {} if is_this_year else there)
+    # Pair the units of which `match` says nothing. A unit that was merged into another is not paired by its title.
     unmatched_here = {
         unit: title for unit, title in here.items() if unit not in source.match and not is_this_year
     }
@@ -218,6 +223,7 @@ def succession(
     counterparts: dict[str, tuple[str, ...]] = {
         unit: (unit_there,) for unit, unit_there in sorted(pairing.pairs.items())
     }
+    # Add what `match` lists; `all` stands for every unit of the source.
     for unit, listed in source.match.items():
         if unit not in here:
             continue  # a unit of the source that has ended
@@ -270,9 +276,11 @@ def report_succession(
     """
     path = ("sources", source)
     pairing = succession.pairing
+    # A doubtful pair is worth a warning only if the unit there had something to assess.
     not_idle = {unit for unit, name in pairing.pairs.items() if name not in extract.idle}
     pairing.report(source, path, problems, only=not_idle)
 
+    # A unit there should not both go on as one unit here and be merged into another.
     successors = {name: unit for unit, name in pairing.pairs.items()}
     with_successor = {name for names in succession.counterparts.values() for name in names}
     for unit, formers in succession.formers.items():
@@ -284,6 +292,7 @@ def report_succession(
                     GOES_ON_TOO, path, key=True, source=source, name=name, unit=unit, other=other
                 )
 
+    # Units there that nobody here stands for may have been renamed unnoticed.
     left_over = set(pairing.namesakes)
     # A source most of whose units are not here is another bloc, of which only a few units are wanted.
     is_same_bloc = 2 * len(with_successor) >= len(extract.units)

@@ -83,6 +83,7 @@ def fit_to_measure(value: Interval, quantity: Quantity, mode: RoundingMode | Non
         quantity.check(low)
     if high is not None and limits.low is not None and high < limits.low:
         quantity.check(high)
+    # What reaches beyond the measure's limits is cut off; None is an open end.
     return Interval(
         max((end for end in (low, limits.low) if end is not None), default=None),
         min((end for end in (high, limits.high) if end is not None), default=None),

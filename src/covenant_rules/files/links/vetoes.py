@@ -120,6 +120,7 @@ class Vetoes:
             return False
         if source in self.shape.units:  # its units take part here
             return True
+        # A unit that is chosen here by its place there must not escape a veto of the same year.
         return _gives_places(self.shape, source) and not self._is_earlier(source)
 
     def _may_be_meant_to_carry(self, source: str) -> bool:
