@@ -129,6 +129,7 @@ def recent_definition(
         return definition
 
     definition = _compile_definition(files, registry, diagnostics)
+    # Only a definition without errors is cached.
     if definition is None or errors_among(diagnostics):
         return definition
     if key == _key_of_definition(files):  # else a file changed while it was read
@@ -184,6 +185,7 @@ def _compile_definition(
     """Compile the covenant and the registrations, and read the awards; None if there is no covenant."""
     count_before = len(diagnostics)
     texts: dict[str, str] = {}
+    # A workbook is split into its parts. Its warnings of outdated questions are put aside until the reports are read.
     parts = open_workbook(files, diagnostics)
     old_questions = take_old_questions(diagnostics)
     document = read_document(COVENANT, parts.covenant, diagnostics, texts)
@@ -198,16 +200,19 @@ def _compile_definition(
         return None
 
     covenant, scope = covenant_and_scope
+    # The awards are read now, since their conditions may declare further measures.
     awards = EarlyAwards.of(None if errors_among(diagnostics) else parts.awards, scope, diagnostics)
     # These files may still name criteria by numbers that have since changed in the workbook.
     for other_document in (units_document, awards.document):
         diagnostics += check_file_beside(other_document, document.places)
+    # The registrations may add measures to the covenant, so its hash covers both texts.
     hashed_texts = [document.text]
     if units_document is not None:
         hashed_texts.append(units_document.text)
     covenant = _with_later_measures(covenant, scope, _digest(*hashed_texts))
 
     check_standard_points(covenant, problems)
+    # The remaining checks need a covenant without errors.
     if not errors_among(diagnostics):
         check_plugins(scope, files.scorecard)
         diagnostics += check_targets(covenant, units, document, units_document)
@@ -276,6 +281,7 @@ def _read_registrations(
 def _with_review(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
     """Return *covenant* after comparing its rules with the office's own words for them, if it has any."""
     places = problems.places
+    # The review needs the office tools, which are slow to import, so look first whether any criterion has such words.
     for criterion in covenant.criteria:
         if (
             criterion.wording

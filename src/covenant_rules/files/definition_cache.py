@@ -91,10 +91,12 @@ class DefinitionCache(Generic[Definition]):
             return
         with self._lock:
             entries = self._entries
+            # A key that is still there was compiled before, so this covenant is in repeated use.
             recurs = (key, registry) in entries
             entries[key, registry] = _Entry(definition, registry, characters, recurs)
             if len(entries) > MAX_DEFINITIONS:
                 self._drop_newcomers()
+            # Then drop whole entries, the longest unused first, until both limits are kept.
             total = sum(entry.characters for entry in entries.values())
             while len(entries) > MAX_DEFINITIONS or total > MAX_CHARACTERS:
                 least_recent = next(iter(entries))

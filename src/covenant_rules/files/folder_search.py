@@ -98,6 +98,7 @@ def _search(root: Path) -> dict[Path, Diagnostic | None]:
         missed[Path(error.filename)] = obstacle
 
     for place, children, files in _walk(root, note_unreadable):
+        # A folder with a covenant is a bloc-year. In any other, look for signs that one was missed.
         if COVENANT in files or WORKBOOK in files:
             years.add(place)
             continue

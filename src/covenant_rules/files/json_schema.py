@@ -101,6 +101,7 @@ def document_schema(document: FileName, registry: Registry, language: Language) 
     writer = Writer(language, {})
     root = writer.of(_SHAPE_OF_FILE[document])
     definitions = dict(writer.definitions)
+    # Conditions and rules have schemas that the model's fields do not give. Links have neither.
     if document == "awards":
         definitions |= _condition_definitions(language)
     elif document != "links":
@@ -174,6 +175,7 @@ class Writer:
     def of(self, kind: Any) -> Schema:
         """Return the schema of the type *kind*. A shape gives a reference, and is added to `definitions`."""
         arguments = [argument for argument in get_args(kind) if argument is not type(None)]
+        # A simple type, such as `str` or `date`, has its schema in a table.
         if kind in _LEAVES:
             return _LEAVES[kind]
         if kind is Text:  # one text, or a mapping with at least one language
@@ -191,6 +193,7 @@ class Writer:
             return {"type": "object", "additionalProperties": self.of(arguments[1])}
         if issubclass(kind, Enum):  # no file may write the unit `any`
             return {"enum": [member.value for member in kind if member is not Unit.ANY]}
+        # What is left is a class of the model. It is defined once, under a name such as `award` for `AwardRule`.
         name = _PUBLISHED_NAMES.get(kind) or kind.__name__.removesuffix("Rule").lower()
         if name not in self.definitions:
             self.definitions[name] = {}  # entered first, since a shape may hold itself

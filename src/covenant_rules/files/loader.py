@@ -231,6 +231,7 @@ def _run_steps(
         diagnostics,
         texts,
         source_finder=partial(source_finder, files, registry),
+        # Awards that bring in a sector's measures are read even where only ranks are needed.
         concludes=concludes or definition.awards.takes_from_sectors,
         wants_advice=doubts,
         has_registrations=bool(definition.registrations),
@@ -241,6 +242,7 @@ def _run_steps(
             break
         bloc = step(bloc, loading)
 
+    # Drop the warnings about targets that the reports have since made needless or misleading.
     ordered = in_file_order(without_advice_to_round(without_needless_targets(diagnostics, bloc)))
     warnings = tuple(problem for problem in ordered if problem.severity is Severity.WARNING)
     # The frozen bloc is completed in place, with the stand-in that its cached results refer to. Nobody else has
@@ -376,6 +378,7 @@ def with_cells(
     ]
     kept = without_needless_targets([*kept, *needless_targets(bloc)], reported)
     kept = without_answered_questions(kept, reported)
+    # The warnings are as before, so the bloc need not be copied.
     if not diagnostics and kept == list(bloc.warnings):
         return reported
     warnings = tuple(without_advice_to_round([*kept, *diagnostics]))

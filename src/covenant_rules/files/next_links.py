@@ -31,11 +31,13 @@ def next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     links: Values = parts.get("links") or {"sources": {}}
     if parts["registrations"] is None and "units" not in links:
         return None  # only registered units can be linked
+    # A movement that is over must not earn points again, so its links go. Links to last year's figures are added.
     finished_movements = ended_movements(bloc)
     _unlink_groups(links, parts["awards"], finished_movements)
 
     figures = _with_baselines(links.pop("figures", {}), bloc)
     figures = _without_sources(figures, finished_movements)
+    # A measure that only the ended units used may be gone next year, and a link to it would be an error.
     unneeded = _measures_of_ended_units(bloc, ended)
     figures = {key: link for key, link in figures.items() if key.partition("@")[0] not in unneeded}
     if figures:
@@ -46,6 +48,7 @@ def next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     if bloc.awards is not None and bloc.covenant.year.first is not None:
         links["earlier"] = LAST_YEAR
 
+    # Keep only the sources that are still in use, and say how the old year is to be read.
     links["sources"] = _next_sources(links, bloc, ended)
     if LAST_YEAR in links["sources"]:
         last_year = links["sources"][LAST_YEAR]
@@ -152,6 +155,7 @@ def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:
     running = running_movements(bloc)
     sources: Values = {}
     for name in _sources_in_use(links):
+        # `last-year` now means another year, so it starts afresh. Other sources keep the keys that outlast a year.
         old = {} if name == LAST_YEAR else links["sources"][name]
         source = carried_over(old, Source)
         sources[name] = source

@@ -53,8 +53,10 @@ def dated_edition(bloc: Bloc, following: str | None = None) -> str:
     covenant = bloc.covenant
     title = covenant.title.vi
     years = sorted(set(re.findall(YEAR, title)))
+    # The title is asked only if the covenant has left its edition at the default.
     if covenant.edition != DEFAULT_EDITION or not years:
         return covenant.edition
+    # `2021-2025` is the term of a programme, and no year of scoring.
     is_longer_span = int(years[-1]) - int(years[0]) > 1
     if is_longer_span or re.search(_CITED_YEAR, title.lower()):
         return covenant.edition

@@ -83,6 +83,7 @@ def next_year(
         # Only the reports named the units, but only registered ones can be linked.
         parts["registrations"], new_ids = _register_reported_units(bloc)
     links = next_links(parts, bloc, ended)
+    # A unit that has just got an id must still find its results of the old year, which stand under its name.
     if links and new_ids:
         links["sources"][LAST_YEAR]["match"] = {new: old for old, new in new_ids.items()}
     return {
@@ -150,6 +151,7 @@ def _next_registrations(old: Values | None, bloc: Bloc, ended: set[str]) -> Valu
         if not registration.ranked and _is_newcomer(registration.active, bloc.covenant.year):
             del unit["ranked"]
             del unit["because"]
+    # The dates in the rest of the file move too. The units are done already, and are kept out of that.
     other_keys = move_dates({**old, "units": []})
     return {**other_keys, "units": units}
 
@@ -169,6 +171,7 @@ def _without_targets(value: Any, ready: Mapping[str, Ready]) -> Any:
     if not isinstance(value, dict):
         return value
     carried = {key: _without_targets(inner, ready) for key, inner in value.items()}
+    # Any mapping on the way may be a line with settings. A target there that is a number was for the old year.
     settings = carried.get("with") or {}
     criterion = ready.get(carried.get("use", ""))
     for name, setting in settings.items():
@@ -241,4 +244,5 @@ def _move_titles(awards: Values, old_years: list[int]) -> None:
             if section == "ballots" and entry["id"] in ballots_of_elections:
                 entry["title"] = move_years(entry["title"], years_of_office)
             elif names_only_years(entry["title"], old_years):
+                # A title that names another year, or cites a law, keeps its words.
                 entry["title"] = move_years(entry["title"], old_years)

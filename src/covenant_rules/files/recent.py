@@ -71,12 +71,14 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
     loader = partial(load, covenant, registry=registry)
     if is_replay():
         return loader()
+    # A covenant in memory is cached by its content, if that can be made a key.
     if not isinstance(covenant, str | PathLike):
         key = value_key(covenant)
         if key is None:
             return loader()
         return _recent_covenant(_Request((key, value_key(registry)), loader))
 
+    # A covenant on the disk is cached by the hashes of its files. For a missing one, `load` words the error.
     if not os.path.exists(covenant):  # noqa: PTH110  (`Path` raises for text that is no name)
         return loader()
     files = Files.of(Path(covenant))

@@ -92,6 +92,7 @@ class Files:
         parts |= {AWARDS: self.awards, LINKS: self.links}
         missing = {_stem(name): name for name, part in parts.items() if not part}
         lacks_covenant = self.covenant.name == COVENANT and not self.covenant.exists()
+        # Nothing is missing, so no file can be a misnamed one.
         if not missing and not lacks_covenant:
             return
         for path in sorted(folder.iterdir()):
