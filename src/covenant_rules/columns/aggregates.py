@@ -1,5 +1,7 @@
 """The maximum, minimum, sum, mean, median and ranks of a measure in each bloc of a table.
 
+A rule may compare a unit with its bloc, so these values must be known before any unit is scored.
+
 A rule reads such an *aggregate* as a symbol, such as `bloc:maximum:revenue`. A measure may name a period: `revenue@q1`.
 Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5. While a unit lacks the figure, the aggregate
 is null, and only its low and high *ends* are known. A *part* is some rows of the table, and `GROUP` numbers the blocs.
@@ -52,11 +54,14 @@ class Aggregates:
     def __init__(
         self, wanted: Sequence[Symbol], covenant: Covenant, parts: Iterable[Evidence]
     ) -> None:
+        """Gather the compared figures from all *parts* of the table, and compute the *wanted* aggregates."""
         # The kind and the measure of each symbol, such as ("maximum", "revenue").
         self._keys = {symbol.name: split_variable_name(symbol.name)[1] for symbol in wanted}
         measures = dict.fromkeys(measure for _, measure in self._keys.values())
+        # A computed figure has no column to gather, so such a table is scored unit by unit.
         if any(measure.partition("@")[0] in covenant.computed for measure in measures):
             raise NotPlainError
+        # Collect each measure's figures from all parts, with the denominator that they share.
         schema = {GROUP: pl.Int64(), FIGURE: pl.Int128(), TAKES_PART: pl.Boolean()}
         gathered = {measure: [pl.DataFrame(schema=schema)] for measure in measures}
         own_scales = dict.fromkeys(measures, 1)
@@ -66,6 +71,7 @@ class Aggregates:
                 own_scales[measure] = _full_scale(part, measure)
         any_measure = next(iter(measures))  # each has a row for every unit
         self.blocs = pl.concat(gathered[any_measure]).select(GROUP).unique()
+        # Compute each aggregate among the units that take part. A rank differs by unit, so it is kept apart.
         self.scales: dict[str, int] = {}
         self._ranks: dict[str, BlocRanks] = {}
         for name, (kind, measure) in self._keys.items():
@@ -91,6 +97,7 @@ class Aggregates:
         kind, _ = self._keys[name]
         low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
         count_name = name + DENOMINATOR_SUFFIX
+        # Bring figures and limits to one denominator, since a limit stands in for each missing figure.
         ends = (limits.low, limits.high)
         scale = lcm(own_scale, *(end.denominator for end in ends if end is not None))
         lowest, highest = (
@@ -104,6 +111,7 @@ class Aggregates:
             pl.len().cast(pl.Int64).alias(count_name),
             figure.null_count().alias(name),
         )
+        # With no figure missing, the two ends are equal, and the low one serves as the aggregate.
         is_complete = pl.col(name) == 0
         # A median is kept as the sum of the two middle figures.
         terms = 2 if kind == "median" else 1
@@ -121,7 +129,12 @@ class Aggregates:
         self.scales[name] = scale * terms
 
     def with_own(self, part: Evidence) -> Evidence:
-        """Return *part* with each unit's ranks, and its own figure as the aggregate where nobody takes part."""
+        """Return *part* with the aggregates that differ from unit to unit, and so are not in `blocs`.
+
+        These are of two kinds. One is a unit's rank by a measure. The other arises where no unit of a bloc takes part
+        in a comparison: each unit is then compared with itself, so its own figure serves as the mean, the maximum and
+        so on.
+        """
         columns: list[pl.Expr | pl.Series] = []
         for name, (_, measure) in self._keys.items():
             if name in self._ranks:
@@ -130,6 +143,7 @@ class Aggregates:
                 values, scale = part.measure(measure)
                 own = pl.when(name + NOBODY).then(values).cast(pl.Int128)
                 own *= self.scales[name] // scale
+                # `own` is null in other blocs, and where the figure is missing; those rows keep what they have.
                 for end in (name, name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX):
                     columns.append(own.fill_null(pl.col(end)).alias(end))
         return evolve(part, table=part.table.with_columns(columns)) if columns else part
@@ -141,7 +155,8 @@ def _figures(part: Evidence, measure: str) -> pl.DataFrame:
     measure_id = measure.partition("@")[0]
     is_registered_fact = measure_id in BUILT_IN_MEASURES and measure_id not in part.scales
     if is_registered_fact and values.has_nulls():
-        raise NotPlainError  # it may be known to lie within a range
+        # A fact such as the number of unfilled slots may be known only as a range, which one column cannot hold.
+        raise NotPlainError
     return pl.DataFrame(
         {
             GROUP: part.table[GROUP],
@@ -164,6 +179,7 @@ def _full_scale(part: Evidence, measure: str) -> int:
 def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int) -> bool:
     """Say whether an aggregate or one of its ends may pass 128 bits, where polars wraps silently."""
     ends = [end for end in (limits.low, limits.high) if end is not None]
+    # Estimate the largest numerator in floats. A missing figure counts as the largest that its limits allow.
     limit = float(max(map(abs, ends), default=0) * scale)
     sizes = pl.col(FIGURE).cast(pl.Float64).abs().fill_null(limit)
     if kind in ("sum", "mean"):
@@ -192,4 +208,5 @@ def _end(kind: str, ends: pl.Expr, *, is_high: bool) -> pl.Expr:
     # A minimum is at most each known high end, even if other figures have none. A maximum is the mirror case.
     if kind == ("minimum" if is_high else "maximum"):
         return aggregate
+    # In all other cases, one figure without a limit leaves the aggregate without one.
     return pl.when(ends.null_count() == 0).then(aggregate)

@@ -116,6 +116,7 @@ class ScoredFrame:
 
 def score_frame(request: Request, frame: object) -> ScoredFrame:
     """Score every row of *frame* and rank the units of each bloc; see `covenant_rules.score`."""
+    # An open file or an iterator of rows can be read only once, but the table may be needed twice.
     is_file_content = isinstance(frame, bytes) or callable(getattr(frame, "read", None))
     if is_file_content:
         frame = Given("frame", cast("Readable", frame)).data
@@ -132,19 +133,28 @@ def score_frame(request: Request, frame: object) -> ScoredFrame:
 
 
 def _score_frame(request: Request, frame: object) -> ScoredFrame:
+    """Score a frame, or the bytes of a file, in this process."""
     if isinstance(frame, bytes):
+        # The content of a file, which only the readers of a folder open.
         outcome = score_by_unit(request, Given("frame", frame))
     else:
         rows = as_frame(frame, Vocabulary.of(request.roll.bloc))
+        # If columns cannot score it, a list of rows is read again as the caller gave it.
         original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
-        outcome = _score(request, Source.of(rows), original, as_progress_callback(None), None)
+        no_progress = as_progress_callback(None)
+        outcome = _score(request, Source.of(rows), original, no_progress, folder=None)
     return ScoredFrame(outcome.ranked().collect(), outcome.bad, outcome.warnings)
 
 
 def _score(
     request: Request, source: Source, original: Path | Given, watch: Watch, folder: Path | None
 ) -> Outcome:
-    """Score *source* as columns, or its *original* unit by unit where that reads more of it."""
+    """Score a table the fast way, as columns, and fall back on the slow way, unit by unit, where that is needed.
+
+    *source* is the table as polars reads it. *original* is the same file or frame as the caller gave it, from which
+    the slow way starts afresh. That way understands more layouts and spellings, but only up to a certain size.
+    """
+    # A table with a row for each task must first be summed into figures.
     if request.year.tasks and lists_tasks(source):
         with suppress(NotPlainError):
             return _score_tasks(request, partial(joined, [source]), original, watch, folder)
@@ -155,13 +165,16 @@ def _score(
     if _needs_folder_readers(request, source):
         return score_by_unit(request, original)
     try:
+        # Drop totals and extra columns, put ids in place of titles, and give each unit one row.
         plain = with_ids(without_odd_parts(source, request.roll), request.signed)
         table = table_of(plain, request.roll, request.stage)
+        # A column has one way of reading its cells, which fails if units type its targets in different units.
         if has_unlike_targets(table.words, request.roll.own):
             return score_by_unit(request, original)
         outcome = _score_columns(request, table, watch, folder)
     except NotPlainError as refusal:
-        # A folder knows no column of targets, so it could not say which one is meant.
+        # The slow way gets its turn, unless it cannot help: it knows no columns of targets, so it could not say which
+        # one a misspelt name means, and it takes no table above `MAX_CELLS`. The errors of columns then stand.
         names_target = any(problem.code == UNKNOWN_TARGET for problem in refusal.problems)
         is_too_large_for_folder = source.cells > MAX_CELLS
         if refusal.problems and (names_target or is_too_large_for_folder):
@@ -176,7 +189,12 @@ def _score(
 
 
 def _needs_folder_readers(request: Request, source: Source) -> bool:
-    """Say whether stages correct each other, figures are linked from other years, or a small table may hold points."""
+    """Say whether it is clear beforehand that a table must be scored unit by unit.
+
+    Columns score one stage of one year. So they cannot serve where a stage only corrects an earlier one, or where
+    figures come from other years. A small table that may hold points in place of figures is left to the slow readers
+    too.
+    """
     has_corrections = request.year.corrects and STAGE in source.header
     if has_corrections or request.signed.links.figures:
         return True
@@ -203,11 +221,13 @@ def _score_tasks(
     table = table_of(source, request.roll, request.stage)
     outcome = _score_columns(request, table, watch, folder)
     better = _better_of(request, outcome, table, source, original)
+    # If the outcome of columns was kept, it still holds the very same tuple of refused cells.
     was_scored_by_unit = better.bad is not outcome.bad
     if was_scored_by_unit:
         return better
     bad = []
-    for cell in outcome.bad:  # each file counts its own rows
+    # The joined table numbers the rows of all files through, but users need the row within its own file.
+    for cell in outcome.bad:
         part = source.part_of(cell.at)
         bad.append(evolve(cell, row=cell.row - part.start) if part else cell)
     return evolve(better, bad=tuple(bad))
@@ -237,9 +257,10 @@ def _better_of(
 
 
 def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> bool:
-    """Say whether the readers of a folder may accept one of the *bad* cells.
+    """Say whether a second, slower reading of the table may accept one of the *bad* cells that columns refused.
 
-    In a table of many rows they are tried first on the rows of the affected units alone.
+    The readers of a folder understand more, such as other spellings of names. Since they are slow, a table of many
+    rows is first tested on the rows of the affected units alone.
     """
     if source.bad and source.has_stray_quotes:  # a quote inside a cell, which only they can read
         return True
@@ -247,14 +268,16 @@ def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> b
     to_retry = {cell.at for cell in bad if cell.found.code not in WRONG_FIGURES} - source.bad.keys()
     if not to_retry:
         return False
+    # So few rows are simply read again, without a test.
     if source.count < MANY_ROWS:
         return True
+    # The test: score all rows of the units that have such a cell, and see whether fewer cells are refused.
     unit = as_text(UNIT).str.strip_chars()
     is_affected = pl.col(ROW).is_in(list(to_retry)).any().over(unit)
     rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_affected).collect()
     try:
         trial = score_by_unit(evolve(request, all_registered=False), Given("rows", rows.drop(ROW)))
-    except ReportError:
+    except ReportError:  # the test proves nothing, so the whole table is read
         return True
     # The number of refused cells in each row of *source*.
     refused_again = Counter(rows[ROW][cell.at] for cell in trial.bad)
@@ -270,6 +293,7 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
     done = 0
     for rows in scorer.scored():
         done += len(rows)
+        # Ranks need the scores of all chunks, so these are kept: in memory at first, and then on the disk.
         if folder is None or done * rows.width <= MAX_CELLS_HELD:
             parts.append(rows.lazy())
         else:
@@ -278,6 +302,7 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
             parts.append(pl.scan_ipc(path, glob=False))
         if request.strict and scorer.bad and table.source.cells > SMALL_CELLS:
             break  # one refused cell ends a strict run; only a small table is scored to its end
+        # The caller reports the end itself.
         if done < total:
             watch(done, total)
     warnings = tuple(scorer.warnings())
@@ -289,6 +314,7 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
 
 def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:
     """Score a file, or a folder of reports: as columns where that is possible, else unit by unit."""
+    # A folder is read as columns only for the sake of long lists of tasks.
     if path.is_dir() and request.year.tasks:
         with suppress(NotPlainError):
             return _score_tasks(request, partial(folder_with_tasks, path), path, watch, folder)
@@ -317,7 +343,10 @@ class Batch:
 def score_file(
     request: Request, source: Path, target: Path, *, side: Path, language: Language, watch: Watch
 ) -> Batch:
-    """Score the file *source* into *target*, its refused cells into *side*; see `covenant_rules.batch`."""
+    """Score the file *source* into *target*, its refused cells into *side*; see `covenant_rules.batch`.
+
+    In a forked process, such as a worker of a web server, polars would hang, so a new process does the work.
+    """
     work = partial(_score_file, request, source, target, side=side, language=language)
     if not polars_hangs():
         return work(watcher=watch)
@@ -337,7 +366,11 @@ def _score_file(
     language: Language,
     watcher: Watch | None = None,
 ) -> Batch:
-    """Write scores and refused cells into a temporary folder, and move them into place once both are complete."""
+    """Write scores and refused cells into a temporary folder, and move them into place once both are complete.
+
+    So a run that fails half-way leaves the results of the last run as they were. *side* is the file that lists the
+    refused cells.
+    """
     watch = as_progress_callback(watcher)
     target_kind = kind_of(target)
     side_kind = kind_of(side)
@@ -360,6 +393,7 @@ def _score_file(
         notices = _replace_side(
             side, folder / "bad", is_named=side != default_refused_cells_path(target)
         )
+        # The new result keeps the permissions of the file that it replaces.
         set_mode(folder / "out", mode_of(target))
         (folder / "out").replace(target)
     warnings = (*outcome.warnings, *notices)
@@ -391,13 +425,16 @@ def _replace_side(side: Path, new: Path, *, is_named: bool) -> list[Diagnostic]:
     Return the notices of such backups.
     """
     backups = Backups()
+    # Nothing is lost by replacing a link, whose target stays, or a file with the same content.
     would_be_lost = side.is_file() and not side.is_symlink()
     if would_be_lost and new.exists():
         would_be_lost = not filecmp.cmp(side, new, shallow=False)
     mode = mode_of(side)
     with backups.backing_up(side) if would_be_lost and not is_named else nullcontext():
         if new.exists():
-            with temporary_folder(side) as folder:  # it may lie on another disk
+            # Only a rename replaces a file in one step, and *new* may lie on another disk, so it is copied over
+            # first.
+            with temporary_folder(side) as folder:
                 copyfile(new, folder / "bad")
                 set_mode(folder / "bad", mode)
                 (folder / "bad").replace(side)

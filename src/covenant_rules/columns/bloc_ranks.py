@@ -40,8 +40,10 @@ class BlocRanks:
         if not is_highest_first:
             best, worst = worst, best
         figure = pl.col(FIGURE)
+        # Equal figures share a place: 90, 90 and 70, highest first, have 0, 0 and 2 units above them.
         place = figure.rank("min", descending=is_highest_first).over(GROUP).cast(pl.Int64)
         above = figures.drop_nulls().with_columns(above=place - 1).unique([GROUP, FIGURE])
+        # These counts bound the ranks while figures are missing.
         blocs = figures.group_by(GROUP).agg(
             count=pl.len(),
             missing=figure.null_count(),
@@ -50,10 +52,14 @@ class BlocRanks:
         return cls(above, blocs.cast(pl.Int64), best)
 
     def columns(self, name: str, units: pl.DataFrame) -> list[pl.Series]:
-        """Return the rank and its two ends for *units*, which have `GROUP`, `FIGURE` and `TAKES_PART`."""
+        """Return three columns for *units*: the best rank that each may get, the worst, and the rank itself.
+
+        The rank is null while the first two differ. *units* have `GROUP`, `FIGURE` and `TAKES_PART`.
+        """
         units = units.join(self.above, on=[GROUP, FIGURE], how="left", maintain_order="left")
         units = units.join(self.blocs, on=GROUP, how="left", maintain_order="left")
         figure = pl.col(FIGURE)
+        # A bloc in which no unit takes part has no count; a unit there is compared with itself alone.
         count = pl.col("count").fill_null(1)
         # A missing figure may turn out above any other, except the best that there can be.
         may_pass = pl.when(figure == pl.lit(self.best, pl.Int128)).then(0).otherwise("missing")

@@ -63,50 +63,62 @@ OF_THE_BLOC = (CANNOT_BE_SCORED, NO_BLOC)
 def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     """Return the scores of the units that *source* has rows of, in the order in which they first appear.
 
+    The table is read and checked like the reports of a folder. But where a folder would be refused whole for one
+    wrong cell, here only that cell's unit goes without a score.
+
     Raises:
         ReportError: with the errors that are of the whole file, or of one of its columns.
     """
+    # Read all cells, and find out which units they are about.
     problems: list[Diagnostic] = []
-    signed = request.signed
-    cells = list(row_by_row(read_reports(source, signed, problems, {})))
-    units = _units_named(signed, cells)
-    members = _members(signed, units)
-    signing = _signing_columns(request.roll)
+    bloc_without_reports = request.signed
+    cells = list(row_by_row(read_reports(source, bloc_without_reports, problems, {})))
+    ids_by_name = _units_named(bloc_without_reports, cells)
+    registrations = _members(bloc_without_reports, ids_by_name)
+    registration_columns = _signing_columns(request.roll)
 
     # Choose the stage. It may only correct earlier ones, whose cells then count too.
     reported_stages = list(dict.fromkeys(cell.stage for cell in cells))
     stage = pick_stage(reported_stages, request.stage, request.year.corrects)
-    stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
-    at_stage = [cell for key in stages for cell in cells if stage_key(cell.stage) == key]
+    counting_stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
+    at_stage = [cell for key in counting_stages for cell in cells if stage_key(cell.stage) == key]
 
-    # Check the targets and the reports; only errors at those stages cost a score.
-    signing_cells = (cell for cell in at_stage if cell.measure in signing and cell_text(cell.value))
-    members |= _signed_members(members, signing_cells, units, request.roll, problems)
-    reporting = _reporting_bloc(request, members, units)
-    bloc = attach_reports(reporting, _as_reported(cells, signing), problems)
+    # Cells such as targets amend the units' registrations, and all others are checked as reports. Only errors at the
+    # stages that count cost a score.
+    registration_cells = (
+        cell for cell in at_stage if cell.measure in registration_columns and cell_text(cell.value)
+    )
+    registrations |= _signed_members(
+        registrations, registration_cells, ids_by_name, request.roll, problems
+    )
+    reporting = _reporting_bloc(request, registrations, ids_by_name)
+    bloc = attach_reports(reporting, _as_reported(cells, registration_columns), problems)
     errors = [
         (cell, error)
         for cell, error in cells_at_fault(problems, cells)
-        if stage_key(cell.stage) in stages
+        if stage_key(cell.stage) in counting_stages
     ]
 
     # Score the units that have no error.
-    listed = _blocs_of_listed_units(request, at_stage, units)
-    present = tuple(members[unit] for unit in listed if unit in members)
+    bloc_by_unit = _blocs_of_listed_units(request, at_stage, ids_by_name)
+    present = tuple(registrations[unit] for unit in bloc_by_unit if unit in registrations)
     bloc = evolve(bloc, covenant=request.roll.bloc.covenant, registrations=present)
     stage = find_stage(stage, bloc.stages) or stage
-    refused = {unit for cell, _ in errors for unit in units[cell.unit]}
+    refused = {unit for cell, _ in errors for unit in ids_by_name[cell.unit]}
     layout, scores = _score_accepted(request, bloc, stage, refused)
-    rows = _heads(bloc, stage, listed, members).join(
+    rows = _heads(bloc, stage, bloc_by_unit, registrations).join(
         scores, on=UNIT, how="left", maintain_order="left"
     )
     # A refused unit has no scores, so its registration says whether it is ranked.
     rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
 
+    # Gather what the caller is told beside the scores.
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
-    absent = pl.Series([unit for unit in members if unit not in listed], dtype=pl.String)
+    absent = pl.Series(
+        [unit for unit in registrations if unit not in bloc_by_unit], dtype=pl.String
+    )
     warnings += warn_of_absent_units(request.roll, absent, str(source))
-    bad = tuple(bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
+    bad = tuple(bad_cell(cell, error, ids_by_name[cell.unit][0]) for cell, error in errors)
     has_blocs = rows[BLOC].count() > 0
     return Outcome(rows.lazy(), layout, has_blocs, bad, tuple(warnings))
 
@@ -127,6 +139,7 @@ def _reporting_bloc(
     if request.scores_absent_units:
         reporting.update(members)
     kept = tuple(member for unit, member in members.items() if unit in reporting)
+    # Without any registration, every name in the table would pass for a unit, so then all are kept.
     return evolve(request.signed, registrations=kept or request.signed.registrations)
 
 
@@ -136,10 +149,11 @@ def _score_accepted(
     """Score the units of *bloc* that are not *refused*, and return the layout and the rows, as columns would."""
     accepted = [member.unit for member in bloc.registrations if member.unit not in refused]
     cards = [scorecard_of(bloc, unit, stage) for unit in accepted]
+    # Stated points may be any fraction, such as 25/3, so the results must then be written as text.
     has_stated_points = any(report.stated for report in bloc.at(stage).values())
     layout = layout_of(
         request.roll,
-        {},
+        words={},
         lines=request.lines,
         fractions=request.fractions or has_stated_points,
         decimals=request.decimals,
@@ -155,11 +169,12 @@ def _signed_members(
     roll: Roll,
     problems: list[Diagnostic],
 ) -> dict[str, Registration]:
-    """Return the changed registrations of those *members* that have signing cells."""
+    """Return the registrations of the units for which the table gives targets or `ranked`, amended by those cells."""
     cells_by_unit: dict[str, list[Cell]] = {}
     for cell in signing_cells:
         for unit in members.keys() & units[cell.unit]:
             cells_by_unit.setdefault(unit, []).append(cell)
+    # Units that chose different indicators have different targets. Without registrations, all have form 0.
     forms = dict(roll.table.select(ID, FORM).iter_rows())
     return {
         unit: _sign(members[unit], cells, roll, forms.get(unit, 0), problems)
@@ -193,6 +208,7 @@ def _units_named(signed: Bloc, cells: Iterable[Cell]) -> dict[str, tuple[str, ..
     for name in dict.fromkeys(cell.unit for cell in cells):
         unit = vocabulary.unit(name) or unregistered.setdefault(name_key(name), clean_name(name))
         successors = roster.successors.get(unit, ())
+        # A unit that handed on only a part of itself is still registered, and is scored beside its successors.
         is_only_former = successors and unit not in roster.registrations
         units[name] = successors if is_only_former else (unit, *successors)
     return units
@@ -208,7 +224,11 @@ def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Re
 def _sign(
     member: Registration, cells: Iterable[Cell], roll: Roll, form: int, problems: list[Diagnostic]
 ) -> Registration:
-    """Return *member* with what its signing *cells* say; add their errors and warnings to *problems*."""
+    """Return the registration *member*, amended by the unit's *cells* under `ranked` and `target:…`.
+
+    A table may give these in place of a file of registrations. *form* numbers the unit's choice of indicators, which
+    decides what targets it has. Errors and warnings are added to *problems*.
+    """
     table_targets = {}
     for cell in cells:
         word = roll.own[form].read(cell.measure)
@@ -220,10 +240,12 @@ def _sign(
         except NumberError as error:
             problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
             continue
+        # A table can take a unit out of the ranking, but cannot put it back in.
         if word.kind is Kind.RANKED:
             member = evolve(member, ranked=member.ranked and bool(value))
         else:
             table_targets[word.target] = (cell, value)
+        # A target in per cent that is typed without its sign may have been meant in another scale.
         percent_target = percent_targets(roll.forms[form]).get(cell.measure)
         if percent_target and value > 0 and not has_percent_sign(cell_text(cell.value)):
             checker, criterion = percent_target
@@ -244,9 +266,10 @@ def _sign(
 
 
 def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator[Cell]:
-    """Yield *cells* as the checks of reports expect them.
+    """Yield *cells* so that the checks of a folder's reports accept what only a table allows.
 
-    Signing cells are emptied. A waiver, exemption or rejection without a note gets a stand-in for its reason.
+    A report has no targets and no `ranked`, so the cells of those columns, *signing*, are emptied. And it must give a
+    reason for each waiver, exemption or rejection, which a table need not, so a dash stands in.
     """
     marks = tuple(f"{mark}:" for mark in MARKS)
     for cell in cells:
@@ -261,10 +284,12 @@ def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator
 def cells_at_fault(
     problems: Iterable[Diagnostic], cells: Iterable[Cell]
 ) -> list[tuple[Cell, Diagnostic]]:
-    """Return each error with the cell that it is about.
+    """Return each error among *problems* with the cell that it is about, so that only that unit is refused.
+
+    An error knows only its place in the file, so the cells are looked up by their places.
 
     Raises:
-        ReportError: some are not of one unit alone.
+        ReportError: some error is about the whole file, a column or the bloc, so no unit can be scored.
     """
     errors = [problem for problem in problems if problem.severity is Severity.ERROR]
     lines = {error.span.line for error in errors if error.span}
@@ -311,6 +336,7 @@ def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     is_about_unit_name = error.span == cell.who and cell.who != cell.at
     if is_about_unit_name:
         return BadCell(row, UNIT, cell.unit, error, unit or None)
+    # A task is a whole row, and has no single value to show.
     value = None if cell.origin.lists_tasks else cell.value
     return BadCell(row, cell.measure, value, error, unit or None)
 
@@ -321,10 +347,11 @@ def _heads(
     named_blocs: Mapping[str, str | None],
     members: Mapping[str, Registration],
 ) -> pl.DataFrame:
-    """Return each unit with its bloc, and whether it would be ranked."""
+    """Return the columns that stand before the scores: each unit, its bloc, and whether it would be ranked."""
     evidence = evidence_of(bloc, stage)
     rows = []
     for unit, bloc_name in named_blocs.items():
+        # An unknown unit is refused, but still gets its row, in the bloc that the table names.
         member = members.get(unit) or Registration(unit, Text.same(unit), bloc=bloc_name)
         rows.append((unit, evidence.bloc_of(member), member.ranked))
     heads = pl.DataFrame(rows, {UNIT: pl.String, BLOC: pl.String, SIGNED: pl.Boolean}, orient="row")
@@ -332,20 +359,24 @@ def _heads(
 
 
 def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.DataFrame]:
-    """Return the layout that fits *cards*, and a row for each of them.
+    """Return a row of scores for each of *cards*, as columns would give it, and the layout of those rows.
 
-    A column of decimals becomes text if a value does not fit its places, as after a merger of units.
+    The *layout* says how many decimals each result has. If some value does not fit them, as after a merger of units,
+    that column becomes text, and the returned layout says so.
     """
     places = dict(layout.places)
     ends = {VETOES: pl.Series([" ".join(card.vetoes) for card in cards], dtype=pl.String)}
     for name, decimals in layout.places.items():
         ranges = [_result(card, name) for card in cards]
         if name in layout.roundings:
+            # A range is rounded only for the total that ranks compare. Other results stay unknown until they are one
+            # number.
             rounding = layout.roundings[name]
             ranges = [rounded_range(limit, *rounding, if_settled=name != EXACT) for limit in ranges]
         numbers = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
         if decimals is not None and any(10**decimals % end.denominator for end in numbers):
             places[name] = None  # which stands for text
+        # A result is a range while a figure is missing, so it has a column for each end.
         ends[name] = folded_column([limit.low for limit in ranges], places[name])
         ends[name + HIGH_END_SUFFIX] = folded_column([limit.high for limit in ranges], places[name])
     layout = evolve(layout, places=places)

@@ -1,5 +1,7 @@
 """Cells of a table as exact whole numbers, whole columns at a time.
 
+Points must be exact, and parsing millions of cells one by one would be too slow.
+
 A number is held as its *numerator* over the *scale* of its column: with the scale 100, `92.5` is 9250.
 A `Word` is the meaning of a column: its kind, such as a figure or a target, and the quantity that limits its cells.
 `MARKS` are the kinds that hold yes or no: waivers, exemptions and rejections.
@@ -106,14 +108,16 @@ class Cells:
 def read_cells(
     table: pl.DataFrame, words: Mapping[str, Word], decimal_mark: Callable[[], str | None]
 ) -> Cells:
-    """Return the cells of *table* under *words*; an empty cell or blank text is missing.
+    """Return the cells of *table* as exact numbers; *words* say what each column holds, and within which limits.
 
-    The plain cells of all columns are converted first, and then the rest of each column.
-    *decimal_mark* gives that of the whole table; it is called only where a cell depends on it.
+    Most cells, such as `92.5`, are converted a whole column at a time. The rest of each column, such as `95%` or a
+    wrong cell, is then parsed more slowly. An empty cell or blank text is missing. *decimal_mark* gives that of the
+    whole table; it is costly, and called only where a cell depends on it.
     """
     columns = {name: _with_usual_type(table.get_column(name)) for name in words}
     typed = {name: _with_decimals_of(word, columns[name].dtype) for name, word in words.items()}
     plain = _plain_columns(columns, typed)
+    # A cell that the quick way could not convert has become null, so its column has more nulls than before.
     not_plain = {name for name in words if plain[name].null_count() > columns[name].null_count()}
     numbers = {}
     scales = {}
@@ -123,6 +127,7 @@ def read_cells(
             plain[name], columns[name], word, decimal_mark
         )
         findings += [(row, name, problem) for row, problem in problems]
+    # Only such a column can hold an ambiguous number like `2.500`, which deserves a warning.
     if not_plain:
         findings += _borrowed_marks(table, words, not_plain, decimal_mark)
     return Cells(pl.DataFrame(numbers), scales, findings)
@@ -141,10 +146,12 @@ def _complete_column(
         # Stated points may be a mean such as 25/3, so their scale must divide by 3, 7 and the like.
         numbers = times(numbers, MEANS)
         scale *= MEANS
+    # Each unread cell is an extra null in *numbers*. First try spellings such as `95,5`, for the whole column.
     is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
     is_text_figure &= word.quantity.unit not in (*IN_WORDS, Unit.LEVEL)
     if is_text_figure and numbers.null_count() > cells.null_count():
         numbers = numbers.fill_null(_plain(_respelt(cells, decimal_mark), word))
+    # What is still unread goes to the parser of single cells, which also words the errors.
     problems = []
     if numbers.null_count() > cells.null_count():
         is_unread = numbers.is_null() & cells.is_not_null()
@@ -173,14 +180,14 @@ def _plain_columns(
         alike.setdefault((word.kind, word.quantity, columns[name].dtype), []).append(name)
     numbers = {}
     for names in alike.values():
-        height = len(columns[names[0]])
-        width = STACK // (height + 1) + 1
-        for start in range(0, len(names), width):
-            stacked = names[start : start + width]
+        row_count = len(columns[names[0]])
+        columns_per_stack = STACK // (row_count + 1) + 1
+        for start in range(0, len(names), columns_per_stack):
+            stacked = names[start : start + columns_per_stack]
             cells = pl.concat([columns[name] for name in stacked], rechunk=False)
             plain = _plain(cells, words[names[0]])
             for place, name in enumerate(stacked):
-                numbers[name] = plain.slice(place * height, height)
+                numbers[name] = plain.slice(place * row_count, row_count)
     return numbers
 
 
@@ -190,10 +197,11 @@ def _borrowed_marks(
     not_plain: Container[str],
     decimal_mark: Callable[[], str | None],
 ) -> Iterator[Wrong]:
-    """Yield a warning for the first cell of each measure whose reading rests on the decimal mark of other rows.
+    """Warn of numbers such as `2.500` that were read by the decimal mark of other rows; once for each measure.
 
-    `2.500` may be two and a half, or 2,500. It *borrows* its mark unless its own row has a cell like `95,5`.
-    Only the columns that are *not_plain* can have such a cell.
+    That cell is two and a half in English, and 2,500 in Vietnamese. If its own row has a cell like `95,5`, the unit
+    has shown its spelling. Otherwise it *borrows* the mark of the table, which may not be the unit's own. Only the
+    columns that are *not_plain* can have such a cell.
     """
     schema = table.schema
     figures = {
@@ -203,15 +211,17 @@ def _borrowed_marks(
         and word.quantity.unit not in IN_WORDS
         and schema[name] in (pl.String, pl.Categorical, pl.Enum)
     }
+    # A cell shows its decimal mark unless exactly three digits follow it, as they would in thousands.
     texts = pl.col(list(figures)).cast(pl.String)
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
     has_own_mark = None  # of each row; found at most once, since it takes a pass over all columns
     for name, word in figures.items():
+        # Two readings are possible only if the measure allows both decimals and values in the thousands.
         limits = word.quantity.range
         thousand = Fraction(10**DIGITS_PER_GROUP)
         holds_thousands = limits.contains(thousand) or limits.contains(-thousand)
         if name not in not_plain or word.quantity.decimals == 0 or not holds_thousands:
-            continue  # it has one reading
+            continue
         cells = table.get_column(name).cast(pl.String)
         has_three_digits = cells.str.contains(THREE_DIGITS)
         if not has_three_digits.any():
@@ -239,6 +249,7 @@ def _without_unused_decimals(numbers: pl.Series, scale: int) -> tuple[pl.Series,
     """
     if scale == 1:
         return numbers, scale
+    # Find the greatest power of ten that divides the scale and every numerator.
     tails = integer_array(numbers.drop_nulls() % integer_column([scale]))
     common = int(np.gcd.reduce(tails, initial=scale))
     unused = 1
@@ -262,7 +273,11 @@ def _respelt(cells: pl.Series, decimal_mark: Callable[[], str | None]) -> pl.Ser
 def _parse_singly(
     cells: pl.Series, word: Word, scale: int, decimal_mark: Callable[[], str | None]
 ) -> tuple[pl.Series, list[tuple[int, Diagnostic]]]:
-    """Parse each distinct cell once. Return the numerators, and the first warning and every error by position."""
+    """Parse the *cells* that no quick way could read, each distinct one only once, since parsing is slow.
+
+    Return their numerators over *scale*, null where a cell is blank or wrong. Also return the problems with their
+    positions: every error, since each refuses a unit, but only the first warning.
+    """
     distinct = cells.unique(maintain_order=True)
     keys = distinct.to_physical()
     # For each cell its index in `distinct`: `a`, `b`, `a` give 0, 1, 0.
@@ -271,6 +286,7 @@ def _parse_singly(
     errors = {}
     problems: list[tuple[int, Diagnostic]] = []
     for index, cell in enumerate(distinct.to_list()):
+        # The table's mark is costly to find, and matters only for a cell like `2.500`.
         mark = decimal_mark() if may_be_thousands(cell) else "."
         try:
             value = _meaning(cell, word, mark)
@@ -301,7 +317,11 @@ def _with_usual_type(column: pl.Series) -> pl.Series:
 
 
 def _with_decimals_of(word: Word, dtype: pl.DataType) -> Word:
-    """Return *word*; if it allows any decimals, then with just those that a column of *dtype* can hold."""
+    """Return *word*, the meaning of a column, limited to the decimals that a column of *dtype* can hold.
+
+    A measure that allows any decimals is held with six. A column of integers needs none of them, and its numerators
+    then stay small. Decimals that the covenant declares are left as they are.
+    """
     if isinstance(dtype, pl.Decimal):
         decimals = dtype.scale
     elif dtype.is_integer():
@@ -347,7 +367,11 @@ def _warning(
 
 
 def _plain(cells: pl.Series, word: Word) -> pl.Series:
-    """Return the numerators of the plain cells that fit the limits and the step of *word*, null for all others."""
+    """Convert the simply written cells of a column at once, and return their numerators; null for all others.
+
+    With two decimals, `92.5` gives 9250. Null is no verdict: the caller parses those cells singly. So a cell is also
+    left null if it breaks the limits or the step of its measure, and that parser words the error.
+    """
     quantity = word.quantity
     decimals = FINEST if quantity.decimals is None else quantity.decimals
     if quantity.unit is Unit.LEVEL and cells.dtype == pl.String and not decimals:
@@ -357,6 +381,7 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
     is_named_answer = word.kind in MARKS or quantity.unit is Unit.LEVEL  # even `1` is a name there
     numbers = None if is_named_answer else _numbers(cells, quantity.unit, decimals)
     step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals
+    # Nothing is plain if the column's type has no quick way, or the step is finer than a numerator can show.
     if numbers is None or step.denominator != 1:
         return pl.Series(dtype=pl.Int64).clear(len(cells))  # all null
     if numbers.null_count() > cells.null_count():
@@ -365,6 +390,7 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
         floats = _as_floats(cells.filter(is_unread), word)
         if floats.count():
             numbers = filled_at(numbers, is_unread, computed_figures(floats, decimals))
+    # Keep only the numbers that lie within the limits and on the step.
     limits = quantity.range
     low = None if limits.low is None else ceil(limits.low * 10**decimals)
     high = None if limits.high is None else floor(limits.high * 10**decimals)
@@ -375,7 +401,10 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
 
 
 def _as_floats(cells: pl.Series, word: Word) -> pl.Series:
-    """Return the cells that mean the same as a float, and null for all others."""
+    """Return the cells that may be floats which a program computed, and null for all others.
+
+    In a CSV file such a float is a long text like `0.30000000000000004`. Only texts of numeric figures are taken so.
+    """
     if cells.dtype.is_float():
         return cells
     if word.kind is not Kind.MEASURE or word.quantity.unit in IN_WORDS:
@@ -385,7 +414,10 @@ def _as_floats(cells: pl.Series, word: Word) -> pl.Series:
 
 
 def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
-    """Return the numerators of plain cells over `10**decimals`; None if the column's type has no plain cells."""
+    """Return the numerators over `10**decimals` of the cells that can be converted at once; null for the rest.
+
+    Each type of column has its own way. The result is None for a type that has none, such as dates written as text.
+    """
     kind = cells.dtype
     if kind == pl.String and unit not in IN_WORDS:
         return _from_text(cells, decimals)
@@ -395,6 +427,7 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
         typed = min(decimals, TYPED_DECIMALS)  # a float with more was computed, and is not plain
         return times(_nearest(cells, 10**typed), 10 ** (decimals - typed))
     if isinstance(kind, pl.Decimal):
+        # Cells with very many decimals may be computed numbers, which have rules of their own, so they are left null.
         digits = cells.to_physical()  # 92.500 is stored as 92500
         plain_decimals = min(kind.scale, decimals, PLAIN_DECIMALS)
         if kind.scale > plain_decimals:  # only cells whose further decimals are zeros are plain
@@ -415,6 +448,7 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     If a sample of a long column has few spellings, each of them is converted once and then looked up.
     Only the rare ones that the sample missed are converted in place.
     """
+    # Whole numbers need only a cast, which leaves every other text null.
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
     if len(cells) <= SAMPLE:
@@ -422,6 +456,7 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     spellings = cells.gather_every(len(cells) // SAMPLE).drop_nulls().unique()
     if len(spellings) > FEW_SPELLINGS:
         return _decimals_from_text(cells, decimals)
+    # A cast to an enum gives each cell the index of its spelling, or null if the sample missed it.
     spelling_of = cells.cast(pl.Enum(spellings), strict=False).to_physical()
     numbers = _decimals_from_text(spellings, decimals).gather(spelling_of)
     if spelling_of.null_count() == cells.null_count():
@@ -431,7 +466,10 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
 
 
 def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
-    """Return the numerators of texts such as `92.5`, which is 9250 with two *decimals*; null for other spellings."""
+    """Return the numerators of texts such as `92.5`, which is 9250 with two *decimals*; null for other spellings.
+
+    Only texts that surely have one meaning are taken. The caller parses the others singly.
+    """
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
@@ -441,6 +479,7 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     # Floats are parsed twice as fast, and have room for one or two decimals.
     if decimals < DIGITS_PER_GROUP:
         return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
+    # With three decimals or more, `1.234` may be a decimal or a Vietnamese thousand, so it is left out.
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     if decimals > PLAIN_DECIMALS:  # A longer text may be a printed float.
         is_plain &= cells.str.len_bytes() <= RELIABLE_FLOAT_DIGITS + 1
@@ -463,6 +502,7 @@ def _nearest(column: pl.Series, scale: int) -> pl.Series:
         numerators = pl.Series(rounded.astype(np.int64))
         if not -SURE_FLOAT < rounded.min(initial=0) <= rounded.max(initial=0) < SURE_FLOAT:
             rounded[np.abs(rounded) >= SURE_FLOAT] = np.nan  # too many digits; NaN equals nothing
+        # A numerator is right if dividing it gives back the very same float: 12/100 is not 0.125.
         rounded /= scale
         is_exact = rounded == floats
     return numerators if is_exact.all() else only(numerators, pl.Series(is_exact))

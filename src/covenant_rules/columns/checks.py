@@ -39,11 +39,16 @@ REPLACED_TARGET = "W809"
 
 
 def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
-    """Return the rows that may get an error, and those that may get a warning."""
+    """Return the rows that may get an error, and those that may get a warning.
+
+    The full checks take one row at a time, and are slow. So this quick test picks the rows that are worth them; it
+    may pick a row in vain.
+    """
     errors = np.zeros(len(part.table), bool)
     warnings = np.zeros(len(part.table), bool)
     # Stated points are always left to the checks of a folder.
     errors |= part.ask(lambda situation: bool(situation.evidence.report.stated))
+    # The covenant scores by post, and the person has none.
     warnings |= part.ask(lambda situation: situation.evidence.participation.lacks_post)
     # A figure was given for a period or a juror that does not count.
     for name in frozenset[str]().union(*(situation.unused for situation in part.situations)):
@@ -53,7 +58,9 @@ def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
     warnings |= part.ask(
         lambda situation: bool(situation.evidence.idle and situation.evidence.report.waivers)
     )
+    # A row gives another target than the unit registered.
     warnings |= part.replaces_a_target()
+    # The figures of a row contradict each other, as when a part exceeds its whole.
     try:
         for name, rows in _failed_checks(part):
             if name.startswith("E"):  # a check's name begins with its code
@@ -72,8 +79,9 @@ def _is_unused(part: Evidence, name: str) -> Mask:
 def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
     """Yield the name of each check that some rows may fail, with those rows.
 
-    A program needs a number in every cell, so gaps are filled with a stand-in. Rows that lack a figure
-    of a check are then struck off its result.
+    A check is a formula over a row's figures, such as "the part exceeds its whole", and is computed for all rows at
+    once. That needs a number in every cell, so empty ones are filled with the lowest allowed value. A row that lacks
+    a figure of a check cannot fail it, and is struck off afterwards.
     """
     plan = _conditions(part.covenant)
     if not plan.results:
@@ -88,9 +96,11 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
     filled = evolve(known, table=known.table.with_columns_seq(stand_ins)) if gaps else known
     results, undecided = plan.values(plan.results, filled)
     for name, failed in results.items():
+        # A row that columns could not compute is suspect too.
         rows = holds(failed) | undecided
         if not rows.any():
             continue
+        # Strike off the rows that lack a value which this check reads.
         for symbol in plan.symbols([name]):
             role, _ = split_variable_name(symbol.name)
             is_figure = role is None
@@ -120,7 +130,9 @@ def judge_rows(
 ) -> Iterator[Wrong]:
     """Yield the errors and warnings that the rows of *part* would get in a folder, each with its row and column.
 
-    Each row is checked as a bloc of one unit. *words* are the table's columns with their meanings.
+    So that no check is written twice, each row is turned into a bloc of one unit, with a registration and a report,
+    and given to `check_reports`. *words* are the table's columns with their meanings. *aggregates* are the values of
+    the whole bloc that rules read, such as a mean.
     """
     known = part.known(aggregates)
     # The range of each aggregate in each row, by kind and measure, such as ("mean", "revenue").
@@ -129,10 +141,12 @@ def judge_rows(
         cells = {
             name: Fraction(row[name], part.scales[name]) for name in words if row[name] is not None
         }
+        # The registration is the unit's own, with any targets that the row gives.
         member = roll.members[row[MEMBER]]
         targets, warnings = _with_row_targets(part.covenant, member.targets, cells, words)
         yield from ((row[AT], column, warning) for column, warning in warnings.items())
         member = evolve(member, unit=row[ID], targets=targets, bloc=None)
+        # The report: agreed points need a reason there, so a dash stands in.
         agreed = {words[name].key: NO_REASON for name in cells if words[name].is_agreed}
         report = evolve(report_of(member.unit, cells), agreed=agreed)
         bloc = Bloc(roll.bloc.covenant, (member,), (report,))

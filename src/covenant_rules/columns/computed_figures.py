@@ -35,16 +35,22 @@ SMALL = 0.1
 def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     """Return what floats mean, as numerators over `10**decimals`; null where one must be parsed singly.
 
+    A program's 0.1 + 0.2 is 0.30000000000000004, but means 0.3. To drop such noise, each float is split into its
+    whole part and its first 15 decimals, the *tail*, which is rounded to the digits that a float can be trusted with.
+
     >>> computed_figures(pl.Series([0.1 + 0.2, 1 / 3]), 2).to_list()
     [30, None]
     """
     floats = cells.to_numpy()
+    # Leave out what has over 15 whole digits, and small floats, whose reliable digits reach beyond the tail. Those
+    # further digits do not matter if the measure has exactly 15 decimals.
     is_read = np.abs(floats) < ONE
     if decimals != RELIABLE_FLOAT_DIGITS:
         is_read &= np.abs(floats) >= SMALL
     sizes = np.where(is_read, np.abs(floats), 0)
     wholes = sizes.astype(np.int64)
     tails = _sure_tails(sizes, wholes)
+    # More than nine decimals were not typed by a person, and may stand for a fraction such as 1/3.
     is_computed = tails % TYPED_STEP != 0
     if decimals >= RELIABLE_FLOAT_DIGITS:
         tails[is_computed] = _meant_tails(wholes[is_computed], tails[is_computed])
@@ -66,7 +72,8 @@ def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
     powers = 10 ** np.arange(RELIABLE_FLOAT_DIGITS + 1, dtype=np.int64)
     # What the last sure digit is worth in a tail: 1 for 0.x, 10 for 3.x, 100 for 33.x.
     last_digit = powers[np.searchsorted(powers, wholes, side="right")]
-    # Without the whole part, the product keeps enough bits to tell on which side of a half it lies.
+    # The reliable decimals become the whole part of `digits`, which is then rounded. The float's own whole part is
+    # left out, so that the product keeps enough bits to tell on which side of a half it lies.
     digits = (sizes - wholes) * (ONE // last_digit)
     tails: Ints = np.rint(digits).astype(np.int64) * last_digit
     # A small float is rounded twice, so the digit behind its tail may make a half too.

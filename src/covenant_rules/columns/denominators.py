@@ -47,34 +47,41 @@ def _of_form(
     same: Mapping[str, Fraction],
     scales: Mapping[str, int],
 ) -> Denominators:
-    """Return the denominators of the results *names* for the units of one form.
+    """Return the least and greatest denominator of the results *names*, for units with one choice of indicators.
 
-    A result that looks like a fraction is tried with each set of divisors that units really signed. If it is
-    a decimal with all of them, it gets their common denominator.
+    They decide whether a result can be written as a decimal. A rule that divides by a number which each unit chose
+    looks as if it could give any fraction. But if the units chose only 2 and 2.5, it always gives decimals. So such a
+    result is tried again with each set of divisors that some unit really registered.
     """
-    shared = plan(roll.forms[form], frozenset())
+    formulas = plan(roll.forms[form], frozenset())
     arguments = _arguments(roll, form)
+    # First try: each number that the units chose may be anything between the least and the greatest choice.
     shapes = {**same, **{name: _shape(numbers) for name, numbers in arguments.items()}}
-    names = [name for name in names if name in shared.results]
-    bounds = shared.denominators(names, shapes, scales)
+    names = [name for name in names if name in formulas.results]
+    bounds = formulas.denominators(names, shapes, scales)
     if not arguments:
         return bounds
-    # The results that may still prove to be decimals, with their common denominator so far.
-    common = {name: 1 for name in names if places_of(bounds[name]) is None}
-    divisors = sorted(_divisors(shared, list(common)) & arguments.keys())
+    # Second try, for the results that looked like fractions. Each has its common denominator so far, and drops out as
+    # soon as one unit's divisors make it a fraction.
+    decimal_candidates = {name: 1 for name in names if places_of(bounds[name]) is None}
+    divisors = sorted(_divisors(formulas, list(decimal_candidates)) & arguments.keys())
     if not divisors:
         return bounds
     divisors_by_unit = zip(*(arguments[name] for name in divisors), strict=True)
     for numbers in dict.fromkeys(divisors_by_unit):
-        signed = dict(zip(divisors, numbers, strict=True))
-        for name, own in shared.denominators(list(common), shapes | signed, scales).items():
-            if places_of(own) is None:
-                del common[name]
+        registered_divisors = dict(zip(divisors, numbers, strict=True))
+        own_shapes = shapes | registered_divisors
+        with_divisors = formulas.denominators(list(decimal_candidates), own_shapes, scales)
+        for name, own_bounds in with_divisors.items():
+            if places_of(own_bounds) is None:
+                del decimal_candidates[name]
             else:
-                common[name] = lcm(common[name], *own)
-        if not common:
+                decimal_candidates[name] = lcm(decimal_candidates[name], *own_bounds)
+        if not decimal_candidates:
             break
-    return bounds | {name: (bottom, bottom) for name, bottom in common.items()}
+    return bounds | {
+        name: (denominator, denominator) for name, denominator in decimal_candidates.items()
+    }
 
 
 def _arguments(roll: Roll, form: int) -> dict[str, list[Fraction]]:

@@ -38,6 +38,9 @@ def decide(
 ) -> tuple[Ints, Mask]:
     """Return the value of a comparison or of a division rounded down, and the rows in which floats cannot decide it.
 
+    Exact arithmetic beyond 64 bits is slow, and such a decision seldom needs it. So the steps are done in floats,
+    with a bound on their error. The caller computes exactly only the rows where that error could change the answer.
+
     Args:
         decision: a step among `DECISIONS`.
         steps: the `ARITHMETIC` that leads to its arguments, in working order.
@@ -70,12 +73,17 @@ def _rounded(column: Column) -> _Estimate:
         value = np.array(
             [n if n.bit_length() < _MAX_FLOAT_BITS else np.nan for n in numbers], float
         )
+    # The size is the absolute value. `_apply` saves work where it is the very same array as the value.
     is_positive = value.min(initial=0) >= 0
     return _Estimate(value, value if is_positive else np.abs(value), 1)
 
 
 def _apply(code: Code, *args: _Estimate) -> _Estimate:
-    """Return the estimate of one step, with its size and the number of roundings that went into it."""
+    """Do one step of arithmetic in floats, and keep track of how far the result may be off.
+
+    The error is bounded by the result's size, which is the same step done on absolute values, times the number of
+    roundings. A sum, difference or product rounds once more; choosing one of two values does not.
+    """
     left, right = args[-2:]  # `SELECT` has its condition before them
     roundings = max(left.roundings, right.roundings)
     # Without negative values, one array serves as both value and size, which saves computing the size.

@@ -36,6 +36,7 @@ def absent_zero_rows(part: Evidence, roll: Roll) -> tuple[list[Wrong], int]:
     losing = _losing_rows(part, roll)
     cells = [(row, key) for key, rows in losing.items() for row in rows[:MAX_NAMED_CELLS].tolist()]
     named = sorted(cells)[:MAX_NAMED_CELLS]
+    # Only the first few cells get a warning of their own. Count the rows that have a cell beyond those.
     has_more = np.zeros(len(part.table), bool)
     for key, rows in losing.items():
         named_count = sum(key == named_key for _, named_key in named)
@@ -48,7 +49,10 @@ def absent_zero_rows(part: Evidence, roll: Roll) -> tuple[list[Wrong], int]:
 
 
 def _losing_rows(part: Evidence, roll: Roll) -> dict[str, Ints]:
-    """Return for each key the rows in which its cell is empty and earns nothing, though 0 would be best."""
+    """Return for each measure the rows in which an empty cell loses points that a reported 0 would have earned.
+
+    A unit with no late reports may leave that cell blank, and then gets nothing in place of full points.
+    """
     # For each situation, the keys whose absence costs points.
     at_stake = [keys_at_stake(situation.evidence) for situation in part.situations]
 
@@ -61,8 +65,9 @@ def _losing_rows(part: Evidence, roll: Roll) -> dict[str, Ints]:
         is_at_stake = np.array([key in keys for keys in at_stake])[part.situation_of]
         empty = np.flatnonzero(is_at_stake & part.is_empty(key))
         if len(empty):
-            # Rows of one registration and situation lose alike. So each such pair gets a number,
-            # and only its first row is examined.
+            # Evaluating a rule is slow, and rows with the same registration and situation get the same answer. So
+            # each such pair gets a number (with 3 situations, registration 2 in situation 1 is 7), only its first row
+            # is examined, and the answer is copied to the others.
             members = part.table[MEMBER].to_numpy()[empty].astype(np.int64)
             pairs = members * len(at_stake) + part.situation_of[empty]
             _, first, pair_of = np.unique(pairs, return_index=True, return_inverse=True)
@@ -72,7 +77,11 @@ def _losing_rows(part: Evidence, roll: Roll) -> dict[str, Ints]:
 
 
 def split_unit_rows(numbers: pl.DataFrame, words: Mapping[str, Word]) -> Iterator[Wrong]:
-    """Yield a warning for each unregistered unit that seems to be another spelling of one whose gaps it fills."""
+    """Warn where one unit seems to stand in two rows, under two spellings of its name.
+
+    Without registrations, each spelling counts as a unit of its own. The sign is that two similar names fill each
+    other's gaps. The comparison runs in Python, so a large table is not examined.
+    """
     keys = [name for name, word in words.items() if word.kind in (Kind.MEASURE, Kind.STATED)]
     # If all rows fill some column, no two of them complete each other.
     if len(numbers) > MAX_EXAMINED_ROWS or not all(numbers[key].has_nulls() for key in keys):

@@ -59,15 +59,20 @@ def folder_with_tasks(folder: Path, roll: Roll) -> Source:
 
 
 def joined(sources: Sequence[Source], roll: Roll) -> Source:
-    """Return the rows of *sources* one after another, with the sums of each list in place of its tasks.
+    """Return the files *sources* as one long table, with a row for each unit and measure.
+
+    A file of figures is taken as it is. A file of tasks is replaced by the sums of each unit's list, which are
+    figures like any other.
 
     Raises:
         NotPlainError: they have few tasks, or only the readers of a folder can read one of them.
     """
+    # Few tasks are scored sooner unit by unit.
     if sum(source.count for source in sources if lists_tasks(source)) < MANY_TASKS:
         raise NotPlainError
     vocabulary = Vocabulary.of(roll.bloc)
-    # Both by the start of their file.
+    # Sort the files into those of tasks and those of figures. The rows of all files are numbered through, and each
+    # file is kept under the number of its first row.
     task_tables = {}
     figures = {}
     parts = []
@@ -81,8 +86,10 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
             figures[count] = source
         parts.append(Part(count, source.file, source.above, tuple(heads)))
         count += source.count
+    # Only figures in long form can stand in one table with the sums.
     if any(not set(LONG_TABLE_COLUMNS) <= set(source.header) for source in figures.values()):
         raise NotPlainError
+    # Put the files together in their order. A column of stages or blocs is kept if any file has one.
     sums = task_sums(task_tables, vocabulary)
     all_heads = {head for part in parts for head in part.heads}
     tables = []
@@ -118,12 +125,15 @@ def _long_header(tasks: TaskTable) -> list[str]:
 
 
 def _long_table(source: Source, roll: Roll) -> Source:
-    """Return a table of figures as text, without what a folder would skip.
+    """Return a file of figures in long form with all cells as text, so that it can be joined with sums of tasks.
+
+    Rows and columns that a folder would skip, such as a total, are left out.
 
     Raises:
         NotPlainError: it has a refused row, a further column, or floats of 32 bits.
     """
     source = without_odd_parts(evolve(source, rows=source.rows.lazy().collect()), roll)
+    # Floats of 32 bits get warnings about lost digits, for which the joined table would no longer have their type.
     rows = source.rows.drop(pl.selectors.starts_with(SKIPPED))
     schema = rows.collect_schema()
     if (

@@ -1,5 +1,7 @@
 """The columns of scores. Their types follow from the covenant and the header, never from the figures.
 
+All chunks of a table, and all partitions on Spark, must give the same columns, so these are fixed before scoring.
+
 The *results* are `total`, `exact` (the total before rounding), `bonus`, `penalty`, `points:CONTENT`, `line:LINE`,
 `veto:LINE` and `tie:N`, a tie-breaker. `settled` is `exact` again, but null while that is a range.
 A result is a column of decimals with so many *places*, or of text if it may be a fraction. Its *ends* are its least
@@ -75,6 +77,8 @@ class Layout:
         if self.has_vetoes:
             schema[VETOES] = pl.String()
         schema |= {name: types[name] for name in types if name.startswith("line:")}
+        # What only the ranking reads: whether the total is still a range, the tie-breakers, and both ends of the
+        # compared total, which is the unrounded one if the covenant ranks by that.
         if SETTLED in types:
             schema[IS_OPEN] = pl.Boolean()
         for number in range(len(self.covenant.ranking.tie_breakers)):
@@ -90,7 +94,12 @@ class Layout:
         return [*names[:after], *RANKS, *names[after:]]
 
     def rows(self, ends: pl.DataFrame, unclassified: pl.Series, ranked: pl.Series) -> pl.DataFrame:
-        """Return scores under `schema`, from both *ends* of results as `Plan.run` gives them."""
+        """Return the table of scores, with the columns of `schema`, from the computed results.
+
+        *ends* has the least and the greatest value of each result, which differ while a figure is missing. Users then
+        see null, and only for the total also its range, as `low` and `high`. *unclassified* and *ranked* say for each
+        row whether the unit gets no class, and whether it competes.
+        """
         columns = {name: settled(ends, name) for name in self.places if name in ends}
         columns[STATUS] = _statuses(columns[TOTAL], unclassified, ranked)
         columns[RANKED] = ranked & ~unclassified
@@ -157,18 +166,23 @@ def layout_of(
         estimates: whether wide fractions that decide ranks may be estimated.
     """
     covenant = roll.bloc.covenant
+
+    # Choose the results. Units with different indicators have different lines, so all forms are asked.
     plans = [plan(form, frozenset()) for form in roll.forms]
     results = dict.fromkeys(name for own in plans for name in own.results)
     names = [TOTAL, "bonus", "penalty", *(f"points:{content.id}" for content in covenant.contents)]
     names += [name for name in results if name.startswith(("line:", "tie:") if lines else "tie:")]
     if not covenant.ranking.rounded:
         names.append(EXACT)
+    # Find how many decimals each needs; None means that it is written as text, such as `25/3`.
     places, wide = _needed_places(roll, words, names)
     if fractions or any(word.kind is Kind.STATED for word in words.values()):
         # Stated points may be any fraction, so all becomes text but a total that the covenant rounds.
         is_rounded = rounds_total(covenant.rounding)
         places |= {name: None for name in names if name != TOTAL or not is_rounded}
     roundings = _roundings(covenant, names, decimals)
+    # Fractions beyond 64 bits are slow. If they decide ranks, they may be rounded to an estimate, and only units with
+    # equal estimates are later compared exactly.
     deciding_ranks = [name for name in names if name == EXACT or name.startswith("tie:")]
     estimated = tuple(
         name for name in deciding_ranks if estimates and name in wide and name not in roundings
@@ -184,23 +198,31 @@ def layout_of(
 def _needed_places(
     roll: Roll, words: Mapping[str, Word], names: Sequence[str]
 ) -> tuple[dict[str, int | None], set[str]]:
-    """Return the most places that each of the results *names* needs in any form, and which of them are wide."""
+    """Return how many decimals each of the results *names* needs, and which of them may outgrow 64 bits.
+
+    None in place of a number means that the result may be a fraction such as 25/3. Units with different indicators
+    share one table of scores, so a result gets the most that any of them needs.
+    """
     # A target with a column in the table may differ in each row, whatever the units registered.
     target_columns = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
     targets = [key for form in roll.forms for key in settings_by_line(form, target_columns)]
     target_scales = {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
-    same = {
+    # A value that all units share is a constant of the formula. Dividing by the constant 4 gives decimals, while
+    # dividing by a column may give any fraction.
+    constants = {
         name: value
         for name, value in _signed_alike(roll).items()
         if name not in target_scales and name not in words
     }
     places: dict[str, int | None] = dict.fromkeys(names, 0)
     wide = set()
-    for of_form in denominators_of(roll, names, same, {**roll.scales, **target_scales}):
+    for of_form in denominators_of(roll, names, constants, {**roll.scales, **target_scales}):
         for name, denominators in of_form.items():
-            before = places[name]
+            places_so_far = places[name]
             needed = places_of(denominators)
-            places[name] = None if needed is None or before is None else max(needed, before)
+            places[name] = (
+                None if needed is None or places_so_far is None else max(needed, places_so_far)
+            )
             if max(denominators) > LARGEST:
                 wide.add(name)
     return places, wide
@@ -220,7 +242,10 @@ def _roundings(
 
 
 def _signed_alike(roll: Roll) -> dict[str, Fraction]:
-    """Return the values that all registrations share, by symbol: targets, built-in facts, and what is in force."""
+    """Return the values that all registrations share, by symbol: targets, built-in facts, and what is in force.
+
+    Formulas can treat these as constants, which often shows that a result is a decimal.
+    """
     answers: dict[str, set[Fraction | bool | None]] = {}
     # A peer stands for all registrations that differ from it only in name and targets.
     for peer in roll.table[PEER].unique(maintain_order=True):

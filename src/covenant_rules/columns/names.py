@@ -104,6 +104,7 @@ class Word:
         """Return the figure or the target in a cell that is not blank, or raise NumberError."""
         if self.unit is None:  # it is no target
             return parse_value(cell, self.quantity, title=self.title, decimal_mark=decimal_mark)
+        # A target in text may name its unit of measure, as in a registration.
         if isinstance(cell, str):
             target = self.unit.read(cell, decimal_mark)
         else:
@@ -153,7 +154,11 @@ class Vocabulary:
 
 @once_per_value
 def _refusal(covenant: Covenant, name: str) -> Diagnostic:
-    """Return the error for an unknown *name*, by reading a made-up cell under it as a folder's report."""
+    """Return the error for an unknown *name*, by reading a made-up cell under it as a folder's report.
+
+    So a table gets the very message that a folder would, and the many kinds of wrong name are told apart in one
+    place.
+    """
     cell = Cell("-", DEFAULT_STAGE, name, "1", "-", Origin(Grid("", {})), 1, 1)
     problems: list[Diagnostic] = []
     attach_reports(Bloc(covenant, ()), [cell], problems)
@@ -194,7 +199,7 @@ def _way_of_reading(target: Word) -> tuple[Quantity, int, int | None]:
 
 
 def _words(covenant: Covenant) -> Iterator[Word]:
-    """Yield what a table may say of one form of a covenant."""
+    """Yield every column that a table may have for this covenant: `ranked`, figures, special rows and targets."""
     yield Word(Kind.RANKED, Kind.RANKED, SWITCH)
     # A figure can be rejected only if all its lines say what happens then.
     not_rejectable = {
@@ -205,6 +210,7 @@ def _words(covenant: Covenant) -> Iterator[Word]:
             yield Word(Kind.MEASURE, id_at_period(name, period), measure.quantity, measure.title.vi)
             if name not in not_rejectable:
                 yield Word(Kind.INVALID, id_at_period(name, period), SWITCH)
+    # A unit can be exempt from a whole period.
     for part_of_year in covenant.periods:
         if part_of_year.valid != ALWAYS:  # it has dates
             yield Word(Kind.NOT_APPLICABLE, part_of_year.mark, SWITCH)
@@ -226,16 +232,18 @@ def _targets(covenant: Covenant) -> Iterator[Word]:
                 unit = setting_unit(setting, symbol.quantity, line.sources, covenant)
                 # The title of an amount may say that it is counted in millions.
                 title = (unit.title or "") if unit.quantity.unit in AMOUNT_UNITS else ""
+                # One target may go by several names, such as that of its line and that of its criterion.
                 for name in setting_names(covenant)[line.id, setting_name]:
                     yield Word(Kind.TARGET, ".".join(name), quantity, title, unit=unit)
 
 
 def _marks(covenant: Covenant, period: str | None) -> Iterator[Word]:
-    """Yield what a table may say of nodes, jurors and lines, for one period or for the year."""
+    """Yield the columns for special rows, for one period or for the year: stated points, exemptions and waivers."""
     for name, node in covenant.nodes.items():
         yield Word(Kind.STATED, id_at_period(name, period), STATED_POINTS, standard=node.points)
         if node.not_applicable is not None:
             yield Word(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
+    # A juror who was absent is marked as not applicable.
     for name in covenant.jurors:
         yield Word(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     for line in covenant.lines:
@@ -244,7 +252,7 @@ def _marks(covenant: Covenant, period: str | None) -> Iterator[Word]:
 
 
 def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
-    """Return what the columns called *names* mean; those that say whose a row is are left out.
+    """Return what the columns called *names* mean; `unit`, `bloc`, `stage` and `note` are left out.
 
     Raises:
         NotPlainError: with every column that means nothing, stands twice or is lacking.
@@ -255,6 +263,7 @@ def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
         near = did_you_mean(UNIT, counts)
         problems.append(diagnostic("E501", column=UNIT, suggestion=near))
     words: dict[str, Word] = {}
+    # A long table names its measures in the rows, under `measure` and `value`, so its header gives no words.
     is_long = MEASURE in counts or VALUE in counts
     heads = (*HEADS, MEASURE, VALUE) if is_long else HEADS
     if is_long:

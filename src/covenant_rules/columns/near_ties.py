@@ -26,7 +26,8 @@ Exact = Callable[[Mask], pl.DataFrame]
 def in_exact_order(table: pl.DataFrame, estimated: Sequence[str], exact: Exact) -> pl.DataFrame:
     """Return *table* with numbers that sort like the exact results in place of the *estimated* ones.
 
-    *exact* computes those results for some rows.
+    Totals and tie-breakers that were rounded for speed may look equal though they are not, which would give a false
+    tie. So the rows with equal estimates are computed again by *exact*, and set apart in their true order.
     """
     # The column of each estimated tie-breaker, such as `#tie0` for `tie:0`.
     breakers = {name: TIE + name.removeprefix("tie:") for name in estimated if name != EXACT}
@@ -50,6 +51,7 @@ def _close_rows(table: pl.DataFrame, breakers: Iterable[str], *, is_total_estima
     for column in breakers:  # a tie-breaker counts only between equal totals
         has_two_ends = table[LOW].ne_missing(table[HIGH]).to_numpy()
         is_close |= _shares_an_end(table, has_two_ends, column) & _is_known(table[column])
+    # A unit that does not compete needs no order.
     is_close &= table[RANKED].to_numpy()
     return is_close
 

@@ -37,28 +37,34 @@ OF_ALL_ROWS = (BLANK_STAGE, NO_ROWS)  # `table_of` finds these warnings in the w
 def without_odd_parts(source: Source, roll: Roll) -> Source:
     """Return *source* without what a folder would skip, and with the ids of registered units.
 
+    Real tables have rows of totals, headings, signatures and extra columns. Only the slow readers of a folder can
+    judge these. So they are shown a sample with the suspect rows, and their verdict is applied to the whole table.
+
     Raises:
         NotPlainError: the readers of a folder must see the whole table.
     """
     # The columns that are no figure, target or special row of this covenant.
     others = [name for name in source.header if name not in roll.known.words]
     unit_columns = [name for name in others if column_role(name) in (UNIT, PERSON)]
+    # Without units or rows there is nothing to judge; later steps report that.
     if not unit_columns or not source.count:
         return source
+    # A row is suspect if its name is not registered, or, without registrations, if it does not look like a unit.
     unit_column = UNIT if UNIT in others else unit_columns[0]
     if roll.bloc.registrations:
-        source, conditions = _unknown_units(source, unit_column, roll)
+        source, odd_row_tests = _unknown_units(source, unit_column, roll)
     else:
-        conditions = _doubtful_units(source, unit_column, Vocabulary.of(roll.bloc))
+        odd_row_tests = _doubtful_units(source, unit_column, Vocabulary.of(roll.bloc))
     if source.bad:  # rows that do not fit the header
-        conditions.append(pl.col(ROW).is_in(list(source.bad)))
+        odd_row_tests.append(pl.col(ROW).is_in(list(source.bad)))
     extra_columns = [name for name in others if name not in (*HEADS, MEASURE, VALUE)]
-    if not conditions and not extra_columns:
+    if not odd_row_tests and not extra_columns:
         return source
-    is_shown = pl.col(ROW).is_in(_telling_rows(source, extra_columns))
-    for is_odd in conditions:  # whether a row heads a group depends on the next one
-        is_shown |= is_odd | is_odd.shift(1, fill_value=False)
-    sample = source.rows.lazy().filter(is_shown).head(MAX_ODD_ROWS).collect()
+    # The sample has the rows that show what each column holds, the suspect rows, and the row after each of those.
+    is_in_sample = pl.col(ROW).is_in(_telling_rows(source, extra_columns))
+    for is_odd in odd_row_tests:  # whether a row heads a group depends on the next one
+        is_in_sample |= is_odd | is_odd.shift(1, fill_value=False)
+    sample = source.rows.lazy().filter(is_in_sample).head(MAX_ODD_ROWS).collect()
     if len(sample) < MAX_ODD_ROWS:
         return _as_read(source, sample, unit_column, Vocabulary.of(roll.bloc))
     # There are too many odd rows for a sample.
@@ -68,7 +74,10 @@ def without_odd_parts(source: Source, roll: Roll) -> Source:
 
 
 def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source, list[pl.Expr]]:
-    """Return *source* with ids in place of exact titles, and the condition that a row has another name."""
+    """Replace the titles of registered units by their ids, and find the rows whose name is still unknown.
+
+    Return the changed *source*, and a list with the condition that picks those rows; it is empty if there are none.
+    """
     unit = as_text(unit_column)
     names = source.column(unit)
     if roll.rows_by_id(names) is not None:  # all are ids already
@@ -79,12 +88,12 @@ def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source
     unknown = unknown.join(roll.titles, on="name", how="left").with_columns(
         pl.col(ID).fill_null(pl.when(code.is_in(roll.table[ID].implode())).then(code))
     )
-    titled = unknown.drop_nulls(ID)
-    if len(titled):
-        ids = pl.col(unit_column).cast(pl.String).replace(titled["name"], titled[ID])
+    recognised = unknown.drop_nulls(ID)
+    if len(recognised):
+        ids = pl.col(unit_column).cast(pl.String).replace(recognised["name"], recognised[ID])
         source = evolve(source, rows=source.rows.with_columns(ids))
-    rest = unknown.filter(pl.col(ID).is_null())["name"]
-    return source, [unit.is_in(rest.implode())] if len(rest) else []
+    still_unknown = unknown.filter(pl.col(ID).is_null())["name"]
+    return source, [unit.is_in(still_unknown.implode())] if len(still_unknown) else []
 
 
 def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) -> list[pl.Expr]:
@@ -95,28 +104,32 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
     """
     unit = as_text(unit_column)
     names = source.column(unit)
-    bare = bare_names(names)
-    is_doubtful = bare.str.contains(f"{NO_UNIT}|{SIGNER}") | (names == unit_column)
-    serials = [as_text(name) for name in source.header if column_role(name) == ROW_NUMBER]
-    if not is_doubtful.any() and not serials:
+    # First look at the names alone. Most tables have no suspect one and no serial numbers, and are done here.
+    unaccented = bare_names(names)
+    is_doubtful = unaccented.str.contains(f"{NO_UNIT}|{SIGNER}") | (names == unit_column)
+    serial_columns = [as_text(name) for name in source.header if column_role(name) == ROW_NUMBER]
+    if not is_doubtful.any() and not serial_columns:
         return []
     names = names.filter(is_doubtful)
-    bare = bare.filter(is_doubtful)
+    unaccented = unaccented.filter(is_doubtful)
     if source.count < MAX_COMPARED_ROWS and Label.DOUBTFUL in map(label_kind, names.unique()):
         # Only a comparison with all other rows shows whether such a row is their total, so take every row.
         return [pl.col(ROW).is_not_null()]
-    is_signer = bare.str.contains(SIGNER) & ~bare.str.contains(NO_UNIT)
+    # A suspect name makes its row odd, except that of a signer, such as "Chủ tịch" (chair), which must also lack
+    # figures.
+    is_signer = unaccented.str.contains(SIGNER) & ~unaccented.str.contains(NO_UNIT)
     figures = [name for name in source.header if name == VALUE or vocabulary.measure(name)]
     has_figures = [as_text(name).str.contains("^[0-9][0-9.,]*$") for name in figures]
     lacks_figures = ~pl.any_horizontal(has_figures or [False])
     is_odd = unit.is_in(names.filter(~is_signer).implode())
     if is_signer.any():  # with figures, the holder of a post is somebody who is scored
         is_odd |= unit.is_in(names.filter(is_signer).implode()) & lacks_figures
-    unnumbered = [~serial.str.contains("^[0-9]+$") for serial in serials]
+    # Where rows are numbered, a row without a plain number may be a heading.
+    unnumbered = [~serial.str.contains("^[0-9]+$") for serial in serial_columns]
     if unnumbered and source.column(unnumbered[0]).any():
         # A heading is numbered like `II`, or has neither a number nor figures.
-        is_odd |= serials[0].str.contains("^[^0-9]") | (unnumbered[0] & lacks_figures)
-    elif not len(names):
+        is_odd |= serial_columns[0].str.contains("^[^0-9]") | (unnumbered[0] & lacks_figures)
+    elif not len(names):  # all rows are numbered, and no name is suspect
         return []
     # Under a signature, rows without figures are names of signers.
     is_below_signature = (is_odd & lacks_figures).cum_max()
@@ -137,6 +150,7 @@ def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
         is_filled = pl.col(name) != "" if is_text else pl.col(name).is_not_null()
         firsts.append(row.filter(is_filled).head(1))
         if is_text and name in extra_columns:
+            # A column of notes may say that amounts are in millions, with its accents in either Unicode form.
             units = f"{MONEY_UNIT}|{unicodedata.normalize('NFD', MONEY_UNIT)}"
             mention = pl.col(name).str.extract(rf"(?i)(\d )?({units})", 0)
             firsts.append(row.filter(mention.is_first_distinct()))
@@ -157,6 +171,7 @@ def _as_read(
     are marked as `SKIPPED`.
     """
     header = source.header
+    # Lay the sample out as a sheet, each row on the line that it has in the file, so that messages point there.
     first_line = source.above + 1
     values = {row + first_line: cells for row, *cells in sample.select(ROW, *header).rows()}
     # Rows in which a decimal comma, as in `95,5`, may have split a number into two cells of a CSV file.
@@ -176,16 +191,19 @@ def _as_read(
     is_as_assumed &= list(layout.header.rows) == [source.above]
     if not is_as_assumed or not all(_is_like_first(table, tables[0]) for table in tables):
         raise NotPlainError
+    # Read the sample. The readers add their warnings and errors to `problems`.
     problems: list[Diagnostic] = []
     cells = row_by_row(file_cells([grid], grid.file, vocabulary, problems))
     names = {cell.unit for cell in cells}
     kept = {line - first_line for table in tables for line in table.rows}
     skipped = set(sample[ROW]) - kept
+    # Apply their verdict to all rows. They count columns from 1.
     rows = source.rows.filter(~pl.col(ROW).is_in(list(skipped))) if skipped else source.rows
     if ids := _ids_by_spelling(sample[unit_column], names, vocabulary):
         rows = rows.with_columns(pl.col(unit_column).cast(pl.String).replace(ids))
     unread = {*layout.skipped, *(set(range(1, len(header) + 1)) - layout.read_columns)}
     rows = rows.rename({header[column - 1]: f"{SKIPPED}{column}" for column in unread})
+    # A row that was refused earlier is cleared if it is skipped anyway, or if the readers saw no split number in it.
     refused = {
         error.span.line - first_line
         for error in problems

@@ -1,5 +1,7 @@
 """Plans: formulas ready to be run for many units at a time, with the very results that one unit alone would get.
 
+Scoring a million units one by one would be too slow, so a covenant's formulas are computed a whole column at a time.
+
 There are two ways to compute. A *program* is the formulas as steps over whole numbers, which numpy runs over columns.
 The *fold* evaluates them for one row with exact fractions. It is slow, and takes what programs leave *undecided*.
 
@@ -125,7 +127,12 @@ class Plan:
         same: Mapping[str, Shape | Fraction],
         scales: Mapping[str, int],
     ) -> dict[str, tuple[int, int]]:
-        """Make a program for any figures that the quantities allow, and return the bounds of its denominators."""
+        """Return the least and the greatest denominator of each result, whatever figures will be reported.
+
+        They show whether a result is always a decimal. To find them, the formulas are turned into integer arithmetic
+        for the full range of each variable, without running it. *same* has the variables that are known more closely,
+        and *scales* the denominators of columns.
+        """
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):
             name, quantity = symbol.name, symbol.quantity
@@ -146,10 +153,13 @@ class Plan:
         if_settled: Collection[str] = (),
         roundings: Roundings = NO_ROUNDINGS,
     ) -> pl.DataFrame:
-        """Return the least value of each result, and under its name with `>` the greatest; null is no limit.
+        """Compute the results that *places* names, for all rows of *known*.
 
-        Of the results *if_settled* nobody needs a range: each is one column, null where its ends differ.
-        That is decided before any of the *roundings*.
+        A result is a range while a figure is missing. So it gets two columns: its least value under its name, and its
+        greatest under the name with `>`; null is no limit. Of the results *if_settled* nobody needs a range: each is
+        one column, null where its ends differ. That is decided before any of the *roundings*.
+
+        Rows are computed as whole columns where possible, and the rest one by one with exact fractions.
 
         Raises:
             KeyError: there is no such result.
@@ -157,21 +167,25 @@ class Plan:
         """
         has_gaps = bool(known.gaps(self.symbols(places)))
         self._rows_seen += len(known.table)
-        if self._rows_seen <= FEW or known.table.is_empty():  # not yet worth making a program
+        # Preparing the formulas for columns costs more than computing a few rows one by one.
+        if self._rows_seen <= FEW or known.table.is_empty():
             return self._folded(known, places, if_settled, roundings)
-        # Within a program a rounding is mostly decided by an estimate, which saves the wide fraction.
+        # Rounding inside the formulas lets floats decide most rows, which saves fractions of over 64 bits.
         key = ("rounded", frozenset(if_settled), *roundings.items())
-        rounded = self._once(key, lambda: self._rounded(roundings, if_settled))
+        rounding_plan = self._once(key, lambda: self._rounded(roundings, if_settled))
         waiting = np.ones(len(known.table), bool)
         parts = []
-        # Programs decide what they can, and the fold takes the rows that still wait after them.
+        # Each pass over the columns decides some of the waiting rows. If columns cannot compute the formulas at all,
+        # the rows just stay waiting.
         with suppress(UnsupportedFormulaError):
             if has_gaps:
+                # A missing figure that cannot affect any result gets some value, so that it makes no range.
                 known = evolve(known, same={**known.same, **self._stand_ins(places, known.same)})
-            for rows, numbers, undecided in rounded.passes(places, known, waiting):
+            for rows, numbers, undecided in rounding_plan.passes(places, known, waiting):
                 columns = _columns(places, numbers, undecided, if_settled)
                 parts.append((rows[~undecided], columns))
                 waiting[rows[~undecided]] = False
+        # What is left is computed row by row.
         if waiting.any():
             rows = np.flatnonzero(waiting)
             parts.append((rows, self._folded(known.filter(waiting), places, if_settled, roundings)))
@@ -180,10 +194,12 @@ class Plan:
     def passes(
         self, names: Collection[str], known: Known, waiting: Mask
     ) -> Iterator[tuple[Ints, Results, Mask]]:
-        """Yield for each pass its rows, their results, and which of them stay undecided.
+        """Compute the results *names* in several passes over the columns, the cheapest first.
 
-        The cheapest comes first: complete rows, then the ends of ranges, and then trials of missing values.
-        The caller strikes the decided rows off *waiting* before the next pass.
+        Each pass yields the numbers of its rows, their results, and which of them it could not decide. Rows with all
+        figures come first. Then rows with missing figures get the two ends of their ranges. Last, where that is not
+        enough, every value of the missing figures is tried. The caller strikes the decided rows off *waiting* before
+        it asks for the next pass.
         """
         gaps = known.gaps(self.symbols(names))
         if not gaps:
@@ -191,22 +207,25 @@ class Plan:
             return
         is_missing = known.table.select(pl.col(name).is_null() for name in gaps)
         is_complete = ~is_missing.select(pl.any_horizontal(pl.all())).to_series().to_numpy()
-        # Large sums against plans, ranked exactly, need this pass: their ranges outgrow 64 bits,
-        # and Python's integers would then compute the complete rows too, five times slower.
+        # Many complete rows get a pass of their own; a few just join the next one. Ranges may outgrow 64 bits, and
+        # the complete rows would then be computed with Python's integers too, five times slower.
         if np.count_nonzero(is_complete) >= WORTH_A_PROGRAM:
             yield np.flatnonzero(is_complete), *self.values(names, known.filter(is_complete))
         # Only its unrounded ends tell whether a rounded result is settled.
         names = [*names, *(name + UNROUNDED for name in names if name + UNROUNDED in self.results)]
         yield np.flatnonzero(waiting), *self._ranges(names, known.filter(waiting))
+        # A few remaining rows are computed sooner one by one, which the caller does.
         if np.count_nonzero(waiting) > FEW:
             yield from self._trials(names, known, is_missing, waiting)
 
     def _trials(
         self, names: Collection[str], known: Known, is_missing: pl.DataFrame, waiting: Mask
     ) -> Iterator[tuple[Ints, Results, Mask]]:
-        """Yield a pass for each group of *waiting* rows that lack the same symbols, by trying all values of these.
+        """Find ranges by trying every value of the missing figures, such as each level of a grade.
 
-        A group is left to the fold if it has too few rows to pay for so many runs.
+        The *waiting* rows that lack the same figures form a group, and each group yields one pass: its rows, the
+        least and greatest results over all tries, and the undecided rows. A group is skipped, and so left to be
+        computed row by row, if its values cannot be listed or it has too few rows to pay for so many tries.
         """
         gaps = is_missing.columns
         symbols = {symbol.name: symbol for symbol in self.symbols(names)}
@@ -252,40 +271,53 @@ class Plan:
         return runner.run(known.arrays(runner.program.inputs), len(known.table))
 
     def _ranges(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
-        """Return both ends of results, and which rows only the fold can decide."""
+        """Return the least and the greatest value of each result, for rows in which figures may be missing.
+
+        Each end has a formula of its own, in the ends of the inputs. Also return the rows for which those formulas
+        cannot give the true range, and which need a slower way.
+        """
         varying = [symbol for symbol in self.symbols(names) if symbol.name not in known.same]
-        # All that could be missing counts as open, so that one program serves all rows of a file.
-        opened = [symbol for symbol in varying if _role_of(symbol) in MAY_BE_MISSING]
+        # Whatever could be missing is treated as a range, so that one program serves all chunks of a file.
+        may_be_missing = [symbol for symbol in varying if _role_of(symbol) in MAY_BE_MISSING]
         key = ("ends", *names, *known.same.items())
-        ends = self._once(key, lambda: self._ends(names, known.same, opened))
-        numbers, undecided = ends.values(ends.results, known.with_ends(opened))
+        plan_of_ends = self._once(key, lambda: self._ends(names, known.same, may_be_missing))
+        numbers, undecided = plan_of_ends.values(
+            plan_of_ends.results, known.with_ends(may_be_missing)
+        )
         undecided |= holds(numbers[UNDECIDED])
         switches = [symbol.name for symbol in varying if _role_of(symbol) in SHAPING]
-        # Trying values may give the fold a narrower range than the formulas of the ends do.
+        # Where a result both rises and falls with a missing figure, trying its values may give a narrower range.
         undecided |= self._rows_to_try(names, known, switches)
         return numbers, undecided
 
     def _ends(
         self, names: Collection[str], same: Mapping[str, Fraction], opened: Sequence[Symbol]
     ) -> Plan:
-        """Return a plan for the two ends of the results *names*, where each of the *opened* symbols may be a range."""
+        """Return a plan whose formulas give the least and the greatest value of the results *names*.
+
+        Each of the *opened* symbols may be missing, and so enters as a range. *same* has the values that all rows
+        share.
+        """
         roots = {name: self.results[name] for name in names}
         limits = _limits([*roots.values()], same)
         open_names = {symbol.name for symbol in opened}
         ends = end_formulas(roots, limits, open_names)
         for name in names:
             if name.endswith(UNROUNDED):
-                # Of these ends it only matters whether they differ, and floats can decide a comparison cheaply.
-                # But they cannot prove equality. So a complete row, whose ends are equal, is asked whether they
-                # lie over 1 apart, which is clearly false.
+                # The unrounded twin of a rounded result only has to tell whether its ends differ, so they are
+                # replaced by that comparison. Floats decide a comparison quickly unless its sides are equal, as they
+                # are in every complete row. Such a row is therefore asked whether its ends lie over 1 apart, which is
+                # clearly false.
                 margin = tree.when(_has_gap(roots[name], limits, open_names), tree.ZERO, tree.ONE)
                 ends[name + APART] = _pop_ends_differ(ends, name, margin)
         return Plan(ends)
 
     def _rows_to_try(self, names: Collection[str], known: Known, switches: Sequence[str]) -> Mask:
-        """Return the rows that lack something whose values the fold may try one by one.
+        """Return the rows whose range must be found by trying each value of a missing figure.
 
-        More is proved of a formula once its *switches* are set, so rows that share them are asked again.
+        The scoring of one unit does so where it cannot prove that a result only rises or only falls with the figure,
+        and columns must give the same range. *switches* are the yes-or-no columns, such as whether a criterion
+        applies.
         """
         roots = [self.results[name] for name in names]
         # The symbols that have ends of their own, such as the aggregates of a bloc.
@@ -295,26 +327,34 @@ class Plan:
             if column.endswith(LOW_END_SUFFIX)
         )
         key = ("trial", partly_known, *names, *known.same.items())
-        tried = self._once(
+        figures_to_try = self._once(
             key, lambda: needs_trial(roots, _limits(roots, known.same), partly_known)
         )
-        lacking = np.zeros(len(known.table), bool)
-        for name in tried:
-            lacking |= known.table[name].is_null().to_numpy()
-        if not (switches and lacking.any()):
-            return lacking
-        candidates = known.table.with_row_index(ROW).filter(lacking)
-        for settings, rows in candidates.partition_by(switches, as_dict=True).items():
+        needs_trying = np.zeros(len(known.table), bool)
+        for name in figures_to_try:
+            needs_trying |= known.table[name].is_null().to_numpy()
+        if not (switches and needs_trying.any()):
+            return needs_trying
+        # More can be proved once the switches are constants. So each group of rows that agree in them is asked again,
+        # and may turn out to need no trying.
+        candidates = known.table.with_row_index(ROW).filter(needs_trying)
+        for switch_values, rows in candidates.partition_by(switches, as_dict=True).items():
             if len(rows) > 1:
-                same = {**known.same, **dict(zip(switches, map(Fraction, settings), strict=True))}
-                alike = evolve(known, table=rows, same=same)
-                lacking[rows[ROW].to_numpy()] = self._rows_to_try(names, alike, ())
-        return lacking
+                constants = {
+                    **known.same,
+                    **dict(zip(switches, map(Fraction, switch_values), strict=True)),
+                }
+                alike = evolve(known, table=rows, same=constants)
+                needs_trying[rows[ROW].to_numpy()] = self._rows_to_try(names, alike, switches=())
+        return needs_trying
 
     def _folded(
         self, known: Known, places: Places, if_settled: Collection[str], roundings: Roundings
     ) -> pl.DataFrame:
-        """Return the ends of results row by row, as the exact fold gives them."""
+        """Compute the results row by row with exact fractions: the slow way, which works for any formula.
+
+        The columns are those that `run` describes: the least and the greatest value of each result.
+        """
         nodes = [self.results[name] for name in places]
         calculation = self._once(("calculation", *places), lambda: Calculation.of(nodes))
         columns = {symbol.name: known.ranges(symbol) for symbol in self.symbols(places)}
@@ -326,6 +366,7 @@ class Plan:
         }
         folded_rows = [by_inputs[row] for row in rows]
         results = {}
+        # Turn the rows into two columns for each result, rounded where that was asked for.
         for index, (name, decimals) in enumerate(places.items()):
             ends = [row[index] for row in folded_rows]
             if name in roundings:
@@ -401,7 +442,9 @@ def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, I
 def _unused_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
     """Return some allowed value for each symbol that cannot affect the formulas *roots*, given the values *same*.
 
-    The walk goes from the results down to the symbols. It stops at constant nodes and at branches never taken.
+    If no row is a leader's, say, then a leader's figure is empty everywhere, but lies in a branch that is never
+    taken. Giving it a value spares computing ranges. To find such symbols, the walk marks what is used from the
+    results downwards, and stops at constant nodes and at branches never taken.
     """
     limits = _limits(roots, same)
     used = set(roots)
@@ -435,18 +478,25 @@ def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) ->
 def _columns(
     places: Places, numbers: Results, left_out: Mask, if_settled: Collection[str]
 ) -> pl.DataFrame:
-    """Return the *numbers* of a pass as columns of decimals or text, without the rows that are *left_out*."""
+    """Turn the exact *numbers* that one pass computed into columns of decimals or text, as `Plan.run` returns them.
+
+    *places* has the decimals of each result, or None for text. The rows *left_out* were not decided, and are dropped.
+    A result normally gets a column for each end of its range. One that is *if_settled* gets a single column, which is
+    null where the ends differ.
+    """
     kept = ~left_out if left_out.any() else slice(None)
     columns = {}
     for name, decimals in places.items():
         low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
         unrounded = name + UNROUNDED
+        # A rounded result that is wanted only if settled comes with its unrounded twin, whose ends decide that.
         is_rounded = unrounded + APART in numbers or unrounded + LOW_END_SUFFIX in numbers
         is_text_if_settled = name in if_settled and decimals is None
         if name in numbers:  # a pass of complete rows, which gives values and no ends
             columns[name] = _column(numbers, name, decimals, kept)
         elif is_rounded or is_text_if_settled:
-            # Only settled rows are written, since text is costly; they are then spread out, with null between.
+            # Only settled rows are written, since text is costly. They are then spread out again: for the rows
+            # settled, open, settled, the positions are 0, null, 1.
             is_settled = _ends_meet(numbers, unrounded if is_rounded else name) & ~left_out
             positions = only(
                 pl.Series(np.cumsum(is_settled[kept]) - 1), pl.Series(is_settled[kept])

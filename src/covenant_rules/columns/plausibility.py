@@ -1,5 +1,7 @@
 """Figures that were likely written in another scale, found in a table that is read in chunks.
 
+A unit that types a figure in the wrong scale would lose or gain points unnoticed, so it gets a warning.
+
 A per cent of 0.95 may mean 95 %, and an amount of 2.5 among thousands may be a misread `2.500`. The checks of a folder
 judge such figures; here a sample is kept for them. A figure is *usual* if it is over 1 %, or an amount of at least
 `USUAL_AMOUNT`. A smaller one is a *suspect* from 1 on, and a *fraction* between 0 and 1.
@@ -61,7 +63,11 @@ class ScaleSample:
         cells: pl.Series,
         owner: Callable[[int, str], tuple[str, Span]],
     ) -> None:
-        """Add the figures of a chunk; *cells* has them as written, and *owner* gives a cell's unit and place."""
+        """Keep what `warnings` will need of one chunk's figures, since a large table cannot be held whole.
+
+        Of figures of a usual size, only the count, the least and the greatest are kept. Suspiciously small ones are
+        kept with their unit and place, which *owner* gives. *cells* has the figures as they were written.
+        """
         is_percent = self.quantity.unit is Unit.PERCENT
         # As a numerator, `scale` is the figure 1.
         least_usual = scale + 1 if is_percent else scale * USUAL_AMOUNT
@@ -75,15 +81,17 @@ class ScaleSample:
             return
         small = np.flatnonzero(~is_usual & (values > 0))
 
-        def share(row: int) -> Share:
+        def with_unit_and_place(row: int) -> Share:
             return (Fraction(int(values[row]), scale), *owner(int(row), self.name))
 
+        # Small figures from 1 on: an amount of 2.5 may be a misread `2.500`, and a rate of 1 may mean 100 %.
         suspects = small[values[small] >= scale]
         self.suspect_count += len(suspects)
         # Among rates that are low anyway, 1 % is no outlier.
-        is_spread = is_percent and min(self.extremes, default=USUAL_PERCENT) < USUAL_PERCENT
-        if self.suspect_count <= MAX_SUSPECTS and not is_spread:
-            self.suspects += map(share, suspects)
+        has_low_rates = is_percent and min(self.extremes, default=USUAL_PERCENT) < USUAL_PERCENT
+        if self.suspect_count <= MAX_SUSPECTS and not has_low_rates:
+            self.suspects += map(with_unit_and_place, suspects)
+        # Per cents between 0 and 1: 0.95 may mean 95 %.
         fractions = small[values[small] < scale]
         if is_percent and len(fractions):
             if cells.dtype == pl.String:  # `0.5%` means what it says
@@ -91,14 +99,16 @@ class ScaleSample:
             # Keep the first few rows, which a warning names, and the first row of each distinct value.
             _, first_of_each = np.unique(values[fractions], return_index=True)
             self.fractions += map(
-                share, np.union1d(fractions[: MAX_RELATED + 1], fractions[first_of_each])
+                with_unit_and_place,
+                np.union1d(fractions[: MAX_RELATED + 1], fractions[first_of_each]),
             )
 
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
         """Yield the warnings about outliers and fractions that a folder with the same figures would get."""
         # A suspect stands out only beside usual figures, and only while there are few like it.
         if self.suspects and self.usual_count and self.suspect_count <= MAX_SUSPECTS:
-            # Made-up units `#0`, `#1`, … stand in for the usual figures: one has the least, the rest the greatest.
+            # `find_outliers` needs a whole bloc, but only the extremes of the usual figures were kept. So made-up
+            # units `#0`, `#1`, … stand in for them: one has the least, the rest the greatest.
             count = min(self.usual_count, MAX_SUSPECTS)
             usual = [min(self.extremes)] + [max(self.extremes)] * (count - 1)
             figures = {f"#{number}": value for number, value in enumerate(usual)}
@@ -118,7 +128,10 @@ class ScaleSample:
 
 @once_per_value
 def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
-    """Return for each column that may give a target in per cent the checker of that target, and its criterion's id."""
+    """Return for each column that may give a target in per cent the checker of that target, and its criterion's id.
+
+    The checkers serve the warning about a target that was typed without its per cent sign.
+    """
     columns = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:

@@ -1,5 +1,7 @@
 """A program run over columns by numpy.
 
+Exact arithmetic is fast only in machine integers, so the aim is to stay within 64 bits wherever the numbers allow.
+
 A program is numbered *steps* over whole numbers, each with proved bounds. A result is two steps: its numerator and
 its denominator. The *size* of a step is the largest absolute value that its bounds allow.
 
@@ -83,7 +85,10 @@ class ColumnProgram:
         self._tasks = self._schedule()
 
     def run(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[str, Numbers], Mask]:
-        """Return each result as numerators and denominators, and the undecided rows."""
+        """Return each result as numerators and denominators, and the rows for which the program has no answer.
+
+        The rows are computed in blocks that fit the processor's cache, and then put together.
+        """
         blocks = []
         for start in range(0, max(rows, 1), BLOCK):  # no rows are one empty block
             block = {name: column[start : start + BLOCK] for name, column in columns.items()}
@@ -96,6 +101,7 @@ class ColumnProgram:
         for name, pair in self.program.results.items():
             # A step that is no output is a constant, which equals its lower bound.
             numerator, denominator = (outputs.get(n, self.program.bounds[n][0]) for n in pair)
+            # Callers expect a numerator for each row, while one denominator may serve all.
             if isinstance(numerator, int):
                 numerator = np.broadcast_to(narrowed(np.array(numerator, object)), rows)
             results[name] = (numerator, denominator)
@@ -105,6 +111,7 @@ class ColumnProgram:
         """Return the values of the output steps for one block of rows, and its undecided rows."""
         values = dict(self._constants)
         undecided = np.zeros(rows, bool)
+        # Load the inputs, each in the narrowest type that its bounds allow.
         for name, number in self.program.inputs.items():
             low, high = self.program.bounds[number]
             column = columns[name]
@@ -116,6 +123,8 @@ class ColumnProgram:
             if self._sizes[number] < WIDE:
                 column = column.astype(_kind(self._sizes[number]), copy=False)
             values[number] = column
+        # Do the steps. A comparison or rounding whose arguments may outgrow 64 bits has `skipped` their steps, and is
+        # decided in floats where possible.
         for task in self._tasks:
             if task.skipped:
                 values[task.number] = _estimated(task, values)
@@ -128,13 +137,15 @@ class ColumnProgram:
         return {number: _of_length(values[number], rows) for number in self._outputs}, undecided
 
     def _schedule(self) -> list[_Task]:
-        """Return a task for each step that is computed, in working order.
+        """Return a task for each step that is computed exactly, in working order.
 
-        The steps are walked backwards, so that the first one seen to read a value is the last that needs it.
+        Steps that are only estimated in floats get no task, but go with the comparison or rounding that reads them.
+        Each task also lists the values that can be freed after it. For that the steps are walked backwards, so that
+        the first one seen to read a value is the last that needs it.
         """
         steps = self.program.steps
         estimated = self._steps_to_estimate()
-        needed = {*self._outputs, *self.program.required}
+        read_later = {*self._outputs, *self.program.required}
         tasks = []
         for number, step in reversed([*steps.items()]):
             if number in estimated or not step.args:  # inputs and constants have no arguments
@@ -152,13 +163,17 @@ class ColumnProgram:
                     waiting += steps[earlier].args
             kind = _kind(max(self._sizes[own] for own in (number, *step.args)))
             in_order = [(earlier, steps[earlier]) for earlier in sorted(skipped)]
-            spent = frozenset(arguments - needed)
-            tasks.append(_Task(number, step, kind, in_order, frozenset(arguments), spent))
-            needed |= arguments
+            last_read_here = frozenset(arguments - read_later)
+            tasks.append(_Task(number, step, kind, in_order, frozenset(arguments), last_read_here))
+            read_later |= arguments
         return tasks[::-1]
 
     def _steps_to_estimate(self) -> set[int]:
-        """Return the wide steps that lead to nothing but roundings and comparisons."""
+        """Return the wide steps that lead to nothing but roundings and comparisons.
+
+        Such a step may need over 64 bits, which is slow. But its exact value is never shown, so a float mostly
+        serves.
+        """
         # Walking backwards, gather the steps whose exact value some later one needs.
         exact = {*self._outputs, *self.program.required}
         estimated = set()
@@ -209,8 +224,10 @@ def _computed_wide(code: Code, args: Sequence[PartlyWide]) -> Column:
     if not is_wide.any():
         return narrow
     if code is Code.SELECT:
+        # The usual way selects by arithmetic, which pays only in 64 bits.
         operation = np.where
     wide = operation(*[rows_of(arg, is_wide) for arg in args])
+    # In the 64-bit array, 1 stands in for each wide row; it is harmless even as a divisor.
     return PartlyWide(np.where(is_wide, 1, narrow), is_wide, wide)
 
 

@@ -1,5 +1,7 @@
 """Ranks of many blocs at a time, the very ones that `standing.rank` gives to each.
 
+A table may hold thousands of blocs, and ranking them one after another in Python would be too slow.
+
 A bloc in which something that decides a place is not known has no ranks, only the places that are
 still possible; a unit whose evidence was refused counts there as one of which nothing is known.
 
@@ -68,14 +70,20 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
 
 
 def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
-    """Return three rows of numbers for units that all compete: rank, best place and worst place; 0 is no rank."""
+    """Return three rows of numbers for units that all compete: rank, best possible place and worst possible place.
+
+    A total is a range while a figure is missing. A bloc with such a unit has no ranks yet, which is written as 0, but
+    only the places that each unit may still take.
+    """
     blocs = table[GROUP].to_numpy().astype(np.int64)
     (low, high), last_key = _descending_keys(table[LOW], table[HIGH])
-    # One key orders by bloc, and within it from the best total to the worst. An unbounded end is first or last.
+    # One number orders by bloc, and within it from the best total to the worst: if `last_key` is 9, bloc 1 has the
+    # keys 10 to 19, and bloc 2 those from 20. A total without a limit is last at worst, or first at best.
     bloc_offsets = blocs * (last_key + 1)
     at_worst = bloc_offsets + low.fill_null(last_key).to_numpy()
     at_best = bloc_offsets + high.fill_null(0).to_numpy()
     is_open = at_best != at_worst
+    # Tie-breakers are further keys. One that is not known leaves a tied unit's place open too.
     keys = [at_best]
     if ranking.tie_breakers:
         is_tied = pl.Series(at_best).is_duplicated()
@@ -85,7 +93,7 @@ def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
             keys.append(breaker.fill_null(0).to_numpy())
     if not is_open.any():  # each rank is also the best and the worst place
         return np.stack([_final_ranks(blocs, keys, ranking)] * len(RANKS))
-    # One open unit makes its whole bloc wait.
+    # One unit with an open place makes its whole bloc wait. The other blocs get their ranks.
     waits = (np.bincount(blocs, is_open) > 0)[blocs]
     places = np.zeros((len(RANKS), len(table)), np.int32)
     places[:, ~waits] = _final_ranks(blocs[~waits], [key[~waits] for key in keys], ranking)
@@ -98,6 +106,8 @@ def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
 
 def _descending_keys(*columns: pl.Series) -> tuple[list[pl.Series], int]:
     """Return small keys for exact numbers, 1 for the greatest, and a key that comes after all of them.
+
+    Sorting by these keys puts the best first. They are small so that the number of a bloc can be added in front.
 
     >>> [keys], last_key = _descending_keys(pl.Series([90, 87, None]))
     >>> keys.to_list(), last_key
@@ -131,10 +141,12 @@ def _final_ranks(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
     is_new = _differs_from_previous(keys, order)
     # The position at which each unit's tie begins: for the sorted keys 5, 5, 7, this is 0, 0, 2.
     tie_start = np.maximum.accumulate(position * is_new)
-    # These ranks run on through all blocs, so that of each bloc's first unit is subtracted.
+    # Dense ranks (1, 1, 2) count the distinct keys so far, and the others (1, 1, 3) the units before the tie. Both
+    # run on through all blocs, so the count at each bloc's first unit is subtracted.
     overall = np.cumsum(is_new) if ranking.method is Method.DENSE else tie_start
     rank = overall - overall[_starts(blocs[order])] + 1
     if ranking.listed_last:
+        # The covenant breaks remaining ties by the order of the list, which the sorting has kept.
         rank += position - tie_start
     in_given_order = np.empty(len(order), np.int32)
     in_given_order[order] = rank
@@ -149,6 +161,7 @@ def _stable_order(keys: Sequence[Ints]) -> Ints:
     """
     first, *others = keys
     row_bits = len(first).bit_length()
+    # The trick below works only for a single key that leaves room for the row's number.
     if others or int(first.max(initial=0)) << row_bits > np.iinfo(np.int64).max:
         return np.lexsort(keys[::-1])
     # Sorting values is several times faster than sorting positions, so each key carries its row
@@ -196,10 +209,11 @@ def _finished_before(blocs: Ints, ends: tuple[Ints, Ints], limits: Ints) -> Ints
 def _places_taken(
     blocs: Ints, ends: tuple[Ints, Ints], counted: Mask, groups: Sequence[Ints]
 ) -> Ints:
-    """Return for each unit the fewest dense places that the *counted* units surely above it take.
+    """Return for each unit the fewest places that the *counted* units which are surely above it can take.
 
-    Units can share a place if their ranges meet and they are equal in all *groups*. So keys from 1 to 3 and from
-    2 to 5 need one place, and a further unit from 4 to 6 makes it two.
+    This is for dense ranks (1, 1, 2), where tied units take one place together. *ends* are each unit's sort key at
+    best and at worst. Units can still tie if these ranges overlap and they are equal in all *groups*, their
+    tie-breakers. So keys from 1 to 3 and from 2 to 5 need one place, and a further unit from 4 to 6 makes it two.
     """
     at_best, at_worst = ends
     rows = np.flatnonzero(counted)
@@ -217,6 +231,7 @@ def _places_taken(
         if is_first or best > latest_place:
             openers.append(row)
             latest_place = worst
+    # Count the places that lie before each unit's best key, less those that belong to earlier blocs.
     in_earlier_blocs = np.searchsorted(np.sort(blocs[openers]), blocs)
     return np.searchsorted(np.sort(at_worst[openers]), at_best) - in_earlier_blocs
 
@@ -224,25 +239,28 @@ def _places_taken(
 def _possible_places(
     blocs: Ints, totals: tuple[Ints, Ints], breakers: Sequence[Ints], ranking: Ranking
 ) -> tuple[Ints, Ints]:
-    """Return the best and the worst place that units may still take, whatever the missing evidence will be.
+    """Return the best and the worst place that units may still take, whatever the missing figures will be.
 
-    Another unit is surely `ahead` if its worst key comes before this one's best. It is `maybe_ahead` if its best
-    key comes before this one's worst.
+    *totals* are each unit's sort key at best and at worst, and *breakers* those of its tie-breakers; lower is better.
+    At best, a unit stands behind only those that are surely `ahead`: their worst key comes before its best. At worst,
+    it stands behind all that are `maybe_ahead`: their best key comes before its worst.
     """
     if ranking.listed_last:  # the order of the list is the last tie-breaker
         breakers = [*breakers, np.arange(1, len(blocs) + 1)]
     ends = _combined_keys(totals, breakers)
     at_best, at_worst = ends
     is_open = at_best != at_worst
+    # `searchsorted` counts the lower keys of all blocs, so the units of earlier blocs are subtracted.
     starts = _starts(blocs)
     ahead = np.searchsorted(np.sort(at_worst), at_best) - starts
     if ranking.method is Method.DENSE:
-        # At best the units above share as few places as they can; at worst all open ones differ.
-        ahead = _places_taken(blocs, ends, np.ones(len(blocs), dtype=bool), ())
+        # With ranks like 1, 1, 2, places count rather than units. At best, those above tie wherever they can.
+        ahead = _places_taken(blocs, ends, np.ones(len(blocs), dtype=bool), groups=())
         if breakers:
             # Units whose tie-breakers are known and differ never share a place, even if their totals meet.
             is_known = np.all([breaker != 0 for breaker in breakers], axis=0)
             ahead = np.maximum(ahead, _places_taken(blocs, ends, is_known, breakers))
+        # At worst, each unit whose key is still a range takes a place of its own, as does each distinct known key.
         in_earlier_blocs = np.searchsorted(np.sort(blocs[is_open]), blocs)
         open_ahead = np.searchsorted(np.sort(at_best[is_open]), at_worst) - in_earlier_blocs
         maybe_ahead = _finished_before(blocs, ends, at_worst) + open_ahead

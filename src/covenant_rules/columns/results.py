@@ -1,5 +1,7 @@
 """Exact results in columns of polars: decimals where the covenant can give nothing else, text elsewhere.
 
+A frame has no type for fractions, and floats would not be exact.
+
 A result that is always a decimal, whatever the evidence, is a column of decimals with that many places.
 One that may be a fraction is a column of text, each number written as everywhere in this package: `9.5`
 where a decimal exists, `25/3` where none does. Either way equal numbers are equal cells.
@@ -39,6 +41,9 @@ NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in t
 def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> pl.Series:
     """Return fractions as decimals of so many places, or as text if *decimals* is None.
 
+    *tops* are the numerators, and *bottoms* their denominators, or one for all. Decimals are made in one of three
+    ways, by the size of the numbers.
+
     Raises:
         UnsupportedFormulaError: a number lies between two decimals, as the end of a range may.
 
@@ -54,6 +59,7 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     tops = np.asarray(tops)
     if not isinstance(bottoms, int):
         bottoms = np.asarray(bottoms)
+    # Numbers beyond 64 bits go through Python's fractions, one by one.
     is_wide = object in (tops.dtype, np.asarray(bottoms).dtype)
     if is_wide:
         bottom_of_each = np.broadcast_to(bottoms, tops.shape).tolist()
@@ -78,10 +84,12 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
 def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
     """Return fractions of 64-bit integers as text. With small denominators, each distinct one is written only once."""
     base = int(bottoms.max(initial=0)) + 1
+    # Large denominators seldom repeat, and large numerators would overflow when they are packed below.
     if base > REPEATING or int(np.abs(tops).max(initial=0)) >= LARGEST // base:
         return _each_text(tops, bottoms)
     # Pack each fraction into one number, which `divmod` takes apart again: with the base 10, 25/3 is 253.
     pairs = tops * base + bottoms
+    # Keep each number that differs from the one before, write those, and look each row up among them.
     in_order = np.sort(pairs)
     distinct = in_order[np.flatnonzero(np.diff(in_order, prepend=in_order[:1] - 1))]
     return _each_text(*np.divmod(distinct, base)).gather(np.searchsorted(distinct, pairs))
@@ -96,6 +104,7 @@ def _each_text(tops: Ints, bottoms: Ints) -> pl.Series:
     # `n & -n` is the greatest power of two in n: of 40 it is 8, which leaves the odd part 5.
     odd_part = bottoms // (bottoms & -bottoms)
     decimals = np.flatnonzero(MAX_POWER_OF_FIVE % odd_part == 0)
+    # Unless all are decimals, write all as `25/3` first, and then overwrite those that are.
     if len(decimals) == len(tops):
         return _decimal_texts(tops, bottoms)
     rows = pl.DataFrame({"top": tops, "bottom": bottoms})
@@ -110,6 +119,7 @@ def _decimal_texts(tops: Ints, bottoms: Ints) -> pl.Series:
     # Those with more than `PLACES` decimals get a stand-in denominator first, and are written last.
     is_long = 10**PLACES % bottoms != 0
     short_bottoms = np.where(is_long, 1, bottoms)
+    # Write all with as many places as the longest needs, and cut the zeros: `9.500` becomes `9.5`.
     places = decimal_places(Fraction(1, int(np.lcm.reduce(short_bottoms, initial=1))))
     texts = exact_column(tops, short_bottoms, places or 0).cast(pl.String)
     if places:
@@ -128,7 +138,8 @@ def _wide_text_column(tops: PartlyWide, bottoms: PartlyWide) -> pl.Series:
     wide_texts = _wide_texts(rows_of(tops, is_wide), rows_of(bottoms, is_wide))
     if is_wide.all():
         return wide_texts
-    # A third stands in for each wide row: it is written soonest.
+    # The wide rows are overwritten below. Until then they hold 1/3, since a fraction is written sooner than a
+    # decimal.
     texts = _text_column(np.where(is_wide, 1, tops.narrow), np.where(is_wide, 3, bottoms.narrow))
     return texts.scatter(np.flatnonzero(is_wide), wide_texts)
 
@@ -145,7 +156,8 @@ def _wide_texts(tops: Ints, bottoms: Ints) -> pl.Series:
     bottoms //= common
     texts = pl.Series(list(map("%d/%d".__mod__, zip(tops, bottoms, strict=True))), dtype=pl.String)
     rows = np.flatnonzero(np.gcd(bottoms, SMALL_PRIMES) == 1)  # a cheap test that rules out most
-    # A denominator of a decimal divides this power of ten.
+    # A decimal's denominator has only the factors 2 and 5, each fewer times than it has bits. So it divides ten to
+    # that power, and no other denominator does.
     places = int(bottoms[rows].max(initial=1)).bit_length()
     rows = rows[10**places % bottoms[rows] == 0]
     if not len(rows):

@@ -1,5 +1,7 @@
 """The *roll*: the registrations of a bloc as a table. It is made once for a covenant and its registrations.
 
+Each row of a large table must be matched with what its unit registered, without a loop in Python.
+
 A *member* is one registration. A *form* is the covenant with one choice of indicators in its slots. Members that differ
 only in name and targets are scored alike, and the first of them is the *peer* that stands for all.
 A *situation* is what follows from a peer and some *marks*, the special rows of a report, whatever the figures are.
@@ -109,7 +111,10 @@ class Roll:
         return rows if units.equals(rows[ID]) else None
 
     def signed_by(self, units: pl.Series) -> pl.DataFrame:
-        """Return a row of `table` for each of *units*; that of an unknown one has only its `ID`."""
+        """Return a row of `table` for each of *units*; that of an unknown one has only its `ID`.
+
+        Names that are not found as they are get a second try, without surrounding blanks and with composed accents.
+        """
         rows = self.rows_by_id(units)
         if rows is not None:
             return rows
@@ -146,7 +151,12 @@ def _latest(_covenant: Covenant, _is_registered: object) -> list[Roll]:
 
 
 def _build(bloc: Bloc) -> Roll:
-    """Number the forms and peers of a bloc's registrations, and gather their targets and the names of columns."""
+    """Return the registrations of *bloc* as a table, with those grouped that can be scored together.
+
+    Units that chose the same indicators for their slots share a *form*, and so one formula. Among them, units that
+    differ only in name and targets share a *peer*, the first of them, so that what applies to them is worked out
+    once.
+    """
     covenant = bloc.covenant
     members = bloc.registrations or (ANYONE,)
     has_floors = any(criterion.slot and criterion.slot.floors for criterion in covenant.criteria)
@@ -157,7 +167,8 @@ def _build(bloc: Bloc) -> Roll:
     peers: dict[Hashable, int] = {}
     rows = []
     for number, member in enumerate(members):
-        # A table may give the targets that a unit left open, but not the arguments of its fillings.
+        # Forms differ in the rule of a slot, or in which of its numbers the registration supplies: a table may give
+        # the targets that a unit left open, but not those numbers.
         slots = [
             (slot, filling.shared, *filling.arguments) for slot, filling in member.slots.items()
         ]
@@ -168,11 +179,12 @@ def _build(bloc: Bloc) -> Roll:
         # All that decides a member's situation. Each `and` leaves out what this covenant does not look at.
         peer_key = (
             form,
-            member.active,
-            covenant.registration_due and member.signed,
+            member.active,  # the dates between which the unit exists
+            covenant.registration_due and member.signed,  # it may have registered late
             bool(member.merged_from),
             tuple(member.posts.items()),
-            member.unit in jurors and member.unit,
+            member.unit in jurors and member.unit,  # a juror does not mark itself
+            # Whether targets are missing, or below the least that a slot allows.
             has_floors and (*member.targets, *facts(covenant, member).values()),
         )
         rows.append((member.unit, number, peers.setdefault(peer_key, number), form, member.ranked))
@@ -180,6 +192,7 @@ def _build(bloc: Bloc) -> Roll:
     table = pl.DataFrame(rows, [ID, MEMBER, PEER, FORM, SIGNED], orient="row").hstack(
         targets.columns
     )
+    # The names of columns that each form allows, and those of all forms together.
     is_registered = bool(bloc.registrations)
     own = [vocabulary([form], registered=is_registered) for form in examples]
     known = own[0] if len(forms) == 1 else vocabulary(examples, registered=is_registered)
@@ -209,6 +222,7 @@ class _Targets:
             if all(target == targets[0] for target in targets):
                 same[name] = by_member[0][key]
                 continue
+            # Targets that differ become a column of whole numbers: 2.5 and 4 are 5 and 8 over the scale 2.
             scale = lcm(*(target.denominator for target in targets if target is not None))
             numerators = [
                 None if target is None else target.numerator * scale // target.denominator

@@ -59,6 +59,7 @@ class Scorer:
     """
 
     def __init__(self, request: Request, table: Table) -> None:
+        """Fix the columns of the scores, and prepare what `scored` carries from one chunk of rows to the next."""
         self.roll = request.roll
         self.table = table
         known = self.roll.known.words
@@ -78,12 +79,15 @@ class Scorer:
             raise NotPlainError  # the id of a unit decides which marks count
         # Reports are checked against the whole year, even if `roll` scores only one period.
         self._year = roll_of(request.year, registrations)
+        # The values of a whole bloc that rules read, such as its mean. `scored` computes them into `_of_blocs`.
         plans = [plan(form, frozenset()) for form in self._year.forms]
         needed = {symbol.name: symbol for own in plans for symbol in own.symbols()}
         self._aggregates = [
             symbol for name, symbol in needed.items() if split_variable_name(name)[0] is Role.BLOC
         ]
         self._of_blocs: Aggregates | None = None
+        # Some warnings need the whole table, such as that of a 0.95 among per cents, or of a unit without a row. What
+        # they need is gathered here, as are the counts of warnings that are too many to list.
         self._samples = [
             ScaleSample(name, word.quantity)
             for name, word in table.words.items()
@@ -100,17 +104,20 @@ class Scorer:
             covenant = self._year.bloc.covenant
             self._of_blocs = Aggregates(self._aggregates, covenant, self._compared_parts())
         for chunk in self.table.chunks():
+            # Turn the cells into numbers, and check them and the names of the units.
             numbers, scales, findings = self._read_with_blocs(chunk)
             self._add_to_samples(chunk, numbers, scales)
             findings += self._misplaced(numbers)
             gap_warnings: list[Wrong] = []
             if not self.roll.bloc.registrations:
                 gap_warnings += split_unit_rows(numbers, self.table.words)
+            # Check each row against its own covenant; a part is the rows that share one.
             parts = self._parts(numbers, scales, self._year)
             for part in parts:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
                 findings += percent_target_warnings(part, chunk)
+            # An error refuses its row. Only the other rows are warned of empty cells, and scored.
             is_refused = self._record_findings(chunk, findings)
             gap_warnings += self._absent_zeros(parts, is_refused)
             self._warn_of_gaps(chunk, gap_warnings, is_refused)
@@ -120,7 +127,11 @@ class Scorer:
             yield rows.hstack([chunk[UNIT], chunk[BLOC], numbers[GROUP]])
 
     def exact(self, is_wanted: Mask) -> pl.DataFrame:
-        """Score some rows again, and return both ends of the results that were only estimated, as exact text."""
+        """Score some rows again, and return both ends of the results that were only estimated, as exact text.
+
+        The ranking asks for this where rounded totals or tie-breakers look equal. *is_wanted* has an entry for each
+        row of the whole table, which is read once more, since its numbers were not kept.
+        """
         places = dict.fromkeys(self.layout.estimated)  # None for the places means text
         results = []
         start = 0
@@ -135,6 +146,7 @@ class Scorer:
                 part_plan = _plan_of(part)
                 known = part.known(part_plan.symbols(places))
                 ends.append(part_plan.run(known, places).hstack([part.table[AT]]))
+            # The parts have mixed up the rows, so their order is restored.
             results.append(pl.concat(ends, how="diagonal").sort(AT))
         return pl.concat(results, how="diagonal")
 
@@ -151,7 +163,11 @@ class Scorer:
             yield from warn_of_absent_units(self.roll, absent, self.table.file)
 
     def _compared_parts(self) -> Iterator[Evidence]:
-        """Yield all units with the figures that blocs are compared by, and the marks that say who takes part."""
+        """Yield all units with the figures that blocs are compared by, and the marks that say who takes part.
+
+        This is the first pass over the table, for values such as a bloc's mean. Other figures and targets are not
+        read, which saves time, and wrong cells are left for the second pass to report.
+        """
         # The key of `bloc:mean:revenue` is ("mean", "revenue").
         keys = [split_variable_name(symbol.name)[1] for symbol in self._aggregates]
         measures = {measure for _, measure in keys}
@@ -179,13 +195,16 @@ class Scorer:
     def _read(
         self, chunk: pl.DataFrame, words: Mapping[str, Word]
     ) -> tuple[pl.DataFrame, Mapping[str, int], list[Wrong]]:
-        """Return the cells of *chunk* as numbers beside what its units signed, their scales, and findings."""
+        """Return the columns *words* of *chunk* as numbers, with each unit's bloc and registration in front.
+
+        Also return the denominator of each column, and the errors and warnings of the cells.
+        """
         cells = read_cells(chunk, words, lambda: self.table.decimal_mark)
         heads = pl.DataFrame({AT: np.arange(len(chunk)), GROUP: self.table.blocs_of(chunk)})
         units = chunk[UNIT].cast(pl.String).fill_null("")
         if self.roll.bloc.registrations:
             heads = heads.hstack(self.roll.signed_by(units))
-        else:  # the roll has one row, which serves every unit
+        else:  # nobody registered, so one blank registration serves every unit
             signed = self.roll.table.drop(ID).row(0, named=True)
             heads = heads.with_columns(units.str.strip_chars().alias(ID), **signed)
         numbers = heads.hstack(cells.numbers.get_columns())
@@ -205,31 +224,37 @@ class Scorer:
     def _split(
         self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
     ) -> Iterator[Evidence]:
-        """Yield the parts of a chunk: rows that share a form, and state points for the same criteria or contents.
+        """Split the rows of a chunk into groups that can each be scored by one formula.
 
-        Within a part, the rows with the same peer (registrations that are alike) and marks share a situation.
+        Rows need different formulas if their units chose different indicators (`FORM`), or if they state the points
+        of different criteria. Within a group, each row also gets its *situation*, which says what applies to it. That
+        is worked out once for all rows with like registrations (`PEER`) and the same waivers, exemptions and
+        rejections.
         """
         words = self.table.words
-        stated = [name for name, word in words.items() if word.kind is Kind.STATED]
-        marks = [name for name, word in words.items() if word.kind in MARKS]
-        if not (stated or marks) and numbers[PEER].eq_missing(0).all():
+        stated_columns = [name for name, word in words.items() if word.kind is Kind.STATED]
+        yes_no_columns = [name for name, word in words.items() if word.kind in MARKS]
+        if not (stated_columns or yes_no_columns) and numbers[PEER].eq_missing(0).all():
             # The usual case: one part, with one situation.
-            alike = np.zeros(len(numbers), np.int64)
-            yield Evidence(roll.forms[0], numbers, scales, roll.same, [roll.situation(0)], alike)
+            situation_of = np.zeros(len(numbers), np.int64)
+            yield Evidence(
+                roll.forms[0], numbers, scales, roll.same, [roll.situation(0)], situation_of
+            )
             return
-        holds = [pl.col(name).is_not_null() for name in stated]
-        holds += [pl.col(name).fill_null(0) != 0 for name in marks]
+        # For each special column, whether a row uses it: any stated number does, even 0, and otherwise only a yes.
+        is_set = [pl.col(name).is_not_null() for name in stated_columns]
+        is_set += [pl.col(name).fill_null(0) != 0 for name in yes_no_columns]
         # A unit that nobody registered has no form, and is in no part.
-        keys = numbers.select(AT, FORM, PEER, *holds).drop_nulls(FORM)
-        for (form, *_), rows in keys.partition_by(FORM, *stated, as_dict=True).items():
-            distinct = rows.drop(AT, FORM).unique(maintain_order=True)
+        keys = numbers.select(AT, FORM, PEER, *is_set).drop_nulls(FORM)
+        for (form, *_), rows in keys.partition_by(FORM, *stated_columns, as_dict=True).items():
+            combinations = rows.drop(AT, FORM).unique(maintain_order=True)
             situations = [
-                roll.situation(peer, tuple(compress([*stated, *marks], flags)))
-                for peer, *flags in distinct.iter_rows()
+                roll.situation(peer, tuple(compress([*stated_columns, *yes_no_columns], flags)))
+                for peer, *flags in combinations.iter_rows()
             ]
             # Each row gets the index of its situation, under `ROW`.
             numbered = rows.join(
-                distinct.with_row_index(ROW), on=distinct.columns, maintain_order="left"
+                combinations.with_row_index(ROW), on=combinations.columns, maintain_order="left"
             )
             table = numbers if len(rows) == len(numbers) else numbers[rows[AT]]
             yield Evidence(
@@ -257,6 +282,7 @@ class Scorer:
                 yield at, column, diagnostic(BLANK_NAME, column=column)
         if not self.roll.bloc.registrations:
             return
+        # Tick off the units of this chunk. If that adds fewer ticks than there are rows, some unit is repeated.
         is_registered = numbers[MEMBER].is_not_null()
         members = numbers[MEMBER].drop_nulls()
         count_before = np.count_nonzero(self._has_row)
@@ -282,12 +308,14 @@ class Scorer:
 
     def _foreign_cells(self, part: Evidence) -> Iterator[Wrong]:
         """Yield an error for each filled cell whose column is only for units with other indicators in their slots."""
+        # If all units chose the same indicators, the header was checked for all of them already.
         if len(self.roll.forms) == 1 or part.table.is_empty():
             return
         own = self.roll.own[part.table[FORM][0]]
         for name, word in self.table.words.items():
             meaning = own.read(name)
             if isinstance(meaning, Diagnostic):
+                # A no under a waiver, exemption or rejection says nothing, and so does no harm.
                 is_filled = pl.col(name) != 0 if word.kind in MARKS else pl.col(name).is_not_null()
                 yield from ((at, name, meaning) for at in part.table.filter(is_filled)[AT])
 
@@ -319,7 +347,11 @@ class Scorer:
         return warnings
 
     def _record_findings(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
-        """Add *findings* to `bad` or to the warnings, with their places in the file, and return the refused rows."""
+        """Store the errors among *findings* in `bad` and the rest as warnings; return the refused rows.
+
+        A finding knows only its position in *chunk* and its column. Here it gets its place in the file, the value as
+        it was written, and its unit.
+        """
         is_refused = np.zeros(len(chunk), bool)
         if not findings and not self.table.bad:
             return is_refused
@@ -329,7 +361,7 @@ class Scorer:
             is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
             for at in np.flatnonzero(is_refused).tolist():
                 cells += [evolve(cell, unit=units[at]) for cell in self.table.bad[chunk[ROW][at]]]
-        # The readers of a folder have said already what is wrong with these names.
+        # Names of units that already have an error from an earlier reading are not refused a second time.
         named = {cell.unit for cell in cells if cell.column == UNIT and cell.found.span}
         # Agreed points were renamed to be scored as stated ones; messages use the table's own heading.
         headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
@@ -362,16 +394,19 @@ class Scorer:
         """Return a row of scores for each row of a chunk, in its order; that of a refused unit is empty."""
         accepted = (part.filter(~is_refused[part.table[AT].to_numpy()]) for part in parts)
         scores = [self._score_part(part) for part in accepted if len(part.table)]
+        # A single part with all rows is in order already.
         if len(scores) == 1 and not is_refused.any():
             return scores[0].drop(AT)
         # Nothing is known of a refused unit, but its bloc counts it.
         refused = numbers.filter(is_refused).select(
             AT, pl.col(SIGNED).fill_null(value=True).alias(RANKED)
         )
+        # The empty frame supplies all columns, even if every row was refused.
         empty = pl.DataFrame(schema=self.layout.schema)
         return pl.concat([empty, *scores, refused], how="diagonal").sort(AT).drop(AT)
 
     def _score_part(self, part: Evidence) -> pl.DataFrame:
+        """Return the scores of rows that share one formula, each with its position in the chunk."""
         part_plan = _plan_of(part)
         # The wanted results that this part has, each with its number of decimals.
         places = {
@@ -381,6 +416,7 @@ class Scorer:
         }
         # Totals are given as ranges while a figure is missing. The other points are then just null.
         if_settled = places.keys() - {TOTAL, EXACT}
+        # A veto is 1 or 0, and so has no decimals.
         places |= {name: 0 for name in part_plan.results if name.startswith(VETO)}
         known = part.known(part_plan.symbols(places))
         ends = part_plan.run(known, places, if_settled, self.layout.roundings)

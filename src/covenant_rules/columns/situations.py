@@ -60,6 +60,10 @@ class Situation:
     def __init__(
         self, covenant: Covenant, registration: Registration, marks: Iterable[str]
     ) -> None:
+        """Ask the scoring of single units what applies to a unit with this *registration* and these special rows.
+
+        That code needs a report, so one is made up. Its figures do not matter, as long as none is missing.
+        """
         self._measures = {
             id_at_period(name, period): (name, period)
             for period in covenant.period_ids

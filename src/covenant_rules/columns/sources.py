@@ -182,9 +182,11 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
         raise
     except (*UNREADABLE, TypeError, OverflowError) as error:
         raise ReportError(diagnostic("E801", reason=f"{error}"[:300])) from error
+    # Polars keeps cells that it does not understand as Python objects, which are no figures.
     for name, kind in rows.schema.items():
         if kind == pl.Object:
             raise ReportError(diagnostic("E801", reason=name))
+    # An unnamed index of pandas arrives as a column, but is no part of the report.
     return rows.drop(pl.selectors.matches(UNNAMED_LEVEL))
 
 
@@ -198,6 +200,7 @@ def _of_one_type(cells: Any) -> Any:
     types = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
     if types == {int} and max(map(abs, filter(None, cells)), default=0) > sys.maxsize:
         return [None if cell is None else str(cell) for cell in cells]  # too large for 64 bits
+    # Polars reads a list of one built-in type rightly. An array has no `types` here, and passes too.
     if len(types) <= 1 and all(kind.__module__ == "builtins" for kind in types):
         return cells
     # Scalars of numpy or pandas may be of one type once they are Python's own.
@@ -261,6 +264,7 @@ def scan(path: Path, vocabulary: Vocabulary) -> Source:
 
 
 def _scan_parquet(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
+    """Return the rows of a Parquet file: a large one to be read in chunks, and a small one whole and checked."""
     from pyarrow import parquet  # noqa: PLC0415  (slow to import)
 
     file = parquet.ParquetFile(stream)
@@ -317,7 +321,8 @@ def _scan_csv(path: Path) -> Source:
     """Return the rows of a CSV file as text, and note those that do not fit its header."""
     above, delimiter, names = _read_csv_header(path)
     lines, is_regular, has_blank_rows = _count_lines(path, delimiter, len(names))
-    # A header with titles in place of ids is read here only in a large and regular file.
+    # A header with titles such as "Đơn vị" in place of ids is left to the readers of a folder, unless the file is
+    # large enough to gain from columns, and every line has the header's number of cells and no quotes.
     if UNIT not in names and (lines < MANY_ROWS or not is_regular):
         raise NotPlainError
     rows = pl.scan_csv(  # every cell stays the text that it is
@@ -334,12 +339,16 @@ def _scan_csv(path: Path) -> Source:
     is_small = lines * len(names) <= SMALL_CELLS
     if is_small:
         rows = rows.collect(engine="in-memory").lazy()
+    # Polars fills short rows and cuts long ones silently, so these are looked for in the text of the file.
     texts = {} if is_regular else _irregular_rows(path, above, delimiter, len(names))
     bad = _rows_of_wrong_length(texts, delimiter, names)
+    # `bad` counts rows from 0, and `texts` from 1.
     has_stray_quotes = any(_has_stray_quote(texts[row + 1], delimiter) for row in bad)
+    # An unquoted `95,5` may have been split into two cells without making its row too long.
     if delimiter == ",":
         bad = _parted_numbers(rows, names) | bad
-    if has_blank_rows or not is_regular:  # with this filter, every query must parse all columns
+    # Drop blank rows, but only if there may be any: with this filter, every query must parse all columns.
+    if has_blank_rows or not is_regular:
         rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
     return Source(
         rows.collect() if is_small else rows,
@@ -372,10 +381,11 @@ def _read_csv_header(path: Path) -> tuple[int, str, list[str]]:
 
 
 def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, bool]:
-    """Return the number of lines, whether all are regular with *width* cells, and whether a regular one may be blank.
+    """Survey a CSV file quickly, so that a simple one can be spared the costly checks of each row.
 
-    For speed, every byte but delimiters, quotes and line ends is deleted. Of each regular line such as `a,95,3`,
-    the same *marks* are then left: two commas and the line end.
+    Return the number of lines, whether all have *width* cells and no quotes, and whether a row may have only empty
+    cells. For speed, every byte but delimiters, quotes and line ends is deleted. Of each such simple line, like
+    `a,95,3`, the same *marks* are then left: two commas and the line end.
 
     Raises:
         UnicodeError: the file is not in UTF-8.
@@ -396,6 +406,7 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
             marks = block.translate(None, other_bytes)
             if is_small and b'"' in marks and spaced_quote.search(block):
                 raise NotPlainError
+            # The last line of a file may lack its line end.
             if not block.endswith(b"\n"):
                 marks += b"\n"
             count = marks.count(b"\n")
@@ -438,10 +449,11 @@ def _irregular_rows(path: Path, skipped: int, delimiter: str, width: int) -> dic
     """
     line = pl.col("line")
     # 1 where a line ends inside quotes, since their number so far is odd.
-    quotes = line.str.count_matches('"', literal=True).cum_sum() % 2
-    goes_on = quotes.shift(1, fill_value=0) == 1  # a cell in quotes goes on from the line before
-    cells = line.str.replace_all(QUOTED, "").str.count_matches(delimiter, literal=True) + 1
-    doubtful = ((cells != width) & (line != "")) | goes_on | (quotes == 1)
+    ends_in_quotes = line.str.count_matches('"', literal=True).cum_sum() % 2
+    # The next line then goes on with the same cell.
+    continues_row = ends_in_quotes.shift(1, fill_value=0) == 1
+    cell_count = line.str.replace_all(QUOTED, "").str.count_matches(delimiter, literal=True) + 1
+    doubtful = ((cell_count != width) & (line != "")) | continues_row | (ends_in_quotes == 1)
     lines = pl.scan_csv(  # each line is one cell
         path,
         separator="\0",
@@ -452,7 +464,8 @@ def _irregular_rows(path: Path, skipped: int, delimiter: str, width: int) -> dic
         schema={"line": pl.String()},
         **_ragged_rows_allowed(),
     ).fill_null("")
-    rows = lines.select(line, (~goes_on).cum_sum().alias(ROW), doubtful.alias("doubtful"))
+    # Number the rows, of which each line starts a new one unless it continues a quoted cell, and join their lines.
+    rows = lines.select(line, (~continues_row).cum_sum().alias(ROW), doubtful.alias("doubtful"))
     texts = rows.filter("doubtful").group_by(ROW, maintain_order=True).agg(line.str.join("\n"))
     return dict(texts.collect().iter_rows())
 
@@ -470,6 +483,7 @@ def _rows_of_wrong_length(
     width = len(names)
     bad: dict[int, tuple[BadCell, ...]] = {}
     for row, text in texts.items():
+        # A delimiter inside quotes parts no cells, so quoted text is masked first.
         values = re.sub(QUOTED, "_", text).split(delimiter)
         # Blank cells may be too many, and a note may be missing.
         has_extra_values = bool("".join(values[width:]).strip())

@@ -135,9 +135,11 @@ def _score_partitions(
     has_corrections = stage_column and request.year.corrects
     has_mergers = any(member.merged_from for member in registrations)
     if has_corrections or request.scores_absent_units or has_mergers:
-        # These are scored unit by unit, within the limits of a folder, and their figures decide the types.
+        # These tables are scored unit by unit, and only their figures decide the types of the results. So they are
+        # not spread over the cluster, but fetched and scored on this machine, within the limits of a folder.
         return df.sparkSession.createDataFrame(_score_table(df.toArrow(), request, to_output))
-    # Stages and measures are looked up in the tables as given, so that the tasks are summed only once.
+    # Choose the stage for all partitions. It and the measures are looked up in `figures`, the table without the sums
+    # of tasks, since each query on `df` would sum the tasks again.
     if stage_column:
         chosen, spellings = _stage([figures] if tasks is None else [figures, tasks], request)
         request = evolve(request, stage=chosen)
@@ -147,6 +149,7 @@ def _score_partitions(
     # Stated or agreed points anywhere make the results text in all partitions.
     fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
     request = evolve(request, fractions=fractions, names_elsewhere=reported)
+    # Scoring a table without rows gives the columns and their types.
     schema = _score_table(to_arrow_schema(df.schema).empty_table(), request, to_output).schema
     # The scores of an empty table may lack the column of blocs. Refused cells have neither it nor a status.
     has_blocs = bloc_column or any(member.bloc for member in registrations)
@@ -179,6 +182,7 @@ def _partition_by_bloc(df: DataFrame, bloc_column: str | None) -> DataFrame:
     """Return *df* numbered, each bloc's rows in one partition and in their order; without a column, all are in one."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
 
+    # Moving rows between partitions loses their order, which may break ties, so it is noted and restored.
     rows = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
     if bloc_column is None:
         rows = rows.repartition(1)

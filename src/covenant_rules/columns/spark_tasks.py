@@ -50,6 +50,7 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
     if lacking or not unit_columns:
         column = lacking[0] if lacking else UNIT
         raise ReportError(diagnostic(MISSING_COLUMN, column=column, suggestion=None))
+    # Spark sends this to every partition, so it holds only what summing needs.
     bloc = Bloc(signed.covenant, signed.registrations)
 
     def sum_partition(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
@@ -60,6 +61,7 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
     schema = ", ".join(f"{name} string" for name in SUM_COLUMNS)
     # All tasks of a unit go to one partition.
     sums = numbered(tasks).repartition(f"c{unit_columns[0]}").mapInArrow(sum_partition, schema)
+    # Give the sums the same columns as *df*, so that they can be appended; tasks without stages bring none.
     if STAGE not in map(column_role, names):
         sums = sums.drop(STAGE)
     df = _with_text_values(df)

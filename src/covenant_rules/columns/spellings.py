@@ -44,7 +44,10 @@ def bare_names(names: pl.Series) -> pl.Series:
 
 
 def one_spelling(names: pl.Series) -> pl.Series:
-    """Return names so that two are equal exactly if their `name_key` is; a blank one is empty.
+    """Return *names* with all spellings of one name replaced by the first; a blank name becomes empty.
+
+    Two names are the same exactly if their `name_key` is. That function is slow, so it sees only the names that two
+    quicker tests cannot tell apart: first by their letters without accents, and then by their accents.
 
     >>> one_spelling(pl.Series(["Hòa", "HOÀ", "Hóa", " "])).to_list()
     ['Hòa', 'Hòa', 'Hóa', '']
@@ -83,6 +86,7 @@ def _rewritten(names: pl.Series, *, as_keys: bool) -> pl.Series:
     slices = []
     is_changed = False
     for start in range(0, len(names), SLICE):
+        # Join a slice of the names into one text, and bring that to ASCII.
         own = names.slice(start, SLICE)
         written = _joined(own)
         letters = written.encode() if written.isascii() else _looked_up(written)

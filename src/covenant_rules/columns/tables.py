@@ -134,6 +134,7 @@ class Table:
         short = text.str.replace("^(-?[0-9]{1,9}[.,][0-9]{4})[0-9]{1,24}$", "$1")
         shape = pl.when(depends_on_size).then(text).otherwise(short.str.replace_all("[2-9]", "1"))
         spellings = rows.filter(text.str.contains("[.,]")).select(MEASURE, shape).unique()
+        # The table has a mark only if all figures that show one show the same.
         marks = {
             shown_decimal_mark(text, self.words[name].quantity)
             for name, text in spellings.collect().iter_rows()
@@ -143,7 +144,10 @@ class Table:
 
 
 def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
-    """Return the rows of one stage, wide or long, as a table in wide form.
+    """Return the rows of one stage as a table with a row for each unit and a column for each measure.
+
+    That is the one form which the scorer reads. A long table, which has a row for each unit and measure, is pivoted.
+    The cells stay as they were written.
 
     Raises:
         NotPlainError: it has more than ids and figures.
@@ -151,7 +155,7 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     """
     if not roll.fits:  # the registered targets need more than 128 bits
         raise NotPlainError
-    # Tidy the header.
+    # Find what each column means, and drop those that are not scored, such as serial numbers.
     names = {name: normalise(name.strip()) for name in source.header}
     heads = tuple(names.values())
     words = _words_of(heads, roll.known)
@@ -164,6 +168,7 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     # Keep one stage, and make it wide.
     rows, findings = _at_stage(source.rows.lazy(), stage, roll.bloc.covenant.corrects)
     warnings = [*source.warnings, *_lost_digits(source, heads)]
+    # Without registrations, only the rows of other stages can show that a unit is missing from this one.
     if STAGE in heads and not roll.bloc.registrations:
         warnings += warn_of_absent_units(roll, _units_left_out(source, rows), source.file)
     rows = _with_blocs(rows, roll)
@@ -187,8 +192,10 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     has_blocs = BLOC in heads or not roll.blocs.is_empty()
     table = Table(source, wide, words, heads, bad, has_blocs, warnings)
     if not roll.bloc.registrations:
+        # With registrations, the scorer refuses a unit's second row. Without, two units may share a name.
         findings += _repeated_units(table)
-    # Only the table can place the findings, and it holds this very list.
+    # Only the finished table can give each finding its place in the file. It holds the list `warnings` itself, so
+    # what is added here reaches it. Findings count rows from 0, and places from 1.
     warnings += (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
     return table
 
@@ -212,7 +219,10 @@ def _lost_digits(source: Source, heads: Sequence[str]) -> Iterator[Diagnostic]:
 
 
 def _units_left_out(source: Source, kept: pl.LazyFrame) -> pl.Series:
-    """Return the units of *source* that have none of the *kept* rows."""
+    """Return the units of *source* that have none of the *kept* rows.
+
+    These reported at other stages only. Two spellings of a name count as one unit.
+    """
     rows = source.rows.lazy().select(ROW, as_text(UNIT)).collect()
     is_kept = rows[ROW].is_in(kept.select(ROW).collect()[ROW].implode())
     if is_kept.all():
@@ -276,7 +286,7 @@ def _may_be_month_first(source: Source, roll: Roll) -> bool:
 
 
 def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
-    """Return *rows* with a column `bloc`: their own, or that of their registrations."""
+    """Return *rows* with a column `bloc`: their own, that of their registrations, or else "-" for all."""
     registered = roll.blocs
     if BLOC in rows.collect_schema():
         if len(registered):
@@ -292,6 +302,8 @@ def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
 
 def _repeated_units(table: Table) -> Iterator[Wrong]:
     """Warn of the first unit that has two rows in its bloc.
+
+    This is for tables without registrations, where two rows may also be two units of one name, so it is no error.
 
     Raises:
         NotPlainError: a long table spells a unit in two ways.
@@ -335,6 +347,7 @@ def _at_stage(
         return rows, []
     written = pl.col(STAGE).cast(pl.String).str.strip_chars().fill_null("")
     grouped = rows.group_by(written, maintain_order=True).agg(pl.col(ROW).first())
+    # Note where each spelling of a stage first stands, for the warnings, and group the spellings of one stage.
     first_rows: dict[str, int] = dict(grouped.collect().iter_rows())
     spellings_by_key: dict[str, list[str]] = {}
     for spelling in first_rows:
@@ -389,6 +402,7 @@ def _pivot(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.Da
         """Keep *cells* under the first row of their unit, which becomes its row in the wide table."""
         bad.setdefault(heads[ROW][int(unit_of[at])], []).extend(cells)
 
+    # Refuse the rows that were bad already, and those with an unknown measure.
     earlier = dict(source.bad)
     for at in rows[ROW].is_in(list(source.bad)).arg_true():
         refuse(at, *earlier.pop(rows[ROW][at], ()))
@@ -403,7 +417,8 @@ def _pivot(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.Da
     column_of = np.zeros(len(names), np.uint32)
     column_of[measures] = np.arange(len(measures))
     cells = (column_of[name_of[accepted]], unit_of[accepted])
-    # The first row that fills each cell; one behind the last row where none does.
+    # `positions[m, u]` becomes the first row that gives measure m of unit u, and stays `len(rows)` if none does. Any
+    # later row for the same cell reports that figure twice, and is refused.
     positions = np.full((len(measures), len(heads)), len(rows), np.uint32)
     np.minimum.at(positions, cells, accepted)
     repeated = accepted[positions[cells] != accepted]
@@ -465,6 +480,8 @@ def _units_of(rows: pl.DataFrame) -> tuple[Mask, Ints]:
     starts_run = rows.select(pl.any_horizontal(changes)).to_series().to_numpy(writable=True)
     starts_run[:1] = True
     starts = np.flatnonzero(starts_run)
+    # A unit is known by the row in which it first appears. Numbering those rows numbers the units, and each run's
+    # number is then repeated for all its rows.
     runs = rows.select(UNIT, BLOC).filter(starts_run).with_columns(pl.Series(ROW, starts))
     first_rows = runs.select(pl.col(ROW).first().over(UNIT, BLOC)).to_series().to_numpy()
     firsts, unit_of_run = np.unique(first_rows, return_inverse=True)

@@ -56,6 +56,9 @@ class TaskSums:
 def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSums:
     """Return the sums of the tasks in some *tables*, each of which is given by the `ROW` that it starts on.
 
+    All lists are first summed as columns. The units with anything odd in theirs, such as a missing number or a
+    repeated task, are then read again by the slow readers of a folder, whose sums and messages count for them.
+
     Raises:
         NotPlainError: too many tasks are odd.
         ReportError: an error is not of one unit alone.
@@ -71,6 +74,7 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
         # Fetch all tasks of this file's odd units, by their names as written, and read them singly.
         table = tables[start]
         is_odd = as_text(table.columns[UNIT]).is_in(odd[WRITTEN].unique().implode())
+        # The file need not be read beyond the last of those tasks.
         count = odd.select(pl.col(LAST_ROW).max()).item() + 1
         rows = table.source.rows.lazy().head(count).filter(is_odd).head(MAX_ROWS).collect()
         if len(cells) + len(rows) >= MAX_ROWS:
@@ -84,7 +88,11 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
 
 
 def _with_odd_units(lists: pl.DataFrame, vocabulary: Vocabulary) -> pl.DataFrame:
-    """Return *lists* with `IS_ODD` in all those of a unit that has an odd one, or one in two places."""
+    """Mark all lists of a unit as `IS_ODD` if any needs the slow readers, since these take a unit whole.
+
+    Beside those marked already, that is a list which stands twice, in two files or under two spellings, and one whose
+    id or period the covenant does not have.
+    """
     if not vocabulary.unit_titles:  # nobody registered, so units have names and no ids
         lists = lists.with_columns(one_spelling(lists[UNIT].fill_null("")).alias(UNIT))
     keys = {stage: stage_key(stage) for stage in lists[STAGE].drop_nulls().unique()}
@@ -124,7 +132,11 @@ def sums_read_singly(
     vocabulary: Vocabulary,
     problems: list[Diagnostic],
 ) -> TaskSums:
-    """Return the sums of *cells* as a folder has them; *shifts* turn the line of each file into a `ROW`."""
+    """Sum the tasks in *cells* with the slow readers of a folder, and return the sums as rows of a long table.
+
+    Each file's number in *shifts* is added to its lines, to give their `ROW` among all files. The readers add their
+    errors and warnings to *problems*.
+    """
     rows = []
 
     def add(cell: Cell, measure: str = "", value: str | None = None) -> int:
@@ -140,6 +152,7 @@ def sums_read_singly(
     for draft in draft_reports(vocabulary, cells, problems):
         for measure, value in draft.values.items():
             add(draft.cells[measure], measure, unambiguous_text(value))
+    # Each wrong task gets a row without a value, which carries its errors. A `BadCell` counts rows from 1.
     bad: dict[int, tuple[BadCell, ...]] = {}
     for cell, error in cells_at_fault(problems, cells):
         row = add(cell)

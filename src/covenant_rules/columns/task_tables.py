@@ -70,6 +70,11 @@ class TaskTable:
     """
 
     def __init__(self, source: Source, vocabulary: Vocabulary) -> None:
+        """Let the readers of a folder interpret the header, and accept only a simple table of tasks.
+
+        That is a single table with its header on top, in which every column has a known role. Anything else raises
+        `NotPlainError`, and so is read the slow way.
+        """
         self.source = source
         self._vocabulary = vocabulary
         head = source.rows.lazy().head(MAX_TITLE_ROWS).collect()
@@ -86,6 +91,7 @@ class TaskTable:
         has_wrong_lengths = any(cell.found.code != PARTED_NUMBER for (cell,) in source.bad.values())
         if has_wrong_lengths or any(map(_is_unusual, head.schema.values())):
             raise NotPlainError
+        # The name of each column by its role, and the roles that together tell one list from another.
         self.columns = {role: source.header[column - 1] for role, column in layout.roles.items()}
         self._keys = [role for role in (UNIT, STAGE, BLOC, PERIOD, LIST) if role in self.columns]
 
@@ -121,9 +127,13 @@ class TaskTable:
         return self._with_ids(self._in_decimals(lists))
 
     def _tasks(self, chunk: pl.DataFrame) -> pl.LazyFrame:
-        """Return for each task what it adds to the sums of its list, whether it is odd, and the hash of its content."""
+        """Return for each task what it adds to the sums of its list, whether it is odd, and a hash of its content.
+
+        A task is odd, and so left to the slow readers, if its name is suspect or one of its numbers is missing or
+        unreadable. The hash serves to find tasks that stand twice.
+        """
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
-        cells = read_cells(rows, WORDS, lambda: None)
+        cells = read_cells(rows, WORDS, decimal_mark=lambda: None)
         names, is_odd = _task_names(rows.select(as_text(TASK)).to_series())
         for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
             is_odd |= rows.select(as_text(role).str.contains(DIGITS_PATTERN)).to_series()
@@ -137,6 +147,7 @@ class TaskTable:
             pl.col(ROW).alias(LAST_ROW),
             tasks.drop(ROW, IS_ODD).hash_rows().alias(CONTENT),
         )
+        # Each list has its own rules for what a defect or a delay costs. The coefficient weights what is left.
         counts: list[Any] = [pl.col(name) for name in TASK_NUMBERS[1:]]  # all but the coefficient
         parts = []
         for rules, own in self._by_list(tasks):
@@ -177,7 +188,11 @@ class TaskTable:
         return lists.join(pl.concat(keys), on=self._keys, how="semi", nulls_equal=True)[ROW]
 
     def _in_decimals(self, lists: pl.DataFrame) -> pl.DataFrame:
-        """Return the sums as numerators over `10**FINEST`. One that is finer, or may have overflowed, is odd."""
+        """Return *lists* with their sums as numerators over `10**FINEST`, the scale of ordinary figures.
+
+        A list whose sum would need more decimals, or may have overflowed, is marked as odd, and so left to the slow
+        readers.
+        """
         parts = []
         for rules, own in self._by_list(lists):
             # So far a task counted as this many parts, so that a fault's per cent is a whole number of them.
@@ -188,7 +203,11 @@ class TaskTable:
         return pl.concat(parts).sort(ROW)
 
     def _with_ids(self, lists: pl.DataFrame) -> pl.DataFrame:
-        """Return *lists* with ids in place of what their cells say; a list with a cell that has no id is odd."""
+        """Return *lists* with ids in place of the units, stages, blocs, periods and lists as they were written.
+
+        A list with a cell that cannot be turned into an id is marked as odd, so that the slow readers say what is
+        wrong.
+        """
         absent = {role: pl.lit("") for role in (STAGE, BLOC, PERIOD, LIST) if role not in lists}
         lists = lists.with_columns(**absent)
         ids = {
@@ -221,6 +240,7 @@ class TaskTable:
             raise NotPlainError  # another table may begin, whose columns may mean something else
         if self._vocabulary.unit_titles:
             return self._vocabulary.unit(name)
+        # Nobody registered, so any name is a unit, unless it looks like a total or a heading, or is too long.
         if may_be_no_unit(name) or len(name) > MAX_NAME_LENGTH:
             return None
         return clean_name(name)

@@ -25,7 +25,11 @@ NO_BARE_NAME = r"(?i)^(\W|$|[a-z]$|\w{1,4}[.)/]|[ivx]+\b|(khối|cụm|nhóm|bi�
 
 
 def with_ids(source: Source, signed: Bloc) -> Source:
-    """Return *source* with ids in place of titles, if each row is plainly a unit of its own; else as it is."""
+    """Return *source* with ids in its header in place of titles, such as `unit` for "Đơn vị", where that is safe.
+
+    It is safe if each row is clearly a different unit. Otherwise *source* is returned unchanged, and its titles later
+    send it to the slow readers of a folder, which also understand headings and totals.
+    """
     if source.count < MANY_ROWS and UNIT not in source.header:  # it is scored sooner unit by unit
         return source
     vocabulary = Vocabulary.of(signed)
@@ -35,23 +39,28 @@ def with_ids(source: Source, signed: Bloc) -> Source:
     ):
         return source  # it has only ids
     ids = _ids_of(source.header, vocabulary)
+    # There is nothing to rename, or the header needs more than renaming.
     if not ids:
         return source
     rows = source.rows.rename(ids).with_columns(pl.col(UNIT).cast(pl.String))
     titled = evolve(source, rows=rows)
     units = titled.column(as_text(UNIT))
+    # With registrations, each row must name a registered unit by its id, and only once.
     if signed.registrations:
         are_units = units.is_in(list(vocabulary.unit_titles)).all() and units.is_unique().all()
         return titled if are_units else source
+    # Without them, no name may stand twice in any spelling. And under a title such as "Đơn vị", none may look like a
+    # heading or need tidying.
     if UNIT not in source.header and not _are_bare_names(units):
         return source
     return titled if one_spelling(units).is_unique().all() else source
 
 
 def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
-    """Return the id for each title in a header, unless its figures are in another unit of measure than declared.
+    """Return the id for each title among the column *names*, or nothing if renaming alone would not do.
 
-    There are none unless the table is wide, has no stages and one column of units, and no two titles mean the same.
+    It does only for a table with one column of units, a column for each measure, no stages, and no two titles that
+    mean the same. A column whose figures would need converting, as from thousands to millions, keeps its title.
     """
     columns = dict(enumerate(names, 1))
     unit_columns = [
@@ -63,7 +72,9 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
         return {}
     # Let the readers of a folder lay out a header of this one row.
     labels = {column: (clean_name(name),) for column, name in columns.items()}
-    layout = layout_of(Header((0,), labels, {UNIT: unit_columns[0]}, UNIT in names), vocabulary)
+    header_rows = (0,)
+    column_by_role = {UNIT: unit_columns[0]}
+    layout = layout_of(Header(header_rows, labels, column_by_role, UNIT in names), vocabulary)
     ids = dict(columns)
     for role, name in ((UNIT, UNIT), (BLOC, BLOC), (ROW_NUMBER, SERIAL)):
         if role in layout.roles:

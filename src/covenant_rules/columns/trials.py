@@ -39,6 +39,7 @@ def filled(missing: Sequence[Symbol], known: Known) -> Iterator[Known]:
     """Yield *known* once for each combination of values of the *missing* symbols, with that in all rows."""
     grains = {symbol.name: symbol.quantity.grain or 1 for symbol in missing}
     scales = {**known.scales, **{name: grain.denominator for name, grain in grains.items()}}
+    # A value is a whole number of steps: 3 steps of 1/2 are the numerator 3 over the scale 2.
     for steps in product(*map(_grid, missing)):
         columns = [
             pl.lit(step * grain.numerator, pl.Int128).alias(name)

@@ -83,6 +83,7 @@ def is_less(left: Numbers, right: Numbers) -> Mask:
 def concatenated(blocks: Sequence[Column]) -> Column:
     """Return the rows of all *blocks*, in 64 bits where all fit."""
     first, *others = blocks
+    # A single block of machine integers needs no joining.
     if not others and isinstance(first, np.ndarray) and first.dtype != object:
         return first.astype(np.int64, copy=False)
     parts = [partly_wide(block) for block in blocks]
