@@ -71,6 +71,7 @@ class Assessment:
     @property
     def comparable_points(self) -> Interval:
         """The points scaled up to the full standard points: 40 of the 50 that apply count as 80 of 100."""
+        # Nothing is scaled without an exemption, nor in old records, which counted an exempt share as 0 points.
         if self.standard.portion == 1 or undone("standard-that-applies"):
             return self.points
         return self.points * Interval.point(1 / self.standard.portion)
@@ -95,7 +96,10 @@ def assess_nearest(card: Scorecard, evidence: UnitEvidence, part: str) -> Assess
 
 
 def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
-    """Return a unit's standard points after exemptions, for the total and each content and criterion, by id."""
+    """Return a unit's standard points after exemptions, for the total and each content and criterion, by id.
+
+    Units with the same exemptions and dates have the same standards, so these are computed once for all of them.
+    """
     cache = _standards_by_participation(evidence.shared)
     standards = cache.get(evidence.participation)
     if standards is None:
@@ -123,7 +127,11 @@ def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, li
 
 
 def _compute_standards(evidence: UnitEvidence) -> dict[str, Standard]:
-    """Return the `Standard` of each part for one unit, from the three numbers that `_formulas` has for a part."""
+    """Return for each content, criterion and the total how much of its standard points applies to one unit.
+
+    Each part has three formulas in turn: its declared points, the portion of them that exemptions leave, and whether
+    anything of it applies. They are evaluated together, as one flat list.
+    """
     participation = evidence.participation
     of_covenant, parts, formulas = _formulas(evidence.shared, participation.stated)
     # Exemptions and dates are never open, so each of these is one number.
@@ -137,17 +145,23 @@ def _compute_standards(evidence: UnitEvidence) -> dict[str, Standard]:
     ):
         parent = of_covenant.parents.get(part)
         if undone("standard-that-applies"):
+            # Only while an old record is verified, whose release worked standards out otherwise.
             standards[part] = _former_standard(participation, part, declared)
         elif participation.counting:
             standards[part] = Standard(declared, portion, bool(applies), parent)
         else:
-            # A unit with nothing to assess has no part that could stand in for another.
+            # No period counts for this unit, so nothing applies. The portion stays 1, since 0 would mark the part as
+            # removed, and send callers to the part around it, which has no more to offer.
             standards[part] = Standard(declared, Fraction(1), applies=False, parent=parent)
     return standards
 
 
 def _former_standard(participation: Participation, part: str, declared: Fraction) -> Standard:
-    """Return a standard for the replay of an old record: it shrinks only for periods in which the part was exempt."""
+    """Return the standard of a part as earlier releases worked it out, so that their records can be verified.
+
+    They shrank it only by the periods in which the whole part was exempt, and a content never by an exempt criterion
+    in it. The total always kept its full standard.
+    """
     covenant = participation.covenant
     if part == TOTAL:
         return Standard(declared, Fraction(1), applies=True, parent=None)
@@ -156,7 +170,7 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
     inside = {criterion.id for criterion in getattr(node, "criteria", [node])}
     applies = part not in participation.exempt_throughout
     if not undone("conditions-skip-exemptions"):
-        # Some criterion of the part must also apply in a period that counts.
+        # Except in still older records, some criterion of the part must also apply in a period that counts.
         applying = (participation.applying[period] for period in participation.counting)
         applies &= any(criterion.id in inside for criteria in applying for criterion in criteria)
     counting = [period for period in covenant.periods if period.id in participation.counting]
@@ -168,5 +182,6 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
         )
         if not is_removed and period.id not in participation.overridden.get(part, ()):
             kept += period.weight
+    # A part that was removed in every period kept the portion 1, since points are divided by it.
     portion = kept / sum(period.weight for period in counting) if kept else Fraction(1)
     return Standard(declared, portion, applies, parent=None)

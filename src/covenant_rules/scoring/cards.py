@@ -71,6 +71,8 @@ def _card(evidence: UnitEvidence) -> Scorecard:
     totals = quick_totals(evidence, otherwise=unit_totals)
     vetoes, open_vetoes = _split_vetoes(totals.vetoes)
 
+    # The status: a unit may be barred from a class, kept out of the ranking by its registration, or waiting for a
+    # figure. `because` is the reason that users see, and `gaps` the lines whose missing figures bar it.
     gaps: tuple[str, ...] = ()
     because = unclassified_reason(evidence)
     if because is not None:
@@ -118,6 +120,7 @@ def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | Non
     code = code_up_to(covenant, compiled, "totals")
 
     def plain_card(unit: str) -> Scorecard | None:
+        # A unit that is not plain, or that the generated code cannot compute, is left to the ordinary scoring.
         numbers = plain.numbers(code, unit) if unit in plain.ids else None
         if numbers is None:
             return None
@@ -161,6 +164,7 @@ def _split_vetoes(values: Mapping[str, Interval]) -> tuple[tuple[str, ...], tupl
 
 def _slots_with_open_veto(evidence: UnitEvidence) -> tuple[str, ...]:
     """Return the criteria for which the unit has yet to register a rule, and whose rule may hold a veto."""
+    # Old records did not allow for what a unit might still register in an empty slot.
     if undone("unfilled-slot-is-open"):
         return ()
     return tuple(slots_that_may_veto(evidence))

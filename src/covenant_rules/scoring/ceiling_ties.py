@@ -26,7 +26,11 @@ TIE_UNDER_CEILING = "W694"
 def ceilings_over(
     covenant: Covenant, breaker: TieBreaker
 ) -> Iterator[tuple[Covenant | Content, str]]:
-    """Yield the covenant or the contents whose caps act on the bonus of *breaker*, each with the cap's name."""
+    """Yield the covenant or the contents whose caps act on the bonus of *breaker*, each with the cap's name.
+
+    A ceiling on the points cuts the bonus first, so a tie-breaker on the bonus may then favour the weaker unit. Other
+    tie-breakers have no such caps.
+    """
     if breaker.what != "bonus":
         return
     # A tie-breaker names one content, or with None the whole covenant.
@@ -41,6 +45,7 @@ def ceilings_over(
     for node in nodes:
         if node.limits.ceiling is not None:
             yield node, "ceiling"
+        # `net_high` limits bonus less penalty. Without penalties it is a plain cap on the bonus, which is harmless.
         if node.limits.net_high is not None and _has_penalties(node):
             yield node, "net_high"
 
@@ -101,6 +106,8 @@ def _first_reversal(
     *earned* holds the tied units, best rank first, each with its points before the ceiling.
     """
     ahead: list[tuple[Result, Fraction]] = []
+    # Go down the ranks, taking units with the same bonus together, and hold the best of each such group against all
+    # units above it.
     for _, same_bonus in groupby(earned, key=lambda entry: entry[0].card.ties[number]):
         behind = list(same_bonus)
         loser, loser_points = max(behind, key=lambda entry: entry[1])

@@ -18,10 +18,15 @@ from covenant_rules.text.semantics import undone
 
 
 def full_points(node: Content | Criterion, rounding: Rounding) -> Node:
-    """Return the formula for the standard points of a content or criterion, rounded as earned points would be."""
+    """Return the formula for the standard points of a content or criterion, rounded as earned points would be.
+
+    An exempt unit gets these under `not_applicable: full`. They must equal what a perfect unit earns, which for three
+    rounded criteria of 100/3 is 99.99 and not 100.
+    """
     standard = tree.amount(node.points)
     level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
     is_rounded_here_or_below = rounding.at in (Stage.LINE, Stage.CRITERION, level)
+    # Old records never rounded these points.
     if not is_rounded_here_or_below or undone("exempt-points-are-rounded"):
         return standard
 

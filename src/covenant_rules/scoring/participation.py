@@ -38,6 +38,7 @@ def _post_exemptions(
     """Return `post_exemptions` for a person with these *posts*, each given as a period and the post held in it."""
     marks = set()
     for period, post in posts:
+        # An unknown post exempts from nothing; `lacks_post` finds that.
         if post not in covenant.posts:
             continue
         own_nodes = covenant.posts[post]
@@ -121,7 +122,7 @@ class Participation:
 
     @cached_property
     def worked(self) -> tuple[str | None, ...]:
-        """The periods of the year in which there is something to assess."""
+        """The periods of the year in which the unit was there, and had some criterion with standard points."""
         # The unit misses a period with dates if it is exempt from that period, or did not exist then.
         away = {
             period.id
@@ -131,7 +132,9 @@ class Participation:
         }
         present = [period for period in self.covenant.period_ids if period not in away]
         if undone("nothing-to-assess"):
+            # Old records also scored the periods in which there was nothing to assess.
             return tuple(present)
+        # The unit did not exist at any time in the year.
         if not self.active.meets(self.covenant.year):
             return ()
         # A bonus or a deduction alone is no assessment, unless the covenant has nothing else.
@@ -161,6 +164,7 @@ class Participation:
         marks = self.exempt | self.stated
         periods = self.counting
         if undone("nothing-to-assess"):
+            # Old records scored a unit for which no period counts as if all did.
             periods = periods or self.covenant.period_ids
         if not marks:
             return dict.fromkeys(periods, tuple(self.covenant.criteria))
@@ -233,7 +237,12 @@ class Participation:
 
     @cached_property
     def overridden(self) -> Mapping[str, list[str | None]]:
-        """By criterion, the periods in which its content is exempt or has stated points, unless that is all year."""
+        """By criterion, the periods in which its own points do not count, since its content is exempt or stated.
+
+        A content for which that holds all year is left out, so that its criteria still show what they would have
+        earned.
+        """
+        # In old records a criterion kept its points in such periods.
         if undone("criteria-follow-their-content"):
             return {}
         marks = self.exempt | self.stated

@@ -132,9 +132,11 @@ def _best_child(children: Sequence[Child]) -> Parts:
     best = NOTHING
     any_counted: Node = ZERO
     for child in children:
-        is_ahead = tree.all_of(any_counted, tree.at_least(best.points, child.parts.points))
+        earlier_one_is_as_good = tree.all_of(
+            any_counted, tree.at_least(best.points, child.parts.points)
+        )
         is_removed = tree.subtract(ONE, child.counts)
-        best = chosen(tree.any_of(is_ahead, is_removed), best, child.parts)
+        best = chosen(tree.any_of(earlier_one_is_as_good, is_removed), best, child.parts)
         any_counted = tree.any_of(any_counted, child.counts)
     return best
 
@@ -176,6 +178,7 @@ def scaled(parts: Parts, factor: Node) -> Parts:
 
 def with_award_scaled(parts: Parts, factor: Node) -> Parts:
     """Return *parts* with the points of scoring lines multiplied by an exemption's *factor*; bonus and penalty stay."""
+    # Old records scaled bonus and penalty too.
     if undone("rescale-keeps-bonus"):
         return scaled(parts, factor)
     award = tree.multiply(factor, parts.award)

@@ -42,6 +42,8 @@ def possible_total_range(bloc: Bloc) -> Interval:
         compiled = _with_usual_slots(evidence.shared)
         known_by_kind = known_by_formula.setdefault(compiled, {})
         registration = evidence.registration
+        # All that can set a unit's possible total apart: what applies to it, when it signed, its bloc and its
+        # targets.
         kind = (
             evidence.participation,
             registration.signed,

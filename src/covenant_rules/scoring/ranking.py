@@ -104,6 +104,7 @@ def _needed_tie_breakers(
 ) -> list[tuple[Interval, ...]]:
     """Return each unit's tie-breakers, as zeros if nobody shares its total: a missing one then delays no rank."""
     tie_breakers = [card.ties for card in cards]
+    # Nothing changes if the covenant has no tie-breakers, nor for old records, in which any unknown one delayed all.
     if not any(tie_breakers) or undone("unknown-tie-breaker-needs-a-tie"):
         return tie_breakers
     units_by_total = Counter(total.exact for total in totals)
@@ -126,6 +127,8 @@ def decided_places(
     for unit, key in zip(units, keys, strict=True):
         units_by_key.setdefault(key, []).append(unit)
 
+    # Hand out places from the best key down. Keys with the same total are taken together, so that each place can name
+    # the tie-breaker that decided it.
     places: dict[str, Place] = {}
     place = 1
     for _, group in groupby(sorted(units_by_key, reverse=True), key=itemgetter(0)):
@@ -135,7 +138,7 @@ def decided_places(
             broken_by = _broken_by(key, same_total, ranking) if len(same_total) > 1 else None
             if len(tied) == 1:
                 places[tied[0]] = Place(rank=place, best=place, worst=place, broken_by=broken_by)
-            elif ranking.listed_last:
+            elif ranking.listed_last:  # the order of registration parts them
                 for own, unit in enumerate(tied, start=place):
                     places[unit] = Place(rank=own, best=own, worst=own, broken_by=LISTED)
             else:
@@ -143,7 +146,7 @@ def decided_places(
                     rank=place, best=place, worst=place, tied=tuple(tied), broken_by=broken_by
                 )
                 places.update(dict.fromkeys(tied, shared))
-            if ranking.method is Method.DENSE:
+            if ranking.method is Method.DENSE:  # 1, 1, 2 rather than 1, 1, 3
                 place += 1
             else:
                 place += len(tied)
@@ -174,6 +177,7 @@ def _possible_positions(
     cards: Sequence[Scorecard], totals: Sequence[Interval], ranking: Ranking
 ) -> dict[str, Position]:
     """Return the ranks that each unit may still take, whatever the missing figures will be."""
+    # In old records, possible ranks ignored tie-breakers and shared ranks.
     if undone("late-unit-reopens-no-rank"):
         return _former_possible_positions(cards, totals, ranking)
     bounds = []
@@ -182,6 +186,7 @@ def _possible_positions(
         if ranking.listed_last:
             tie_breakers.append(-index)  # who is listed earlier is ahead
         bounds.append(_key_bounds(total, tie_breakers))
+    # Integers sort many times faster than fractions.
     bounds = _in_integers(bounds)
     ranks = zip(cards, _best_ranks(bounds, ranking), _worst_ranks(bounds, ranking), strict=True)
     return {
@@ -231,14 +236,17 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
-    """Return for each unit how many dense ranks are surely taken by better units.
+    """Return for each unit how many places are surely taken by better units, where ranks go 1, 1, 2.
 
-    Tied units take one dense rank. So this is the fewest different keys that the units ahead of it can end with.
+    Tied units then take one place together. So this is the fewest different results that the units ahead can end
+    with: totals of 70 to 80 and of 75 to 90 may still tie, and take one place. *bounds* are each unit's worst and
+    best key, which is its total followed by its tie-breakers.
     """
+    # Early records assumed that all units ahead might share one place.
     if undone("finished-totals-take-places"):
         return [0] * len(bounds)
     if undone("separate-ranges-take-places"):
-        # Old records counted only the keys and totals that were known exactly.
+        # Later ones counted only the keys and totals that were known exactly.
         keys = sorted({low for low, high in bounds if low == high})
         totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
         return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
@@ -296,6 +304,7 @@ def _former_possible_positions(
     highs = sorted(high for _, high in bounds)
     positions = {}
     for card, (low, _), best in zip(cards, bounds, _best_ranks(bounds, ranking), strict=True):
+        # At worst, a unit is last among all whose best total reaches its own least.
         worst = len(cards) - bisect_left(highs, low)
         positions[card.unit] = Position(card.unit, rank=None, best=best, worst=worst)
     return positions

@@ -63,6 +63,7 @@ def choose_stage_among(
     Raises:
         ReportError: *stage* is not among them, or none is named and the choice is not clear.
     """
+    # Nothing has been reported yet, so any stage will do.
     if not stages:
         return FINAL if stage is None else stage
     if stage is None:
@@ -87,6 +88,7 @@ def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:
     Readers refuse such values, but a program can put one into a report. Formulas are proved within the limits only.
     """
     for unit, report in bloc.at(stage).items():
+        # A reader has checked this report against the same limits already.
         if is_checked(report, bloc.covenant):
             continue
         limits = _integer_limits(bloc.covenant)

@@ -99,6 +99,7 @@ class Standards:
             ]
         if all(portion == ONE for portion in portions):
             return ONE
+        # The year's portion is the weighted mean of those of its periods.
         return mean(portions, [formula.weight for formula in self.periods.values()])
 
     def comparable_points(self, part: str, points: Mapping[str, Node]) -> Node:

@@ -36,6 +36,7 @@ class _ComputedDetails:
 
     def field(self, name: str) -> object:
         """Compute the field *name* of the card."""
+        # The numbers are the total, the unrounded total, and then points, bonus and penalty of each content in turn.
         numbers = self.numbers
         if name == "unrounded":
             return point_interval(numbers[1])

@@ -39,6 +39,7 @@ class GeneratedCode:
         """Compile *roots* no sooner than after *patience* times `FIRST_UNITS` units."""
         self._roots = roots
         self._first_units = patience * FIRST_UNITS
+        # Old records let a gap empty a line in all periods, which generated code does not imitate.
         self._is_allowed = not undone("gap-stays-in-its-period")
         self._units_seen = 0
         self._complete: Counter[Participation] = Counter()
@@ -58,8 +59,13 @@ class GeneratedCode:
         return self._compiled.get(participation)
 
     def count(self, evidence: UnitEvidence) -> None:
-        """Count a complete unit, and compile the formulas once enough units like it are seen or expected."""
+        """Note that a unit without gaps was scored the slow way, and compile the formulas once that would pay.
+
+        Compiling costs as much as it saves on `MANY_UNITS` units with the same exemptions and dates. So after a small
+        sample, the number of such units in the whole bloc is estimated from their share so far.
+        """
         participation = evidence.participation
+        # Both tables are bounded, so that a bloc in which every unit differs cannot fill the memory.
         if participation in self._compiled or len(self._compiled) >= MAX_PARTICIPATIONS:
             return
         if len(self._complete) >= MAX_PARTICIPATIONS:
@@ -71,18 +77,18 @@ class GeneratedCode:
         if _is_single_report(evidence):
             # A program that has brought some reports in turn mostly goes through its whole bloc.
             sample_size = FIRST_UNITS
-            units = len(evidence.bloc.registrations)
+            units_in_all = len(evidence.bloc.registrations)
         else:
             sample_size = self._first_units
-            units = _units_with_figures(evidence)
+            units_in_all = _units_with_figures(evidence)
         has_sample = alike_so_far >= sample_size
         if evidence.registration.slots and has_sample:
             # Units with other indicators have other formulas, and never come here.
             choices = roster_of(evidence.bloc).choices
-            units = min(units, choices[shared_slots(evidence.registration)])
+            units_in_all = min(units_in_all, choices[shared_slots(evidence.registration)])
 
         # Expect the same share of them to be like this one as among those seen so far.
-        expected = units * alike_so_far // max(self._units_seen, 1)
+        expected = units_in_all * alike_so_far // max(self._units_seen, 1)
         if self._is_allowed and has_sample and max(alike_so_far, expected) >= MANY_UNITS:
             self._compiled[participation] = _compile(self._roots(), evidence)
 
@@ -91,6 +97,8 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     """Return the unit's totals by the quickest way that exists so far.
 
     That is the code for the totals alone, else the code for the whole card, else *otherwise*, the ordinary way.
+
+    Generated code is made only once enough units have needed it, so each unit that lacks it is counted here.
     """
     compiled = compile_covenant(evidence.shared, evidence.participation.stated)
     sections = compiled.sections
@@ -102,6 +110,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
         values = map(point_interval, numbers[sections["totals"]])
         return compiled.totals(values, terms=numbers[sections["terms"]])
 
+    # There is no code for the totals alone, or it cannot serve this unit.
     card_code = _code_of(compiled.points)
     numbers = card_code.numbers(evidence)
     if numbers is None:

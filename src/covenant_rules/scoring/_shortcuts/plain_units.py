@@ -39,6 +39,7 @@ class PlainUnits:
 def plain_units(bloc: Bloc, stage: str, /) -> PlainUnits | None:
     """Return the plain units at *stage*; None unless they are many."""
     covenant = bloc.covenant
+    # The shortcut does not pay in a small bloc, and an old record is always verified by the ordinary scoring.
     if len(bloc.reports) < MANY_UNITS or is_replay() or _tells_units_apart(bloc):
         return None
     all_units = evidence_of(bloc, stage)

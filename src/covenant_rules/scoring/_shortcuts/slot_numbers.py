@@ -29,15 +29,22 @@ MANY_ALIKE = 8  # so many units with the same indicators are quicker with a form
 
 
 def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
-    """Return the unit's totals from the bloc's formula; None where the unit needs its own formula."""
+    """Return the unit's totals without building its own formula of the whole covenant; None if that cannot be done.
+
+    Building one is slow, and units that chose their own indicators would each need it. So only the unit's slots are
+    computed, and their points are put into the bloc's common formula, in which all slots are empty.
+    """
     covenant = evidence.shared  # with the unit's indicators in its slots
     common = covenant_with_empty_slots(covenant)
     has_filled_slots = common is not covenant
+    # Three numbers cannot stand for a slot in several periods, and stated points change the formula itself. An old
+    # record is always verified by the ordinary scoring.
     if not has_filled_slots or covenant.periods or evidence.participation.stated or is_replay():
         return None
     # The full points of an exempt slot are those of its lines, where these are rounded.
     if evidence.participation.exempt and covenant.rounding.at is Stage.LINE:
         return None
+    # Many units with the same indicators are quicker with a formula of their own, which they share.
     units_alike = roster_of(evidence.bloc).choices[shared_slots(evidence.registration)]
     if units_alike >= MANY_ALIKE:
         return None
@@ -48,6 +55,7 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     numbers, _ = compiled.points.compute(evidence, given=slot_numbers)
     places = compiled.points.calculation.results[compiled.sections["totals"]]
     results = [numbers[place] for place in places]
+    # A figure is missing, and only the unit's own formula gives the right range.
     if None in results:
         return None
     return compiled.totals(map(point_interval, results))

@@ -26,7 +26,11 @@ class StraightLine:
     """
 
     def __init__(self, roots: Sequence[Node], example: UnitEvidence) -> None:
-        """Sort the variables of the formulas *roots* into constants and arguments, and compile the function."""
+        """Sort the variables of the formulas *roots* into constants and arguments, and compile the function.
+
+        The function serves only units without waivers and without missing figures. So "is waived" and "lacks its
+        figure" are always no, and what `numbers` must check of a unit beforehand is noted here.
+        """
         roots = _without_participation(roots, example)
         constants = {}
         measures: list[Symbol] = []
@@ -60,6 +64,7 @@ class StraightLine:
         """Return the value of each formula, or None if the unit lacks a figure or target, or has a waiver."""
         if self._can_be_waived and evidence.report.waivers:
             return None
+        # The function assumes that no line lacks a figure, even one that its formula does not read.
         if not all(map(evidence.measure_value, self._also_required)):
             return None
         values = self._inputs(evidence.figures, evidence.targets)
