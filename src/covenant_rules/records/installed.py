@@ -43,37 +43,41 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
     that it builds on, so it is an error only where the record names the very versions that are installed.
     """
     recorded_versions, installed_versions = versions_of(record, registry)
+    # With the same versions a difference is an error, and with others only a warning.
     code = NOT_OF_THIS_VERSION if recorded_versions == installed_versions else CHANGED_SINCE
     absent = [name for name in embedded.sectors if registry.sector(name) is None]
     if absent:
         yield diagnostic(NOT_INSTALLED, sectors=cut(", ".join(absent)))
     for sector in embedded.sectors.values():
-        original = registry.sector(sector.id)
-        if original is None:
+        installed_sector = registry.sector(sector.id)
+        if installed_sector is None:
             continue
-        recorded = record.parts["plugins"].get(sector.id, "?")
-        installed = package_of(registry, sector.id)
-        if recorded == installed and code == CHANGED_SINCE:
+        recorded_version = record.parts["plugins"].get(sector.id, "?")
+        installed_version = package_of(registry, sector.id)
+        if recorded_version == installed_version and code == CHANGED_SINCE:
             # Its own version explains no difference, so the message names all of them.
-            recorded = recorded_versions
-            installed = installed_versions
-        # A record lacks the rules of those slots of a profile that its units replaced.
-        rules = {**original.rules, **sector.rules}
-        definitions = comparable_definitions(original, rules)
+            recorded_version = recorded_versions
+            installed_version = installed_versions
+        # Compare each rule, measure and profile. Rules are named alike on both sides first, for which the installed
+        # ones help out: a record lacks the rules of those slots of a profile that its units replaced.
+        rules = {**installed_sector.rules, **sector.rules}
+        installed_definitions = comparable_definitions(installed_sector, rules)
         for name, definition in comparable_definitions(sector, rules).items():
             rule = sector.editions.get(name)
-            original_rule = original.editions.get(name)
-            if rule and original_rule and rule.fingerprint != original_rule.fingerprint:
+            installed_rule = installed_sector.editions.get(name)
+            if rule and installed_rule and rule.fingerprint != installed_rule.fingerprint:
                 yield diagnostic(
                     FORMULA_DIFFERS,
                     rule=name,
-                    recorded=recorded,
-                    installed=installed,
+                    recorded=recorded_version,
+                    installed=installed_version,
                     stated=rule.fingerprint,
-                    found=original_rule.fingerprint,
+                    found=installed_rule.fingerprint,
                 )
-            elif not definition.is_written_like(definitions.get(name)):
-                yield diagnostic(code, name=cut(name), recorded=recorded, installed=installed)
+            elif not definition.is_written_like(installed_definitions.get(name)):
+                yield diagnostic(
+                    code, name=cut(name), recorded=recorded_version, installed=installed_version
+                )
 
 
 def missing_rules(
@@ -82,6 +86,9 @@ def missing_rules(
     """Yield an error for each sector or rule that is missing or changed, of a *record* that embeds no sectors.
 
     The installed rules that it names are put into *rules*.
+
+    Such a record can be recomputed only with the installed plugins, so each rule that it names must be there, with
+    the same formula.
     """
     plugins: Mapping[str, str] = record.parts["plugins"]
     fingerprints: Mapping[str, str] = record.parts["rules"]

@@ -25,9 +25,11 @@ WORDED_BY_US = (Computed, Filling, LinkedValue, Measure, Rule)
 
 
 def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
-    """Say whether two values are equal, part by part, but for our wording and the side that a rule calls better.
+    """Say whether a value that a program *kept* equals the one *loaded* today, in all that can change a decision.
 
-    *is_ours* says that the texts inside them are our wording, and so may differ.
+    The two are compared part by part. A pickle of an earlier release may differ harmlessly: in texts that the library
+    or a plugin wrote, and in which side a rule calls better. Titles that an office wrote must be equal. *is_ours*
+    says that the texts inside these values are of the first kind.
     """
     if kept == loaded:
         return True
@@ -42,7 +44,7 @@ def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
     elif isinstance(kept, Ready):
         # A ready criterion's lines are compared where they are used. The unused ones vary with the editions at hand.
         return bool(kept.id == loaded.id)
-    elif isinstance(kept, Text):
+    elif isinstance(kept, Text):  # they differ, which only our own wording may
         return is_ours
     elif isinstance(kept, tuple) and len(kept) == len(loaded):
         pairs = list(zip(kept, loaded, strict=True))

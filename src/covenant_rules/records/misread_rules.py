@@ -31,11 +31,14 @@ NOT_OF_RULES = ("P141", "P142", "P143", "P144", "P145", "P146", "P147", "P148")
 
 
 def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diagnostic]]:
-    """Return *registry* with the misread rules of *record* read as they were then, and a warning for each.
+    """Return *registry* with its rules as the release that made *record* understood them, and warnings about that.
 
-    A formula counts only if the installed function still gives it, so a record cannot bring its own.
+    The library turns each rule's Python function into a formula, and earlier releases got some wrong. To recompute
+    their records, such a rule gets its faulty formula back, with a warning that names the later correction. A formula
+    counts only if the installed function still gives it, so a record cannot bring its own.
     """
     corrections = rule_corrections_since(int(record.parts.get("semantics", 1)))
+    # Nothing about reading rules has been corrected since that release.
     if not corrections:
         return registry, []
     recorded: dict[str, str] = record.parts["rules"]
@@ -44,27 +47,30 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
     for plugin in registry.plugins:
         prefix = f"{plugin.sector}."
         fingerprints = {name: recorded[name] for name in recorded if name.startswith(prefix)}
-        changed = [name for name in fingerprints if not _has(registry, name, fingerprints[name])]
-        sector = None
+        rules_that_differ = [
+            name for name in fingerprints if not _has(registry, name, fingerprints[name])
+        ]
+        former_sector = None
         # The record uses this sector, and some rule of it is read otherwise or refused today.
-        if fingerprints and (changed or not _loads_all_rules(plugin)):
-            sector = _former_sector(plugin, fingerprints.values())
-        if sector is None:
+        if fingerprints and (rules_that_differ or not _loads_all_rules(plugin)):
+            former_sector = _former_sector(plugin, fingerprints.values())
+        if former_sector is None:
             plugins.append(plugin)
             continue
-        former_plugin = Plugin.of(sector)
+        # Use the sector as it was read then, and warn of each rule that thereby regains its recorded formula.
+        former_plugin = Plugin.of(former_sector)
         plugins.append(former_plugin)
-        former = Registry((former_plugin,))
-        for name in changed:
-            if not _has(former, name, fingerprints[name]):
+        former_registry = Registry((former_plugin,))
+        for name in rules_that_differ:
+            if not _has(former_registry, name, fingerprints[name]):
                 continue  # no former reading explains the change
-            ended_by = _correction_of(former[name])
+            correction_name = _correction_of(former_registry[name])
             warnings += [
                 diagnostic(
                     MISREAD, rule=name, name=correction.name, description=correction.description
                 )
                 for correction in corrections
-                if correction.name == ended_by
+                if correction.name == correction_name
             ]
     return evolve(registry, plugins=tuple(plugins)), warnings
 

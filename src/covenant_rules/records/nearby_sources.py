@@ -29,7 +29,11 @@ MOST_FOLDERS = 5_000
 def find_sources(
     bloc: Bloc, record_file: Path, registry: Registry, semantics: int
 ) -> dict[str, list[Path]]:
-    """Return for each source the paths where it may be: where its link leads now, or else records beside this one."""
+    """Return for each source the paths where it may be: where its link leads now, or else records beside this one.
+
+    A source is another year from which the recorded one took results. `verify` compares what is found without being
+    asked.
+    """
     beside = record_file.resolve().parent
     places: dict[str, list[Path]] = {name: [] for name in bloc.links.extracts}
     for name, path in _linked_paths(bloc, beside):
@@ -38,6 +42,7 @@ def find_sources(
     missing = {name for name, paths in places.items() if not paths}
     if not missing:
         return places
+    # Some links lead nowhere, so look for records of those years in the same folder.
     for file in sorted(beside.glob("*.json")):
         if file == record_file.resolve():
             continue
@@ -52,7 +57,11 @@ def find_sources(
 
 
 def _linked_paths(bloc: Bloc, beside: Path) -> Iterator[tuple[str, Path]]:
-    """Yield each source with its path, by the links in the year's homes; without one, by the record's own links."""
+    """Yield the name and the path of each year that the recorded one links to.
+
+    The links are read from the recorded year's own folder, if that is found nearby. Otherwise those inside the record
+    serve, relative to the folder *beside* it.
+    """
     homes = _homes(bloc, beside)
     for folder, links in (homes or {beside: read(Links, bloc)}).items():
         for name, source in links.sources.items():

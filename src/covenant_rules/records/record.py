@@ -176,6 +176,7 @@ def _indented(value: Json, margin: str, cache: dict[tuple[int, str], str]) -> st
         for name in sorted(value)
     ]
     text = f"{{{inner}{separator.join(items)}{margin}}}"
+    # Long mappings, such as a whole unit, do not repeat, and would only fill the cache.
     if len(text) < LONGEST_NAME:
         cache[key] = text
     return text
@@ -210,6 +211,8 @@ def _file(given: bytes | Mapping[str, Json]) -> bytes:
 
 def _read(data: bytes, shown: str) -> Record:
     """Check a file's shape, its hashes, what its parts hold and its exact form, in this order; return its record."""
+    # `has_form` says that the file is laid out as we write it, with one value on each line. A file above the size
+    # limit is not examined, but refused by `_parsed`.
     end = _end_of_form(data) if len(data) <= LARGEST else 0
     has_form = data[end:] == b"\n}\n"
     # The form limits what parsing may cost, so a large file without it is not even parsed.
@@ -303,7 +306,7 @@ def _parsed(data: bytes) -> Json:
         raise _Refused("no_utf8") from None
     except json.JSONDecodeError as error:
         raise _Refused("no_json", place=(error.lineno, error.colno)) from None
-    except RecursionError:
+    except RecursionError:  # too deep even to parse
         pass
     raise _Refused("deep")
 

@@ -123,6 +123,7 @@ def make_record(
     previous: Record | None = None,
 ) -> Record:
     """Return the decision on *bloc*, computed from the texts that the record holds; see `record`."""
+    # The record stores the rules that were applied, so the registry must have their sectors.
     for name in applied_rules(bloc):
         if sector := registry.sector_missing(name):
             raise SpecError(diagnostic(SECTOR_NOT_GIVEN, sector=sector))
@@ -132,6 +133,7 @@ def make_record(
         reloaded = bloc
     else:
         texts, reloaded = _faithful_texts(bloc, registry, stage)
+    # The results come from what the texts load to, since that is all a later verification will have.
     needed = needed_registry(reloaded, registry)
     standings = score(reloaded, stage=stage)
     rules = applied_rules(reloaded)
@@ -167,20 +169,25 @@ def _faithful_texts(
     texts: dict[str, Json] = dict(bloc.texts)
     if bloc.links.extracts:  # what it took from other years
         texts["sources"] = store_extracts(bloc.links.extracts)
+    # The covenant has no text that could be recorded.
     if COVENANT not in texts:
         raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
     needed = needed_registry(bloc, registry)
+    # First case: the texts still load to this bloc.
     if REPORTS in texts or not bloc.reports:
         reloaded = _load_alike(bloc, texts, needed)
         if reloaded is not None:
             return texts, reloaded
 
+    # Second case: they do once the bloc's present reports are written out.
     texts[REPORTS] = reports_csv(bloc)
     reloaded = _load_alike(bloc, texts, needed)
     if reloaded is not None:
         return texts, reloaded
 
-    reloaded = load_texts(texts, registry)  # today they may name rules that the bloc does not apply
+    # Third case: an earlier release loaded them otherwise. They are loaded with the whole registry, since today they
+    # may name rules that the bloc does not apply.
+    reloaded = load_texts(texts, registry)
     # A profile whose titles have changed finds its indicators only among the installed ready criteria,
     # not among the bloc's own copies. So both are tried.
     with_installed = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
@@ -267,6 +274,7 @@ def verify(
     """
     decision = _read(record, "record")
     before = None if previous is None else _read(previous, "previous")
+    # Check that it continues the previous record, and its signature, as far as the caller asked for these.
     chain = [] if before is None else [("previous", before)]
     link_error = broken_link_error([*chain, ("record", decision)], len(chain))
     signer = None if key is None else signing.public_key(_bytes(key, "key"), "key")

@@ -141,6 +141,7 @@ def _reproduce_alone(record: Record, installed: Registry, file: str) -> Reproduc
     """Recompute *record* with the rules that it holds, or with the *installed* ones if it holds none."""
     versions = versions_of(record, installed)
     if record.parts.get("sectors") is None:
+        # The record only names its rules, so exactly those editions must be installed, with the same formulas.
         rules: dict[str, Rule] = {}
         missing = tuple(missing_rules(record, installed, rules))  # this also fills `rules`
         if missing:
@@ -149,6 +150,7 @@ def _reproduce_alone(record: Record, installed: Registry, file: str) -> Reproduc
         fingerprints = {edition_name(rule): rule.fingerprint for rule in rules.values()}
         return _Replay(record, registry, fingerprints, file, *versions).run()
 
+    # The record holds its rules. It is computed with these, which are then compared with the installed ones.
     malformed = Reproduction((diagnostic(MALFORMED_SECTORS, file=file),))
     embedded = restore_sectors(record.parts["sectors"])
     if embedded is None:
@@ -174,7 +176,7 @@ class _Replay:
 
     def run(self) -> Reproduction:
         """Try today's scoring, then that of the record's release. If none matches, report the closest attempt."""
-        today = self._attempt([])
+        today = self._attempt(undone=[])
         if today.matches:
             return self._with_same_results(today)
         attempts = [today]
@@ -214,6 +216,7 @@ class _Replay:
         return attempt.standings is None, _count_differences(recorded, attempt.results)
 
     def _attempt(self, undone: Iterable[Correction]) -> _Attempt:
+        """Load and score the record's texts with the corrections *undone* switched off, and compare the results."""
         parts = self.record.parts
         try:
             with undoing(correction.name for correction in undone):
@@ -257,12 +260,13 @@ class _Replay:
             refusal = today.refusals[0]
             reason = Text.each(refusal.message)
             diagnostics.append(diagnostic(REFUSED_TODAY, refusal=refusal.code, reason=reason))
+        # Only the decisive corrections are reported, but the standings must undo all whenever they are written out.
         names = tuple(correction.name for correction in decisive)
-        then = earlier.standings
-        assert then is not None  # it matched
+        as_decided = earlier.standings
+        assert as_decided is not None  # it matched
         undone = tuple(correction.name for correction in corrections)
         standings = _StandingsAsDecided(
-            then.bloc, then.stage, then.results, then.receipt, undone=undone
+            as_decided.bloc, as_decided.stage, as_decided.results, as_decided.receipt, undone=undone
         )
         return Reproduction(tuple(diagnostics), standings, names, today.results)
 

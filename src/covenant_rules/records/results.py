@@ -51,8 +51,9 @@ def results_of(standings: Standings, *, format_1: bool = False) -> Json:
 def comparable(results: Json) -> Json:
     """Return *results* so that those of any release can be compared: in today's shape, and without our own wording.
 
-    The first records held the reasons for awards (`facts`) and a key `engines`, and in a tie every unit named all
-    others. A forged record may have any shape, so each type is checked.
+    Three things differ between releases without changing a decision. The first records named all other units of a tie
+    under every unit, and held the reasons for awards (`facts`) and a key `engines`. And the sentence that says why a
+    unit is not classified may be reworded. A forged record may have any shape, so each type is checked.
     """
     if isinstance(results.get("units"), list):
         results = {**results, "units": list(map(_without_sentence, _tied_once(results["units"])))}
@@ -88,6 +89,7 @@ def _tied_once(units: list[Json]) -> Iterator[Json]:
     firsts: dict[frozenset[str], Json] = {}
     for unit in units:
         others = unit.get("tied_with") if isinstance(unit, dict) else None
+        # In a tie of two, each names only the other anyway.
         if isinstance(others, list) and len(others) > 1:
             tie = frozenset(map(str, [unit.get("unit"), *others]))
             if tie in firsts:

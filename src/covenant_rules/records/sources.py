@@ -59,6 +59,7 @@ def restore_extracts(stored: Json) -> Mapping[str, Extract]:
         extracts = _converter().structure(stored, dict[str, Extract])
     except BaseValidationError:
         raise RecordError(diagnostic(MALFORMED_SOURCES)) from None
+    # A range contains its own low end unless its ends are reversed.
     is_ordered = all(
         value.low is None or value.contains(value.low)
         for extract in extracts.values()
@@ -102,12 +103,17 @@ def compare_source(
 def _differences(
     bloc: Bloc, name: str, source: GivenSource, registry: Registry
 ) -> Iterator[Diagnostic]:
-    """Take the extract *name* from *source* again, by the links of *bloc*, and yield an error if it differs."""
+    """Yield an error if *source* is not the year from which *bloc* took results under *name*.
+
+    The record keeps an extract of those results. So the same extract is taken from *source* once more, by the links
+    that the record holds, and the two are compared.
+    """
     document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS, limit=MAX_UNIT_VALUES)
     problems = Problems(document.places, [])
     links = structure(document, Links, problems, register_links_hooks)
     assert links is not None  # the year was loaded from it
-    finder = source_finder(Files(None, sources={name: source}), registry)
+    # No folder is searched: the finder knows only this source, and reads it at the recorded stage.
+    finder = source_finder(Files(covenant=None, sources={name: source}), registry)
     expected = bloc.links.extracts[name]
     finder = evolve(finder, recorded_stage=expected.stage)
     actual, _ = finder.extract(links, name, problems, with_vetoes=True)

@@ -74,9 +74,15 @@ class Verdicts:
             ]
 
     def compare_nearby_sources(self, registry: Registry) -> None:
-        """Look on this machine for the sources that the caller did not give, and compare those that are found."""
+        """Look on this machine for the sources that the caller did not give, and compare those that are found.
+
+        Each source that was not given has a warning so far. If a copy is found and can be compared, its verdict
+        replaces that warning. Of several copies the one that fits best counts, and others that do not fit are
+        mentioned.
+        """
         reproduction = self.reproduction
         uncompared = self._uncompared()
+        # Only a recomputed record tells which sources it has.
         if reproduction is None or reproduction.standings is None or not uncompared:
             return
         bloc = reproduction.standings.bloc
