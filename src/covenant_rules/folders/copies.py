@@ -39,7 +39,8 @@ def warn_of_copies(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
     Provinces may sign one model covenant for units of the same names. So a folder counts as a copy
     only if it lies beside or in the earlier one, or has the same totals.
     """
-    # The first folder with each key. A key is a bloc's hash, with a path or with the hash of the totals.
+    # Each folder is noted under up to three keys, which all begin with the hash of its covenant and units: with its
+    # parent folder, with its totals, and with its own path. A later folder that has one of these keys is a copy.
     earlier: dict[tuple[bytes, PurePosixPath | bytes], str] = {}
     for scored in folders:
         hashes = scored._fingerprint  # noqa: SLF001  (it is private to this package)

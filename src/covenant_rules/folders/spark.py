@@ -51,6 +51,7 @@ def score_folders(
 def _rows(folder: Folder, stage: str | None, language: Language) -> Iterator[dict[str, Any]]:
     """Score one folder and yield a row for each unit; a faulty or empty folder gets one row without a unit."""
     scored = score_folder(folder, stage)
+    # Errors have their own column, so their codes are not repeated among the warnings.
     codes = {problem.code for problem in scored.diagnostics if problem.affects_results}
     warnings = sorted(codes - {error.code for error in scored.errors})
     common = {"folder": scored.folder, "warnings": warnings}
