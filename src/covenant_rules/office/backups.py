@@ -54,10 +54,11 @@ def _write(path: Path, data: bytes, backups: Backups | None) -> None:
         if backups is None or not _would_be_lost(path, data):
             write_atomically(path, data)
             return
+        # The permissions are read before the old file is moved away, so that the new one gets the same.
         mode = mode_of(path)
         with backups.backing_up(path):
             write_atomically(path, data, mode=mode)
-    except WriteError:
+    except WriteError:  # it is an OSError too, but already names the file and the reason
         raise
     except OSError as error:
         raise WriteError.of(path, error) from error

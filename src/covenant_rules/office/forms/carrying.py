@@ -96,9 +96,10 @@ def carry_reports(
 def _read_files(
     bloc: Bloc, source: Path | Given, problems: list[Diagnostic], *, of_any_edition: bool
 ) -> tuple[list[Cell], list[_Carrier]]:
-    """Read a file or a folder of reports; return the cells of the ordinary files, and a carrier for each outdated form.
+    """Read a file or a folder of reports, and keep the outdated forms apart from all other files.
 
-    Without *of_any_edition*, a form of another edition counts as an ordinary file, whose reader refuses it.
+    Return the cells of the other files, and for each outdated form a `_Carrier` that has matched its answers to today's
+    rows. Without *of_any_edition*, a form of another edition is read like any other file, and so refused.
     """
     cells: list[Cell] = []
     carriers = []
@@ -129,6 +130,7 @@ def _outdated_form(file: Path | Given, bloc: Bloc) -> FilledForm | None:
         return None  # reading it as any other report tells why
     if form.is_current:
         return None
+    # The usual reader of forms will not see this file, so the warnings that it would give are added here.
     form.problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
     if form.skipped:
         form.problems.append(skipped_rows_warning(form.skipped))
@@ -170,23 +172,28 @@ class _Carrier:
     changed: dict[Span, Text] = field(factory=dict)
 
     def carry(self) -> None:
-        """Take the answers of all units of the form, each under the id that its unit has today."""
+        """Fill `form.cells` with the answers of all units of the form, each under the id that its unit has today."""
         passport = self.form.passport
         edition = self.form.bloc.covenant.edition
         if passport.edition != edition:
             self.changed[self.form.start] = word("papers.edition").filled(passport.edition, edition)
         outlines = Outline.by_unit(self.form.rows, passport.language)
         new_ids = {old_id: self._find_unit(old_id, old) for old_id, old in outlines.items()}
-        tasks = self.form.cells  # opening a form takes nothing but its lists of tasks
+        # So far `cells` holds only the rows of the sheet of tasks. They need no pairing, just today's id of their unit.
+        tasks = self.form.cells
         self.form.cells = [
             cell._replace(unit=new_ids.get(cell.unit) or cell.unit) for cell in tasks
         ]
         for old_id, old in outlines.items():
+            # A unit that has left has no id today, and its answers are not carried.
             if unit := new_ids[old_id]:
                 self._carry_unit(old_id, unit, old)
 
     def drop(self, refusals: Mapping[Span | None, Diagnostic]) -> int:
-        """Leave out the answers that were refused, and return how many those are."""
+        """Remove from the form's cells the answers that today's covenant refuses, and return how many those are.
+
+        *refusals* has the error at each refused cell. A removed answer is noted as lost, with that error as the reason.
+        """
         kept = []
         for cell in self.form.cells:
             if cell.at in refusals and cell.at in self.carried:
@@ -194,6 +201,7 @@ class _Carrier:
                 self.lost[cell.at] = word("papers.carried_refused").filled(
                     self.carried[cell.at], reason
                 )
+                # A lost answer needs no second warning that its row has changed.
                 self.changed.pop(cell.at, None)
             else:
                 kept.append(cell)
@@ -208,11 +216,13 @@ class _Carrier:
                 yield diagnostic(code, at, answer=text)
 
     def _find_unit(self, old_id: str, old: Outline) -> str | None:
-        """Return the unit that has the printed name, or else the hidden id; None if it has left.
+        """Return today's id of a unit on the form, or None if it has left the bloc.
 
-        A unit that has left, or has another name now, gets a warning.
+        It is sought by the name that the form prints, and else by its hidden *old_id*. A unit that has left, or has
+        another name now, gets a warning.
         """
         vocabulary = Vocabulary.of(self.form.bloc)
+        # The warning points at the unit's first row.
         first_key = next(iter(old.texts))
         span = self.form.rows[old_id, first_key]["title"].span
         old_name = old.unit_name or old_id
@@ -233,9 +243,14 @@ class _Carrier:
         return {row.key: row for page in pages for row in page.rows}
 
     def _carry_unit(self, old_id: str, unit: str, old: Outline) -> None:
-        """Take each answer of one unit under the key of today's row, and note it as lost, changed or just carried."""
+        """Copy the answers of one unit from the old form to the rows that ask the same today.
+
+        An answer whose row is gone is noted as lost. One that is copied is also noted as changed, for a person to
+        check, if its row now has other words or other standard points.
+        """
         new_rows = self._new_rows(unit, old)
         new = Outline({key: row.texts for key, row in new_rows.items()}, old.language)
+        # Both map the key of an old row to that of today's row. `pairs` adds the likely matches to the certain ones.
         certain_pairs = pair_rows(old, new)
         pairs = _with_likely_pairs(certain_pairs, old, new)
         for key in old.texts:
@@ -243,19 +258,23 @@ class _Carrier:
             is_node = key in old.nodes  # such a row takes a self-score, not a result
             span = filled[SELF_SCORE if is_node else VALUE].span
             answer = _answer_text(key, filled, old)
+            # An exemption, say, is about its criterion's row. An ordinary row is its own subject.
             subject = old.subject(key)
-            # The figure of a deleted criterion may still be declared, but then its row is `extra`.
+            # The row is gone, or its criterion is. The figure of a deleted criterion may still be declared, but its row
+            # is then only an `extra` one, which the covenant does not ask for.
             if key not in pairs or (old.owners.get(subject) and new_rows[pairs[subject]].extra):
                 if answer:
                     self.lost[span] = Text.same(answer)
                 continue
             new_subject = new_rows[pairs[subject]]
+            # Copy what was filled in. A number beside a heading or a content is only a sum, and is not taken.
             if not is_node:
                 self.form.take_answer(unit, pairs[key], filled)
             elif new_subject.kind is Kind.CRITERION:
                 self.form.take_self_score(unit, new_subject.number, filled)
             if not answer:
                 continue
+            # Note the answer for later messages, and whether a person should look at it again.
             self.carried[span] = answer
             new_key = new_subject.key
             if key not in certain_pairs and old.label(subject) != new.label(new_key):
@@ -283,9 +302,9 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
 
 
 def _is_points(key: str, row: Row) -> bool:
-    """Say whether an answer is points, which were given with the form's standard in mind.
+    """Say whether an answer is itself a number of points, and so may not fit once the standard points have changed.
 
-    It is so for a figure in points, such as a grade, and for stated or agreed points such as `points:1.1`.
+    That is so for a figure in points, such as a grade, and for stated or agreed points such as `points:1.1`.
     """
     is_judged = row.quantity is not None and row.quantity.unit is Unit.POINTS
     return is_judged or kind_of_key(key) is Kind.POINTS

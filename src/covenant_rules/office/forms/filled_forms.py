@@ -150,12 +150,14 @@ def open_form(grids: Sequence[Grid], bloc: Bloc) -> FilledForm:
     if passport_sheet is None:
         raise ReportError(diagnostic(PASSPORT_DAMAGED, grids[0].span(1, 1)))
     version = _version(passport_sheet)
+    # Forms of version 1, which an early release wrote, are still read.
     if version not in ("1", VERSION):
         raise ReportError(diagnostic(UNKNOWN_VERSION, passport_sheet.span(2, 2), version=version))
     passport = Passport.of(passport_sheet)
     if passport is None:
         raise ReportError(diagnostic(PASSPORT_DAMAGED, passport_sheet.span(1, 1)))
     worksheets = [grid for grid in grids if grid is not passport_sheet]
+    # Messages about the whole form point at a sheet that people can see, if there is one.
     first_sheet = worksheets[0] if worksheets else passport_sheet
     start = first_sheet.span(1, 1)
     if passport.covenant != bloc.covenant.id:
@@ -163,6 +165,7 @@ def open_form(grids: Sequence[Grid], bloc: Bloc) -> FilledForm:
             diagnostic(OTHER_COVENANT, start, found=passport.covenant, wanted=bloc.covenant.id)
         )
     form = FilledForm(passport, bloc, passport_sheet, start)
+    # This files the rows by their hidden ids, and reads any sheet of tasks. The answers on the rows are read later.
     form.take_worksheets(worksheets)
     return form
 
@@ -247,6 +250,7 @@ class FilledForm:
 
     def take_worksheets(self, grids: Sequence[Grid]) -> None:
         """Collect the rows of all pages, take the tasks from the other sheets, and check the captions."""
+        # The pages come first, since their rows tell whose form it is, which the sheet of tasks needs.
         other_sheets = []
         for grid in grids:
             if header := named_columns(grid):
@@ -268,8 +272,10 @@ class FilledForm:
         self._check_year()
 
     def _check_year(self) -> None:
-        """Warn of a title with another year, where the edition does not tell the two covenants apart."""
+        """Warn if the form's title names another year than the covenant's, as when last year's form is reused."""
         covenant = self.bloc.covenant
+        # A current form is of this year, and one of another edition has a message of its own. Without captions there is
+        # no title to look at.
         if self.is_current or self.passport.edition != covenant.edition or not self.captions:
             return
         title = self.captions[0]
@@ -281,9 +287,10 @@ class FilledForm:
             self.add_problem(FORM_OF_ANOTHER_YEAR, title, years=years, title=covenant.title)
 
     def _take_tasks(self, grid: Grid, owner: str) -> None:
-        """Take the tasks on a sheet that is no page; if it is no list of tasks, warn that it is not read."""
+        """Read a sheet without hidden column names as the list of tasks; if it is none, warn that it is not read."""
         cells = None
         if self.bloc.covenant.tasks:
+            # A task that names no unit or stage has those of the form.
             defaults = Figures(unit=owner, stage=self.passport.stage)
             cells = form_task_cells(grid, defaults, Vocabulary.of(self.bloc), self.problems)
         if cells is None:
@@ -292,8 +299,12 @@ class FilledForm:
             self.cells += cells
 
     def _check_owner(self, owner: str) -> None:
-        """Refuse a neighbour's form with another name typed over it: the hidden ids are still theirs."""
+        """Refuse a neighbour's form on which a unit has typed its own name over the neighbour's.
+
+        The hidden ids still name the neighbour, *owner*, who would get these figures.
+        """
         vocabulary = Vocabulary.of(self.bloc)
+        # A form for several units, or for one that is not registered, has no name to compare.
         if owner not in vocabulary.unit_titles:
             return
         for box in self.captions:
@@ -308,6 +319,7 @@ class FilledForm:
 
     def _take_page(self, grid: Grid, header_row: int, named: Mapping[str, list[int]]) -> None:
         """Collect the rows of one page, unless one of its columns was deleted or copied."""
+        # Each column must be there exactly once, or it is unclear which cell holds what.
         names = ALL_COLUMNS if self.passport.version == VERSION else form_v1.COLUMNS
         counts = {name: len(named.get(name, [])) for name in names}
         damaged = [name for name in names if counts[name] != 1]
@@ -341,23 +353,26 @@ class FilledForm:
             self.add_problem(HIDDEN_ANSWERS, answers[0], count=len(answers))
 
     def _take_row(self, row: FilledRow, *, is_in_table: bool) -> None:
-        """File a row by its hidden ids: as a caption, an inserted row, a copy of another, or a row of the table."""
+        """Sort a row into `captions`, `skipped` or `rows` by its hidden ids, or report it as inserted or copied."""
         grid = row.grid
         owner, key = row.text(OWNER), row.text(KEY)
         if not owner and key.startswith(SAYS):  # a title above the table, or a place to sign
             self.captions.append(row.first_cell)
         elif not owner and not key:  # somebody inserted it
             first_cell = row.first_cell
+            # Without ids it cannot be read. If it may hold a figure, that is an error, so that none is lost unnoticed.
             may_be_report = is_in_table or is_figure(row[VALUE].value)
             if may_be_report and not is_total(first_cell.text):
                 self.add_problem(ROW_INSERTED, first_cell)
             else:  # a sum such as "Tổng cộng" (total), or a remark outside the table
                 self.skipped.append(first_cell)
         elif (owner, key) in self.rows:
+            # A copied row has the same hidden ids as its original, so there would be two answers.
             related = (self.rows[owner, key][VALUE].span,)
             self.add_problem(ROW_TWICE, row[VALUE], related=related, row=row_name(row.texts))
         else:
             self.rows[owner, key] = row
+            # What was typed outside the form's own columns would not be read, so it is reported.
             added_columns = row.filled.keys() - row.columns.values()
             for column in sorted(added_columns):
                 box = grid.at(row.number, column)
@@ -382,15 +397,18 @@ class FilledForm:
         # An exemption or a rejection is answered from a list, with its own word or with no.
         if kind in CHOICES and not row.problem(VALUE):
             box = row[VALUE]
+            # A reason without a choice leaves open whether the unit means yes.
             if not is_clear_answer(kind, box.value) or is_reason_only:
                 choice = choice_word(kind).in_(self.passport.language)
                 problems.append(
                     diagnostic(NOT_A_CHOICE, box.span, value=box.text[:40], choice=choice)
                 )
+            # Nothing was chosen, so there is no cell to add.
             if is_blank:
                 self.problems += problems
                 return
-        # The result of a row such as `waiver:1.1/2` is the authority that waives that line.
+        # In a row such as `waiver:1.1/2`, the result cell names the authority that waives the line. A reason alone is
+        # not enough.
         if kind is Kind.WAIVER and is_reason_only:
             line = key.partition(":")[2]
             problems.append(diagnostic(WAIVER_WITHOUT_AUTHORITY, row[VALUE].span, line=line))

@@ -102,6 +102,7 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
     form = open_form(grids, bloc)
     reader = _Reader(form, _expected_rows(form), form.passport.language)
     if form.is_current:
+        # The covenant has not changed, so any difference from the expected rows was made on the form, and is an error.
         differences = reader.read()
         problems += [*form.problems, *(difference.damage for difference in differences)]
         return form.cells
@@ -109,12 +110,14 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
     # An outdated form is still accepted if none of the covenant's changes concerns it.
     changes = reader.follow_edits()
     changes += [difference.change for difference in reader.read()]
+    # A form for several units shows the same change once for each.
     changes = list(dict.fromkeys(changes))
     passport = form.passport
     if passport.edition != bloc.covenant.edition:
         changes.insert(0, word("papers.edition").filled(passport.edition, bloc.covenant.edition))
     if changes:
         listed = truncated_list(changes, "; ", word("papers.more"), LONGEST_LIST)
+        # The help says how to make new forms that start from these answers.
         remedy = word("papers.prefill_stage").filled(passport.stage, passport.stage)
         raise ReportError(
             diagnostic(OTHER_EDITION, form.start, differences=listed, own_help=remedy)
@@ -124,11 +127,15 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
 
 
 def _expected_rows(form: FilledForm) -> ExpectedRows:
-    """Return the rows that would be printed now for the units of *form*, with one for each key that it asks for."""
+    """Return the rows that would be printed now for the units of *form*, with one for each key that it asks for.
+
+    The returned form is compared with these. Each comes with the name of its page, under its unit and key.
+    """
     passport = form.passport
     reporters = Vocabulary.of(form.bloc).reporters
     asked_keys: dict[str, list[str]] = {}
     for unit, key in form.rows:
+        # A unit that has left gets no expected rows, so that its rows show up as unknown.
         if unit in reporters:
             asked_keys.setdefault(unit, [])
             if not key.startswith(SAYS):
@@ -138,6 +145,7 @@ def _expected_rows(form: FilledForm) -> ExpectedRows:
     rows = {(row.unit, row.key): (page.name, row) for page in pages for row in page.rows}
     if passport.version == VERSION:
         return rows
+    # A form of version 1 was worded otherwise, and keeps in its hidden sheet what it printed.
     return form_v1.printed_rows(form.passport_sheet, rows, same_covenant=form.is_current)
 
 
@@ -150,14 +158,18 @@ def _new_ids(
     criterion may just have given up. *outlines* has the form's outline and today's, by unit.
     """
     has_same_order = [key for key in form.rows if key in expected] == list(expected)
+    # Older records took the hidden ids as they were, and so does their replay. Nor is there anything to follow if the
+    # form has all of today's ids in today's order.
     if undone("renumbering-is-followed") or has_same_order:
         return {}
+    # Pair the rows by their titles, and keep those questions whose partner has another id.
     new_ids = {}
     for unit, (old, new) in outlines.items():
         for key, new_key in pair_rows(old, new, under_any_heading=True).items():
             if key != new_key and not key.startswith(SAYS) and (unit, new_key) in expected:
                 new_ids[unit, key] = (unit, new_key)
-    # No row may take the id of a row that stays. It then stays too, and may be in the way of a third.
+    # Two rows must not end up with one id. So a move to the id of a row that stays is cancelled. The cancelled row then
+    # stays too and may block a third, so this repeats until nothing collides.
     while True:
         staying = form.rows.keys() - new_ids.keys()
         if staying.isdisjoint(new_ids.values()):
@@ -178,8 +190,13 @@ class _Reader:
     reworded: list[tuple[Box, str]] = field(factory=list)
 
     def follow_edits(self) -> list[Text]:
-        """Give the rows of an outdated form today's ids, and return the changes of headings that refuse it."""
+        """Re-key `form.rows` with today's ids, so that each answer on an outdated form stays with its question.
+
+        Return a description of each changed heading that would still put answers in the wrong place. Any such change
+        refuses the form.
+        """
         form = self.form
+        # An `extra` row is not asked for today, so no old row may move to it.
         expected = {key: row for key, (_, row) in self.expected.items() if not row.extra}
         old = Outline.by_unit(form.rows, self.language)
         new = Outline.by_unit(expected, self.language)
@@ -194,7 +211,8 @@ class _Reader:
             form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_key)
         form.rows = {new_ids.get(key, key): row for key, row in form.rows.items()}
         changes: list[Text] = []
-        if not undone("answers-keep-their-heading"):  # skipped in the replay of an older record
+        # Older records did not compare headings, so their replay leaves this check out.
+        if not undone("answers-keep-their-heading"):
             for unit in new:
                 changes += self._compare_headings(unit, old[unit], new[unit], new_ids)
         return changes
@@ -214,9 +232,12 @@ class _Reader:
         reworded = {}
         for key, new_key, heading, new_title in changes:
             heading_row = self.form.rows[unit, heading]
+            # Today's row can get its answer by the hidden id or by the titles. Where both give the same, no harm is
+            # done.
             answer_by_id = self._answer(unit, new_key)
             answer_by_title = self._answer(unit, partners.get(key, new_key))
             if answer_by_id != answer_by_title:
+                # The figures would count under the wrong heading.
                 column = word("papers.head_title")
                 yield word("papers.changed").filled(
                     row_name(heading_row.texts), column, old.title(heading), new_title
@@ -237,6 +258,7 @@ class _Reader:
         """Take what was filled in, add the warnings, and return where the form is not as expected."""
         differences = list(self._read_rows())
         if self.reworded:
+            # One warning counts all reworded cells, and shows the first.
             box, new_text = self.reworded[0]
             count = len(self.reworded)
             self.form.add_problem(REWORDED, box, count=count, text=box.text, now=new_text)
@@ -256,6 +278,7 @@ class _Reader:
         for (unit, key), filled in form.rows.items():
             page, row = self.expected.get((unit, key), ("", None))
             is_registered = unit in vocabulary.reporters
+            # First the rows that today's covenant does not have. One that asked for nothing can be passed over.
             if row is None and is_registered and key.startswith(SAYS) and filled.is_blank(VALUE):
                 continue  # a remark or heading that is no longer printed
             if row is None or _is_no_longer_asked(row, filled, vocabulary):
@@ -263,12 +286,14 @@ class _Reader:
                 continue
             worksheets[page] = filled.grid.sheet
             yield from self._compare_texts(row, filled)
+            # Only an edit of the covenant can have put another penalty in the place of the waived one.
             if row.kind is Kind.WAIVER and not form.is_current:
                 self._check_waiver(row, filled)
             if row.is_asked:
                 form.take_answer(unit, key, filled)
             elif row.kind is Kind.CRITERION:
                 form.take_self_score(unit, key.removeprefix(SAYS), filled)
+        # A page with damaged columns was not read at all, so each of its rows would seem to be missing.
         if not form.has_unread_page:
             yield from self._missing_rows(worksheets)
 
@@ -282,9 +307,14 @@ class _Reader:
             self.reworded.append((counted, row.how))
 
     def _compare_texts(self, row: Row, filled: FilledRow) -> Iterator[_Difference]:
-        """Yield each printed cell of *filled* that is not as on *row*; a reworded title or a target only warns."""
+        """Yield a difference for each printed cell of the returned row *filled* that is not as on the expected *row*.
+
+        A title in other words, or another target, does not change what the answer means, and only gets a warning.
+        """
         texts = filled.texts
         is_renumbered = filled.text(KEY) != row.key  # by `follow_edits`
+        # A row that has moved is known to print another number, so that is not compared. Unanswered, it does not matter
+        # at all.
         if is_renumbered:
             if filled.is_blank(VALUE):
                 return
@@ -299,6 +329,7 @@ class _Reader:
             else:
                 column = word(f"papers.head_{COLUMNS[index]}")
                 change = word("papers.changed").filled(row_name(texts), column, box.text, expected)
+                # Where nothing was printed, somebody has typed into a cell that is not for input.
                 code = PRINTED_TEXT_CHANGED if expected else OUTSIDE_INPUT_CELLS
                 damage = diagnostic(code, box.span, text=box.text[:40], was=expected[:80])
                 yield _Difference(damage, change)
@@ -323,6 +354,7 @@ class _Reader:
         """
         vocabulary = Vocabulary.of(self.form.bloc)
         if row.kind is Kind.UNIT:  # the row with the unit's name
+            # Any spelling of the same unit's name will do.
             if vocabulary.unit(title) == row.unit:
                 return True
             # Since the form was made, the unit may have given up a name that is now nobody's.
@@ -330,19 +362,22 @@ class _Reader:
         # The title of another row shows that rows were sorted without their hidden ids.
         if not title or _text_key(title, self.language) in self._expected_titles:
             return False
+        # Other words are harmless as long as the figure is still counted in the same unit and scale.
         title = without_hints(title, self.language)
         expected = without_hints(row.title, self.language)
         same_unit = vocabulary.unit_of_measure(title) == vocabulary.unit_of_measure(expected)
         return same_unit and title_scale(title) == title_scale(expected)
 
     def _missing_rows(self, worksheets: Mapping[str, Sheet | None]) -> Iterator[_Difference]:
-        """Yield each page of figures that is not among *worksheets*, then each figure whose row alone is gone.
+        """Yield a difference for each expected figure whose row the form lacks; a whole missing page counts only once.
 
-        Any row of the last page may be absent: it holds the special rows, and the figures that the forms of earlier
-        releases did not ask for. The unit's result names those as missing.
+        *worksheets* has the pages that the form still has, by name. Rows of the last page are never required: it holds
+        the special rows, and figures that the forms of earlier releases did not ask for. The unit's result names those
+        as missing.
         """
         form = self.form
-        sums = task_sums(form.bloc.covenant)  # which the sheet of tasks gives
+        # These figures are added up from the sheet of tasks, so they need no row.
+        sums = task_sums(form.bloc.covenant)
         last_page = say("papers.others", self.language)
         missing = [
             (page, row)
@@ -354,7 +389,8 @@ class _Reader:
             # The form may have gone out while the link still gave this figure at every stage.
             and row.key not in form.bloc.links.figures.get(row.unit, ())
         ]
-        # What a unit removed from a current form, the covenant has added since an outdated one.
+        # Each gap is worded in two ways. On a current form, the unit has deleted it; on an outdated one, the covenant
+        # has added it since.
         for page in dict.fromkeys(page for page, _ in missing if page not in worksheets):
             damage = diagnostic(PAGE_REMOVED, form.passport_sheet.span(1, 1), sheet=page)
             yield _Difference(damage, word("papers.added").filled(page))
@@ -381,9 +417,10 @@ def _heading_changes(
 
 
 def _is_no_longer_asked(row: Row, filled: FilledRow, vocabulary: Vocabulary) -> bool:
-    """Say whether the covenant has nothing by the key of a row, though the form had words for it.
+    """Say whether the returned row asks for something that has since been taken out of the covenant.
 
-    A row whose title is just its key was already unknown when it was prefilled.
+    Such a row is `extra`, and its key means nothing today. But a row whose title is just its key was already unknown
+    when the form was prefilled, so nothing has changed for it.
     """
     return row.extra and not vocabulary.keys(row.key) and filled.texts[TITLE] != row.key
 

@@ -24,14 +24,17 @@ _TAG, _UNIT, _KEY, _FIRST_TEXT = 1, 2, 3, 7
 def printed_rows(
     passport: Grid, current: Mapping[tuple[str, str], tuple[str, Row]], *, same_covenant: bool
 ) -> dict[tuple[str, str], tuple[str, Row]]:
-    """Return the *current* rows, each with its page by unit and key, as a form of version 1 printed them.
+    """Return the rows to expect on a form of version 1: today's, with the texts that its hidden sheet says it printed.
 
-    Where the covenant has changed since, points, targets and new rows stay today's, so that they are compared.
+    That release worded its rows otherwise, so today's texts would make an untouched form look edited. *current* has
+    today's rows, each with its page, by unit and key.
     """
     if same_covenant:
+        # Nothing has changed, so just the rows that it printed are expected, as it printed them.
         rows = {}
         stored_count = 4  # number, title, points and target
     else:
+        # Points, targets and new rows stay today's, so that the covenant's changes show as differences.
         rows = dict(current)
         stored_count = 2  # number and title
     for line in passport.values:

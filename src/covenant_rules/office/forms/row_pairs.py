@@ -81,15 +81,17 @@ class Outline:
         return {unit: cls(own, language) for unit, own in texts.items()}
 
     def __attrs_post_init__(self) -> None:
-        """Work out `parents`, `nodes` and `owners` from the order of the rows."""
+        """Work out `parents`, `nodes` and `owners` from the order of the rows, since a form stores no tree."""
         self._find_parents()
+        # Describe each row by its own title and those above it. Rows of two forms are paired by these descriptions.
         for key, parents in self.parents.items():
             if parents:
                 content, *headings = map(self.title, parents)
                 self.nodes[key] = place_descriptions(self.title(key), headings, content)
             else:  # a content
                 self.nodes[key] = [(self.title(key), Kind.CONTENT)]
-        if undone("answers-keep-their-heading"):  # an older record is being replayed
+        # Older records knew only the nearest heading above a row, and their replay must pair rows in the same way.
+        if undone("answers-keep-their-heading"):
             self._describe_by_last_heading()
         self._find_owners()
 
@@ -97,9 +99,11 @@ class Outline:
         return key.startswith(SAYS) and bool(self.texts[key][POINTS])
 
     def _heading_keys(self) -> set[str]:
-        """Return the rows that, if they are nodes within a content, are headings and not criteria.
+        """Return the keys of the rows that look like headings, and not like criteria.
 
-        A heading has a node right under it, and no row for its stated points on the last page.
+        A criterion has a row such as `points:1.1` on the last page, for its stated points. A heading has none, and is
+        directly followed by another row that prints points. Rows of other kinds may be among the keys; the caller skips
+        them.
         """
         return {
             key
@@ -127,12 +131,13 @@ class Outline:
                 self.parents[key] = []
             else:
                 points = _printed_points(texts[POINTS])
-                # A criterion without standard points, such as a bonus, still belongs to a full heading.
+                # Close the headings whose points are used up. A criterion without standard points, such as a bonus,
+                # closes none, since it may still belong to a full heading.
                 if points or key in headings:
                     full_at = {heading: end for heading, end in full_at.items() if end > total}
                 self.parents[key] = [content, *full_at]
                 if key in headings:
-                    full_at[key] = total + points
+                    full_at[key] = total + points  # a heading opens, and adds no points of its own
                 else:
                     total += points
 
@@ -148,7 +153,11 @@ class Outline:
                 self.nodes[key] = [(title, heading, content), (title, content), (title,)]
 
     def _find_owners(self) -> None:
-        """Fill `owners`: a question belongs to the criterion above it, and a waiver to that of its line."""
+        """Fill `owners` with the criteria that each question belongs to, which tell questions of the same title apart.
+
+        A question belongs to the criterion above it. A waiver stands on the last page, under no criterion, so its key
+        tells which it belongs to.
+        """
         owners = defaultdict(list)
         criterion = None
         for key in self.texts:
@@ -165,6 +174,7 @@ class Outline:
                 criterion_id = line.partition("/")[0]
                 owners[key].append(f"{SAYS}{criterion_id}")
         for key in self.texts:
+            # Remarks ask for nothing, and a row such as an exemption follows the row that it is about.
             is_question = not key.startswith(SAYS) and self.subject(key) == key
             if is_question:
                 self.owners[key] = [owner for owner in owners[key] if owner in self.nodes]
@@ -211,6 +221,7 @@ class Outline:
         *criterion_titles, label = self.titles(key)
         if kind_of_key(key) is Kind.MEASURE:
             label = self.texts[key][TITLE]  # with its hints
+        # The criterion's title is put in front, unless the question repeats it anyway.
         if criterion_titles and criterion_titles[0] not in label:
             label = f"{criterion_titles[0]}: {label}"
         node = self.node_of(key)
@@ -233,10 +244,15 @@ class Outline:
             subject = key.partition("@")[0]
         else:  # `points:1.1@h1` is about `#1.1`
             subject = f"{SAYS}{name.partition('@')[0]}"
+        # If the form lacks that row, the special row has to stand for itself.
         return subject if subject in self.texts else key
 
     def questions(self) -> dict[str, list[Description]]:
-        """Return the descriptions of each question: its kind and title, before each description of its owners."""
+        """Return the descriptions by which each question is recognised on another form.
+
+        A description is the question's kind and title, followed by one of the descriptions of a criterion that it
+        belongs to. A question without a criterion has only its kind and title.
+        """
         descriptions = {}
         for key, owners in self.owners.items():
             own = (kind_of_key(key), self.title(key))
@@ -274,20 +290,25 @@ def _is_reworded(key: str, old: Outline, new: Outline) -> bool:
     before = old.titles(key)  # of its criterion, if it has one, and its own
     after = new.titles(key)
     if before == after:
-        return False  # one of several rows that read alike
+        # Nothing was reworded. It is still unpaired because several rows read alike, and so may be any of them.
+        return False
     is_question = key in old.owners
+    # An answer in millions is no answer to a question in billions, however alike the words are.
     if is_question and _unit_and_scale(old.title(key)) != _unit_and_scale(new.title(key)):
         return False
     keeps_own_title = before[-1] == after[-1]
+    # Only its criterion was renamed, and the question can be recognised without that.
     if is_question and keeps_own_title and _is_known_without_criterion(key, before):
         return True
+    # Otherwise each title must be nearly what it was.
     return len(before) == len(after) and all(map(_resembles, before, after))
 
 
 def _is_known_without_criterion(key: str, titles: Sequence[str]) -> bool:
-    """Say whether a question repeats its criterion's title, or has an id that an author chose.
+    """Say whether a question can still be recognised after its criterion has got another title.
 
-    *titles* are the criterion's and its own. An id with a digit may be a mere row number, but `late` is not.
+    It can if its own title repeats the criterion's old one, or if an author chose its id, such as `late`. An id with a
+    digit may be a mere row number, and proves nothing. *titles* are the criterion's and the question's.
     """
     measure = key.partition("@")[0]
     return _resembles(titles[0], titles[-1]) or not _NUMBER.search(measure)
@@ -327,9 +348,11 @@ def _with_special_rows(pairs: Mapping[str, str], old: Outline) -> dict[str, str]
     special = {}
     for key in old.texts:
         subject = old.subject(key)
+        # An ordinary row needs nothing more, and a special row is lost with the row that it is about.
         if subject == key or subject not in pairs:
             continue
         mark = key.partition(":")[0]
+        # The bare id of today's subject: `1.2` for `#1.2`, and `1.2/1` for `waiver:1.2/1`.
         new_id = pairs[subject].removeprefix(SAYS).removeprefix(f"{mark}:")
         # The subject of a rejection is a figure, whose key already has the period.
         period = None if mark == Kind.INVALID else key.partition("@")[2]

@@ -67,11 +67,15 @@ class Scorer:
 
 
 def score_columns(table: ScoringTable, vocabulary: Vocabulary) -> dict[int, Scorer]:
-    """Return the scorer of each column that is meant for scores, filled or not."""
+    """Return whose scores each column holds: of which unit, stage and period. Other columns are left out.
+
+    Only the headers decide, so a column that nobody has filled in is included too.
+    """
     headers = _candidate_headers(table)
     filled = {column for cells in table.body.values() for column in cells}
     units = _units_of_columns(headers, filled, table, vocabulary)
     scorers = {}
+    # By column, a stage that is named after its header, in case two columns turn out to have the same scorer.
     own_stages = {}
     for column, texts in headers.items():
         if column not in filled and texts == table.headers.get(column - 1):
@@ -111,11 +115,8 @@ def _candidate_headers(table: ScoringTable) -> Headers:
 def _units_of_columns(
     headers: Headers, filled: Container[int], table: ScoringTable, vocabulary: Vocabulary
 ) -> dict[int, str]:
-    """Return the name of the unit above each column that has one; nothing if units do not head this table's columns.
-
-    A name counts if some column under it holds points or is empty. The names are units if one of them is registered,
-    or, where nobody is registered, if there are several.
-    """
+    """Return the unit above each column, for a table that sets several units side by side; else an empty dict."""
+    # A text can be a unit's name only above a column that holds points or is still empty.
     numeric = numeric_columns(table)
     names = {column: _unit_name(texts, table, vocabulary) for column, texts in headers.items()}
     units = {
@@ -123,6 +124,7 @@ def _units_of_columns(
         for column, name in names.items()
         if name and (column in numeric or column not in filled)
     }
+    # One registered name shows that units head the columns. Where nobody is registered, it takes several names.
     if any(map(vocabulary.unit, units)) or (len(units) > 1 and not vocabulary.unit_titles):
         return {column: name for column, name in names.items() if name in units}
     return {}
@@ -156,7 +158,10 @@ def numeric_columns(table: ScoringTable) -> set[int]:
 
 
 def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary) -> str:
-    """Return the lowest text of a header that is a known unit, or else could be a unit's name; empty if none is."""
+    """Return the text in a column's header that names a unit, or "" if none does.
+
+    A known unit is sought first, and then anything that could be a name. The lowest text of the header wins.
+    """
     # `table.stages` has the header cells that name a stage, although a unit has that name too.
     texts = [text for depth, text in enumerate(texts) if (depth, text) not in table.stages]
     for text in reversed(texts):
@@ -201,5 +206,6 @@ def _stage(texts: Sequence[str]) -> str:
         if stage:
             return stage
         if hint_of(text) is Hint.SCORE or _SCORER.fullmatch(words):  # somebody else scores
+            # Scores that are not the unit's own, and have no usual name, count as an appraisal.
             return "appraised"
     return DEFAULT_STAGE

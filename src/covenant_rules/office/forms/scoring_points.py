@@ -75,13 +75,15 @@ class ColumnReader:
     points: dict[Node, Fraction] = field(factory=dict)
 
     def read(self) -> list[Cell]:
-        """Return a cell for each criterion that has points, and report all that is wrong."""
+        """Return the report's cells for this column, one for each scored criterion; faults go to `problems`."""
+        # A score on a row that the covenant lacks is an error.
         for row in self.matching.unknown:
             if match_points(self._text(row)) and self._score(row):  # these points would be lost
                 self._report(UNKNOWN_ROW, row, title=row.title[:80])
         nodes = nodes_of(self.covenant)
         cells: list[Cell] = []
         left_empty = []
+        # Some units score a content as a whole and leave its criteria empty. Those criteria are then not read.
         stated_contents = {node for node in nodes if self._is_stated_whole(node)}
         for node in nodes:
             if node in stated_contents:
@@ -94,6 +96,7 @@ class ColumnReader:
                     cells += self._read_criterion(node, node.part)
         if left_empty:
             self._report_missing(left_empty)
+        # The sums in the table give no cells. They are only compared with what the criteria add up to.
         self._add_up([node for node in nodes if node not in stated_contents])
         self._check_totals(nodes)
         return cells
@@ -126,9 +129,11 @@ class ColumnReader:
         value = row.table.grid.value(*self._position(row))
         if isinstance(value, str):  # typed as text, and no number of Excel
             earned, _, out_of = text.partition("/")
-            if row.points and out_of and parse_figure(out_of.strip()) == row.points:  # "8/10"
+            # "8/10" beside a standard of 10 means 8 points, and not four fifths.
+            if row.points and out_of and parse_figure(out_of.strip()) == row.points:
                 text = earned
-            if text == row.points_text and row.points is not None:  # a copy of the standard
+            # The standard was copied as it is printed, so it means the same number.
+            if text == row.points_text and row.points is not None:
                 return row.points
             value = _bare_number(text)
         try:
@@ -191,12 +196,15 @@ class ColumnReader:
         rows = self._rows(node) or [next(iter(self.matching.rows.values()))]
         own_text = self._text(rows[0])
         if fold_for_search(own_text) in _EXEMPT:
+            # The cell says "not applicable" or "exempt", and those words serve as the reason.
             yield self._cell(rows[0], f"{NOT_APPLICABLE}:{criterion.id}", "yes", own_text)
             return
         points = self._criterion_points(node, criterion)
+        # The fault has been reported already.
         if points is None:
             return
         row = next(filter(self._text, rows), rows[0])  # the first that is filled
+        # Where a person grades the criterion, the score is its figure, and must lie within what the line can give.
         line = graded_line(criterion)
         # The figure of a graded penalty is the points that it takes, as a positive number.
         figure = -points if _has_only_penalties(node) else points
@@ -205,7 +213,8 @@ class ColumnReader:
             self._report(OUT_OF_RANGE, row, unit=self.unit_title, node=criterion.id, **values)
             return
         self.points[node] = points
-        # A formula of Excel has more decimals than a person enters: they count as they are.
+        # Without a graded line there is no figure, so the score is stated as points. So is the result of an Excel
+        # formula that has more decimals than even the finest grade allows: it counts as it is.
         if line is None or (line.settings.get("step") == FINEST_STEP and points % FINEST_STEP):
             yield self._cell(row, f"{STATED}:{criterion.id}", points)
         else:
@@ -215,6 +224,8 @@ class ColumnReader:
         """Return the score on a criterion's own row, or else what its details come to; None after an error."""
         rows = self._rows(node)
         filled = [row for row in rows if self._text(row)]
+        # The first row is the criterion's own. Each filled row gives a score: a tick that of its level, else its
+        # number.
         ticked = self._ticked_level(rows[1:])
         written = [row for row in filled if row not in ticked]
         scores = ticked | {row: score for row in written if (score := self._score(row)) is not None}
@@ -223,8 +234,10 @@ class ColumnReader:
         if not scores:  # an empty bonus or penalty is none
             return Fraction()
         if _has_only_penalties(node):
+            # Units write a penalty with or without its minus.
             scores = {row: -abs(score) for row, score in scores.items()}
         own_score = scores.pop(rows[0], None)  # the rest are the details
+        # The details decide if a level is ticked, or if any of them has a score other than 0.
         if ticked or any(scores.values()):
             return self._points_of_details(node, criterion, scores, own_score)
         if own_score is not None:
@@ -242,9 +255,10 @@ class ColumnReader:
         scores: Mapping[PrintedRow, Fraction],
         own_score: Fraction | None,
     ) -> Fraction | None:
-        """Return the sum of the levels, or else the standard, with the bonuses and penalties; None after an error.
+        """Return what a criterion earns by the *scores* on the rows under it; None after reporting an error.
 
-        *scores* are those of the details. The *own_score* on the criterion's row, if any, must agree with them.
+        It starts from the levels that were scored, or from the standard points if none was, and adds the bonuses and
+        penalties. With a standard of 10, a penalty row of 2 gives 8. An *own_score* on the criterion's row must agree.
         """
         signs = {row: self._sign(row, score, criterion) for row, score in scores.items()}
         levels = [score for row, score in scores.items() if signs[row] == _LEVEL]
@@ -254,13 +268,14 @@ class ColumnReader:
         if unclear and any(line.effect is Effect.PENALTY for line in criterion.lines):
             self._report(UNCLEAR_SIGN, unclear[0], node=criterion.id)
             return None
+        # Levels such as "good" and "fair" exclude each other, so they must not be added up.
         if _has_too_many_levels(levels, criterion):
             last_filled = [*filter(self._text, self._rows(node))][-1]
             self._report(SEVERAL_LEVELS, last_filled, node=criterion.id)
             return None
         base = sum(levels, Fraction()) if levels else criterion.points
         points = _capped(base, changes, criterion)
-        # The row of the criterion has its points either before the bonuses and penalties, or after.
+        # People write on the criterion's row its points before the bonuses and penalties, or after them, capped or not.
         if own_score is None or own_score in (base, points, base + sum(changes)):
             return points
         own_row = self.matching.rows[node]
@@ -286,7 +301,11 @@ class ColumnReader:
         return self._sign_of_line(detail, criterion) if sign == _LEVEL else sign
 
     def _sign_of_line(self, row: PrintedRow, criterion: Criterion) -> int:
-        """Return the sign of the criterion's line whose measure's title ends with that of *row*; else `_LEVEL`."""
+        """Tell from the covenant whether a row under a criterion is a penalty, a bonus or a level.
+
+        This is for a row that prints no sign itself. It takes the kind of the line that has a measure with the row's
+        title at the end of its own. Without such a line, it is a level.
+        """
         signs = {Effect.PENALTY: _PENALTY, Effect.BONUS: _BONUS}
         # A row that prints the full standard is the best level, even if it names what is taken from it.
         if row.points == criterion.points:
@@ -307,6 +326,7 @@ class ColumnReader:
         names = [node.part.id for node in nodes]
         if len(names) > MAX_NAMED:
             names[MAX_NAMED:] = ["…"]
+        # The message names the column by its header in the first table.
         table, column = next(iter(self.columns.items()))
         header = " ".join(table.headers[column])
         self._report(
@@ -326,6 +346,7 @@ class ColumnReader:
             content = parent.part if isinstance(parent.part, Content) else None
             if not all(node in self.points for node in criteria):
                 continue  # one is empty, exempt or wrong
+            # A mean or a best-of is no sum, so there is nothing to add up.
             if content is not None and content.combine is not Combine.SUM:
                 continue
             # A criterion without standard points is a bonus or a penalty, which a content may limit.
@@ -333,11 +354,13 @@ class ColumnReader:
             changes = [self.points[node] for node in criteria if not node.part.points]
             uncapped = base + sum(changes)
             self.points[parent] = uncapped if content is None else _capped(base, changes, content)
+            # The table may print the sum before or after the content's caps.
             if parent in self.matching.rows:
                 self._compare(self.matching.rows[parent], [self.points[parent], uncapped])
 
     def _check_totals(self, nodes: Sequence[Node]) -> None:
         """Compare each row such as "Tổng cộng" (total) with each sum that it could mean, if all of them are known."""
+        # A total that is a mean or a best-of cannot be checked by adding.
         if self.covenant.combine is not Combine.SUM:
             return
         contents = [node for node in nodes if not node.parents]
@@ -354,6 +377,7 @@ class ColumnReader:
         printed = self._score(row) if starts_with_digit else None
         if printed is None:
             return
+        # Penalties are summed with or without a minus, and a printed sum may be rounded to two decimals.
         if all(abs(abs(printed) - abs(total)) > HALF_A_HUNDREDTH for total in sums):
             title = f"{row.label.number} {row.title[:80]}".strip()
             self._report(
@@ -369,6 +393,7 @@ def _groups_for_total(
     It may be of the contents so far, of all contents, or of a content or heading that it closes.
     If the standard points of some groups are those that the row prints, only they are returned.
     """
+    # The row just above the total, then its headings, and last its content.
     enclosing = (node_above, *node_above.parents) if node_above else ()
     contents_so_far = contents[: contents.index(enclosing[-1]) + 1] if enclosing else contents
     groups = [contents_so_far, contents]
@@ -391,7 +416,11 @@ def _bare_number(text: str) -> str:
 
 
 def _has_too_many_levels(level_scores: Sequence[Fraction], criterion: Criterion) -> bool:
-    """Say whether more levels have points than can apply, where each scoring line gives just one level or band."""
+    """Say whether a unit scored more levels than can apply at once, such as both "good" and "fair".
+
+    A scoring line with levels or bands gives exactly one of them. For other rules nothing is known, so the answer is
+    no.
+    """
     awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
     is_choice = bool(awards) and all(
         line.rule.id in ("core.levels", "core.banded") for line in awards
@@ -411,6 +440,7 @@ def _printed_sign(row: PrintedRow) -> int:
     """Return whether the table prints a detail as a penalty, a bonus, or a level or part of its criterion."""
     if row.points is not None:  # "-2" or "5" in the column of standard points
         return _PENALTY if row.points < 0 else _LEVEL
+    # Without standard points, its words tell, or an entry in the table's own columns for bonuses and penalties.
     columns = row.table.columns
     bonus = row.cell(columns.bonus)
     says_subtract = re.search(r"\btrừ:? \(?\d", row.text, re.IGNORECASE)  # "Nộp chậm trừ 2 điểm"

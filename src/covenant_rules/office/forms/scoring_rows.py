@@ -132,10 +132,12 @@ def _pair_rows_with_nodes(
     row_counts = Counter(keys.values())
     nodes = _without_unprinted_parents(nodes, row_counts)
     node_counts = Counter(node.key for node in nodes)
+    # First the titles that stand once in the table and once in the covenant.
     unique = {
         node.key: node for node in nodes if node_counts[node.key] == row_counts[node.key] == 1
     }
     pairs = {row: unique[keys[row]] for row in rows if keys[row] in unique}
+    # Then the rest, by aligning both lists of titles. Each opcode is a stretch in which they are equal, or differ.
     matcher = SequenceMatcher(None, [*keys.values()], [node.key for node in nodes])
     for change, row_start, row_end, node_start, node_end in matcher.get_opcodes():
         free_rows = [row for row in rows[row_start:row_end] if keys[row] not in unique]
@@ -148,9 +150,10 @@ def _pair_rows_with_nodes(
 
 
 def _without_unprinted_parents(nodes: Sequence[Node], row_counts: Counter[str]) -> list[Node]:
-    """Return *nodes* without each parent that has its child's title, if the table lacks a row for both.
+    """Return *nodes* without the contents and headings for which the table prints no row of their own.
 
-    A content that was made around a single row has the title of that row, and no row of its own.
+    A content that was made around a single row has that row's title. If the table has the title less often than the
+    covenant, the row must go to the criterion, so its parent is left out. *row_counts* counts the table's titles.
     """
     node_counts = Counter(node.key for node in nodes)
     unprinted = {
@@ -185,6 +188,7 @@ def _pair_changed_rows(
 
 def _is_detail(row: PrintedRow, node: Node, matching: Matching) -> bool:
     """Say whether *row* is a detail of the *node* above it, and no criterion or heading that the covenant lacks."""
+    # Only a criterion has levels, bonuses and penalties under it.
     if not node.is_criterion:
         return False
     if matching.totals:

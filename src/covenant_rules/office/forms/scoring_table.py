@@ -54,6 +54,7 @@ def read_scoring_tables(
     """Return the scores in the filled scoring tables of one file; None where it has no such table."""
     visible = [grid for grid in grids if not grid.hidden and len(grid.values) <= MAX_ROWS]
     vocabulary = Vocabulary.of(bloc)
+    # A file may print the covenant once for each unit. Keep each such copy that is meant for scores.
     copies = []
     for copy in _copies(visible, vocabulary):
         matching = match_rows([row for rows in copy.values() for row in rows], bloc.covenant)
@@ -64,6 +65,7 @@ def read_scoring_tables(
     cells: list[Cell] = []
     for copy, matching in copies:
         first = _first_table(copy)
+        # The text above the table may say whose scores these are, and of which period.
         grid = _with_letterhead(first.grid, first.preamble, grids)
         if len(copies) == 1 and not vocabulary.unit_titles:
             # With nobody registered, the worksheet's name is no unit's: every unit's file has the same.
@@ -95,7 +97,10 @@ def _has_figures(grid: Grid) -> bool:
 
 
 def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
-    """Group the tables that name criteria into copies. A table that mostly repeats criteria begins the next copy."""
+    """Group the tables of a file so that each group prints the covenant once, as it does for one unit.
+
+    A covenant may be spread over several tables. A table whose criteria were mostly seen already begins the next group.
+    """
 
     def own_unit(grid: Grid, preamble: Sequence[str]) -> str:
         return read_caption(_with_letterhead(grid, preamble, grids), (), vocabulary).unit
@@ -106,11 +111,14 @@ def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
     unseen_titles = all_titles
     for table in find_scoring_tables(grids, vocabulary=vocabulary, own_unit=own_unit):
         rows = [*printed_rows(table)]
+        # The covenant's criteria that this table names; `&` keeps the smaller of two counts.
         titles = Counter(row_key(row, all_titles) for row in rows) & all_titles
         continues_copy = bool(copy) and table.is_continuation  # as after a page break
+        # Any other table, such as a letterhead or the signatures, is passed over.
         if not (titles or continues_copy):
             continue
         unseen_count = (titles & unseen_titles).total()
+        # Less than half of its criteria are new, so the covenant starts again.
         if 2 * unseen_count < titles.total():
             yield copy
             copy = {}
@@ -122,24 +130,32 @@ def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
 
 
 def _is_table_of_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabulary) -> bool:
-    """Say whether a table is meant for points, and not for figures whose measures have the titles of their criteria."""
+    """Say whether a table holds points, and not figures.
+
+    A table of figures can look much the same, since measures often have the titles of their criteria. Reading its
+    figures as points would give wrong results, so the table must show some sign of being about points.
+    """
     layout = table.columns
     criteria = [node.part for node in matching.rows if isinstance(node.part, Criterion)]
     unknown_rows = [row for row in matching.unknown if row.points]
     if len(criteria) <= len(unknown_rows):  # it is mostly about something else
         return False
+    # The table's column of points must be headed as standard points or as scores, unless there is none.
     hint = table.hint(layout.points)
     has_standard = hint in (Hint.STANDARD, Hint.POINTS, Hint.WEIGHT) or not layout.points
     if not (has_standard or hint is Hint.SCORE):  # its numbers are headed "Kết quả" (result), say
         return False
+    # A scoring table has no column of units; a long table of figures has.
     if _names_units_in_rows(table):
         return False
+    # `scored` are the columns that are headed as scores and also hold numbers.
     numeric = numeric_columns(table) - {layout.points}
     scored = score_columns(table, vocabulary).keys() & {*numeric, layout.points}
     if not scored:
         # It is a scoring table that nobody filled in, if all its numbers are the covenant's own.
         covenant_columns = {*layout.numbers, layout.detail, layout.bonus, layout.penalty}
         return has_standard and numeric <= covenant_columns
+    # Filled columns need one more sign that they hold points.
     return (
         all(map(graded_line, criteria))  # their figures are points anyway
         or _has_sums(matching, scored)
@@ -182,6 +198,7 @@ def _with_letterhead(table: Grid, preamble: Sequence[str], grids: Sequence[Grid]
     lines = [line.replace(":\t", ": ").replace("\t", "\n") for line in preamble]
     earlier_grids = grids[: grids.index(table)]
     for grid in reversed(earlier_grids):
+        # A long table, or one with figures, is no letterhead, and what stands before it belongs to something else.
         if len(grid.values) > MAX_LETTERHEAD_ROWS or _has_figures(grid):
             break
         cells = (
@@ -195,7 +212,11 @@ def _with_letterhead(table: Grid, preamble: Sequence[str], grids: Sequence[Grid]
 def _read_copy(
     copy: Copy, matching: Matching, grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
-    """Yield the cells of each filled column. The caption of *grid* gives the unit and period that a header lacks."""
+    """Yield the report's cells for each filled column of scores in one printed copy of the covenant.
+
+    Each column needs a unit, and a period if the covenant has periods. They come from its header, or else from the text
+    above the table, the caption of *grid*. If one stays unknown, that is reported and the reading stops.
+    """
     covenant = vocabulary.covenant
     registered = vocabulary.unit_titles
     location = _first_table(copy).grid.span(1, 1)
@@ -209,6 +230,7 @@ def _read_copy(
         name = scorer.unit or caption.unit
         unit = vocabulary.unit(name) or name
         period = scorer.period or caption.period
+        # A caption may be any text, so where units are registered it counts only if it names one of them.
         caption_names_no_unit = bool(registered) and not scorer.unit and unit not in registered
         if not unit or caption_names_no_unit:
             examples = Text.joined(", ", islice(registered.values(), 10))
@@ -226,10 +248,12 @@ def _read_copy(
 def _filled_columns(
     copy: Copy, matching: Matching, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> dict[tuple[Scorer, int], dict[ScoringTable, int]]:
-    """Return, for each scorer who has written a score, the column in each table; warn of numbers in other columns.
+    """Find the columns in which somebody has written scores, and warn of numbers in columns that are not read.
 
-    A scorer comes with its occurrence, from 1: two columns with one header stay two, and are refused later.
+    The covenant may be spread over several tables, so the result has the column in each of them. Its key is whose
+    scores they are, with a count from 1: two columns with the same header so stay two, and are refused later.
     """
+    # Scores stand on the rows of criteria and their details. The rows of contents and headings mostly hold sums.
     criterion_rows = {row for node, row in matching.rows.items() if node.is_criterion}
     criterion_rows.update(*matching.details.values())
     section_rows = {*matching.rows.values()} - criterion_rows
@@ -265,10 +289,11 @@ def _unread_numbers(table: ScoringTable, scorers: Mapping[int, Scorer]) -> list[
 
 
 def _changed_row_warnings(matching: Matching) -> Iterator[Diagnostic]:
-    """Yield a warning for each row whose title or standard points are not the covenant's."""
+    """Yield a warning for each row whose title or standard points are not the covenant's, as in an outdated table."""
     for node, row in matching.rows.items():
         part = node.part
         columns = row.table.columns
+        # Points are compared only if the column holds standards and not scores, and the covenant gives this row some.
         has_standard = row.table.hint(columns.points) is not Hint.SCORE and bool(part.points)
         # Above details without a text, a row prints only its first level. Nor is "5/lần" (5 each time) a maximum.
         is_first_level = any(not detail.text for detail in matching.details.get(node, ()))

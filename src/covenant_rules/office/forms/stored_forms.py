@@ -38,6 +38,7 @@ def stored_form(path: Path) -> StoredForm:
     """
     if not path.is_file() or not path.stat().st_size:
         return StoredForm(None, has_entries=False)
+    # A file that cannot be read, or is no form, may hold anybody's work. So it counts as filled in, and is kept.
     try:
         grids = read_grids(read_data(path, path.name), path.name)
     except CovenantError:
@@ -56,6 +57,7 @@ def _has_entries(sheet: Grid, language: Language) -> bool:
     if sheet.warnings:  # what is struck through was also typed by somebody
         return True
     header = named_columns(sheet)
+    # Only the sheet of tasks has no hidden row that names its columns.
     if header is None:
         return _lists_tasks(sheet, language)
     header_row, columns = header
@@ -70,7 +72,10 @@ def _has_entries(sheet: Grid, language: Language) -> bool:
 
 
 def _lists_tasks(sheet: Grid, language: Language) -> bool:
-    """Say whether the sheet of tasks holds more than the unit, list and period that its rows come with."""
+    """Say whether anybody has typed into the sheet of tasks.
+
+    A blank one already has the unit, the list and the period in its rows, so only cells in other columns count.
+    """
     preprinted_heads = {say(f"files.task_head_{role}", language) for role in (UNIT, LIST, PERIOD)}
     return any(
         sheet.text(TASK_HEADER_ROW, column) not in preprinted_heads

@@ -88,6 +88,7 @@ def bloc_workbook(
     Raises:
         ReportError: a text is longer than a cell can hold.
     """
+    # Each step below removes from this copy what it writes, so their order matters. General gets what is left.
     files = deepcopy({name: dict(values) for name, values in parts.items()})
     body = files["covenant.yaml"]
     registrations = files.get("registrations.yaml", {})
@@ -98,6 +99,7 @@ def bloc_workbook(
     review_rows = [] if covenant is None else take_review_rows(body, covenant, language)
     descriptions = {} if covenant is None else _target_descriptions(covenant)
 
+    # Take out the criteria and the measures. Each target that units register gets a column on the worksheet of units.
     contents = body.pop("contents")
     measures = _take_measures(body, registrations)
     targets = {
@@ -111,9 +113,11 @@ def bloc_workbook(
     has_periods = bool(body.get("periods"))
     title = say("worksheets.criteria", language)
     book = CovenantBook(title, registry, language, has_periods=has_periods)
+    # Write the worksheets, in the order of their tabs.
     _write_criteria(book, contents, measures)
     unit_rows = [_unit_row(unit) for unit in units]
-    # Taken now, since writing a row empties it.
+    # The worksheet of awards must know which titles units and measures have. They are noted now, since writing a row
+    # empties it.
     other_titles = [_title(row["title"], "vi") for row in unit_rows]
     other_titles += [_title(measure["title"], "vi") for _, measure in measures]
     for row in unit_rows:
@@ -171,7 +175,11 @@ def _compile(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
 
 
 def _without_notes(value: Any, key: str = "") -> Any:
-    """Return the *value* under *key* without the `note` that `import` puts into contents, criteria and lines."""
+    """Return a copy of part of a covenant without the key `note` in its contents, criteria and lines.
+
+    `import` adds those notes for the workbook, but they are no part of a covenant. *key* is the key under which *value*
+    stands.
+    """
     if isinstance(value, list):
         if key in ("contents", "criteria", "lines"):
             value = [{name: row[name] for name in row if name != "note"} for row in value]
@@ -196,6 +204,7 @@ def _write_criteria(book: CovenantBook, contents: Sequence[Values], measures: Me
         names = re.findall(r"[\w.-]+", sources)
         remark = "; ".join(dict.fromkeys(titles[name] for name in names if name in titles))
         rows.append((depth, {KIND: kind.in_(language), REMARK: remark} | values))
+    # The two columns for people stand right after the measures that they explain.
     after_from = layout.CRITERIA.index("from") + 1
     columns = (*layout.CRITERIA[:after_from], REMARK, NOTE, *layout.CRITERIA[after_from:])
     book.write_table("criteria", columns, rows)
@@ -254,6 +263,8 @@ def _target_descriptions(covenant: Covenant) -> dict[tuple[str, str], Text]:
                 if target.setting not in line.settings:  # the covenant leaves it open
                     description = describe_target(target, covenant).text
                     descriptions[line.id, target.setting] = description
+                    # A target may be named by its criterion alone, which then stands for its first line with that
+                    # setting.
                     descriptions.setdefault((criterion.id, target.setting), description)
     return descriptions
 
@@ -262,6 +273,7 @@ def _target_head(
     column: TargetColumn, descriptions: Mapping[tuple[str, str], Text], language: Language
 ) -> str:
     """Return the head of a column of targets: the words by which it is read, then what the target is about."""
+    # A draft with errors has no descriptions, so the criterion's title stands in.
     description = descriptions.get((column.lines[0], column.setting))
     if description is None:
         title = shorten(_title(column.title, language), MAX_HEADER_TITLE, placeholder="…")
@@ -300,9 +312,10 @@ def _write_awards(book: CovenantBook, policy: Values, other_titles: Sequence[str
 
 
 def _take_policy_rules(policy: Values) -> Iterator[tuple[str, Values]]:
-    """Take the rules out of *policy*, each after its section, such as `awards` or `ballots`.
+    """Remove the classes, awards, ballots and the like from *policy*, and yield each as a row, after its section.
 
-    Some sections have a kind of fact that stands in their rows, such as the votes of a ballot. It is taken out too.
+    Some have a result that is shown in the same row, such as the votes of a ballot. It is removed from the policy's
+    facts, so that the worksheet General does not show it again.
     """
     for section, fact_kind in RESULTS.items():
         facts_by_rule = (policy.get("facts") or {}).get(fact_kind) or {}
@@ -330,10 +343,10 @@ def _take_quota(rule: Values, section: str) -> Values:
 
 
 def _use_titles_in_conditions(rules: Sequence[Values], other_titles: Sequence[str]) -> None:
-    """Let the conditions of *rules* name each other by title instead of id, where the title reads back as that id.
+    """Replace ids by titles in the conditions of *rules*, in place, since people read titles more easily.
 
-    That needs a title from which the id was made, which nothing else has, and which is no word of the workbook.
-    *other_titles* are those of units and measures.
+    Reading the workbook must give the same id back. So a title is used only if the id was made from it, nothing else
+    has it, and it is none of the workbook's own keywords. *other_titles* are those of units and measures.
     """
     titles = [_title(rule["title"], "vi") for rule in rules]
     counts = Counter([*titles, *other_titles])
@@ -352,11 +365,13 @@ def _use_titles_in_conditions(rules: Sequence[Values], other_titles: Sequence[st
 def _write_general(book: CovenantBook, body: Values, policy: Values) -> None:
     """Write the worksheet General: a row for each setting that the other worksheets left in *body* and *policy*."""
     expand_title(body)
+    # The usual settings get a row even where they are empty, so that people can fill them in.
     settings = dict.fromkeys(SETTINGS) | dict(_with_dotted_keys(body))
     facts = policy.pop("facts", None) or {}
     settings |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
     settings |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, fact) for key, fact in facts.items()}
     settings[EARLIER] = earlier_in_lines(facts.get("earlier"))
+    # Without this row, the workbook would be read as an older one, whose amounts had only two decimals.
     settings[AMOUNT_DECIMALS] = str(FINE_DECIMALS)
     rows = (
         {"meaning": book.meaning(key), VALUE: value, KEY: key} for key, value in settings.items()

@@ -117,6 +117,7 @@ class CovenantBook(Book):
         self.has_periods = has_periods
         self.registry = registry
         self.language = language
+        # The drop-down lists keep this order, so that outdated criteria come last.
         current_first = sorted(
             registry.ready_criteria, key=lambda ready: is_expiring_or_superseded(ready, registry)
         )
@@ -161,6 +162,7 @@ class CovenantBook(Book):
             target_heads.get(key) or layout.column_heading(name, key).in_(self.language)
             for key in keys
         ]
+        # Each column has a hidden key, by which it is read back, a head for people, and perhaps a list to choose from.
         for column, (key, head, width) in enumerate(zip(keys, heads, widths, strict=True)):
             sheet.set_column(column, column, width, self.style("plain", _number_format(key)))
             # Remarks and notes are not read back, and a column of targets is known by its head.
@@ -192,6 +194,8 @@ class CovenantBook(Book):
         expand_title(values)
         setting = str(values.get(KEY, ""))  # only on General, such as `awards.compare`
         is_about_awards = is_award or setting.partition(".")[0] == AWARDS
+        # Each column takes its value out of *values*. What is left goes into the column `MORE`, so that nothing is
+        # lost.
         by_column = {key: _pop_value(values, key) for key in keys if key != MORE}
         if MORE in keys:
             by_column[MORE] = flatten_award_parts(values) or None
@@ -201,6 +205,7 @@ class CovenantBook(Book):
             text = self._cell_text(value_key, by_column[key], awards=is_about_awards)
             self._write_cell(sheet, row, column, value_key, text, depth)
             texts.append(text)
+        # On General the choices differ from row to row, so the list belongs to the cell and not to the column.
         if setting and (drop_down := self._drop_down(setting)):
             sheet.data_validation(row, _SETTING_VALUE_COLUMN, row, _SETTING_VALUE_COLUMN, drop_down)
         return texts
@@ -221,6 +226,7 @@ class CovenantBook(Book):
             # As a number, a count of `1.225` would become a decimal.
             sheet.write_string(row, column, text, self.style(text_style))
         elif _NUMBER.fullmatch(text) and len(text) < DIGITS and key not in _ALWAYS_TEXT:
+            # It reads back unchanged: Excel holds all its digits, and it is no id such as "1.1".
             sheet.write_number(row, column, float(text), self.style(number_style))
         else:
             sheet.write_string(row, column, text, self.style(text_style, _number_format(key)))
@@ -233,11 +239,14 @@ class CovenantBook(Book):
         """
         if value is None:
             return ""
+        # An empty list needs a word of its own, since an empty cell means that nothing was said.
         if value == []:
             return say("worksheets.nothing", self.language)
         key = key.removeprefix(f"{AWARDS}.")
+        # Which stage corrects which is said in words, where there are words for it.
         if key == CORRECTS and (correction := correction_in_words(value)):
             return correction.in_(self.language)
+        # Ids become what people choose from the lists: the titles of indicators and rules, and the words for choices.
         if key == slots.INDICATOR:
             worded = self._indicator_label(value)
         elif key == "rule":
@@ -285,7 +294,11 @@ class CovenantBook(Book):
         return {"validate": "list", "source": source, "show_error": False} if source else None
 
     def _choices(self, key: str) -> list[str] | str:
-        """Return the words to choose from for *key*, or where the worksheet of rules lists them."""
+        """Return what the drop-down list of the column or setting *key* offers; an empty list if it has none.
+
+        A short list is given as its words. The long ones stand in columns of the worksheet of rules, and are given as a
+        reference to those cells.
+        """
         if key == "rule":
             return self._listed_in("A", len(self.registry.rules) + len(self.ready))
         if key == KIND:
@@ -351,7 +364,11 @@ class CovenantBook(Book):
         return choices or parameter.quantity.name.in_(self.language)
 
     def _write_lists(self, sheet: Worksheet) -> None:
-        """Write the kinds of rows, the ready indicators, and the conditions of awards with their meanings."""
+        """Write three lists beside the rules: the kinds of rows, the ready indicators, and the conditions of awards.
+
+        The first two feed drop-down lists on other worksheets. The conditions are there to be looked up, with their
+        meanings.
+        """
         style = self.style("text")
         for row, (depth, kind) in enumerate(layout.KINDS, 1):
             label = layout.kind_text(depth, kind)

@@ -33,6 +33,7 @@ def folders_workbook(folders: Iterable[ScoredFolder], language: Language) -> byt
     Raises:
         ReportError: as soon as there are more rows than Excel holds.
     """
+    # The folders are scored as they are taken, so counting here stops the work as soon as the table is too long.
     scored_folders = []
     row_count = 0
     for scored in folders:

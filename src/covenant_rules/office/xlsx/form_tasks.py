@@ -28,9 +28,11 @@ def write_task_sheet(book: Book, bloc: Bloc, units: Sequence[str], language: Lan
         sheet.set_column(column, column, _WIDTHS[name])
         head = say(f"files.task_head_{name}", language)
         sheet.write_string(HEADER_ROW, column, head, book.style("head"))
+    # One unit's form has room for several tasks. A form for all units gives each one row, and more can be added.
     repeats = ROWS_FOR_ONE_UNIT if len(units) == 1 else 1
     rows = (labels for labels in product(*labels_by_column.values()) for _ in range(repeats))
     for row, labels in enumerate(rows, HEADER_ROW + 1):
+        # The unit, list and period are printed; the task and its numbers are left to fill in.
         for column, label in enumerate(labels):
             sheet.write_string(row, column, clean_text(label), book.style("text"))
         for column in range(len(labels), len(columns)):

@@ -59,8 +59,10 @@ class Validations:
             return self._drop_down([self._say("yes"), self._say("no")], self._say("filling_choose"))
         if quantity.unit is Unit.LEVEL:
             return self._drop_down(self._register_list(quantity.names), self._say("filling_choose"))
+        # Stated or agreed points may also be withdrawn, by typing a no.
         if row.kind is Kind.POINTS:
             return self._points_or_no(quantity, cell)
+        # Any other value is a date or a number, and its limits are shown beside the cell.
         title = without_hints(row.title, self.language)
         messages = self._messages(_limits_in_words(quantity, self.language, title))
         if quantity.unit is Unit.DATE:
@@ -151,6 +153,7 @@ def _limits_in_words(quantity: Quantity, language: Language, title: str = "") ->
     low, high = printed_ends(quantity.range, UNBOUNDED_FIGURE)
     if quantity.unit is Unit.POINTS and high == NO_MAXIMUM:
         high = None
+    # The range: "from 0 to 100", "at least 0", "at most 100", or any value.
     ends = [quantity.format(end, language) for end in (low, high) if end is not None]
     if low is not None and high is not None:
         range_key = "between"
@@ -169,6 +172,7 @@ def _limits_in_words(quantity: Quantity, language: Language, title: str = "") ->
         words = f"{words} {unit}".strip()
     elif ends and quantity.unit not in (Unit.COUNT, Unit.NUMBER):  # the question names those
         words = f"{words} {quantity.name.in_(language)}"
+    # The precision is mentioned only where it restricts what may be typed.
     parts = [words]
     if quantity.decimals is not None and quantity.decimals < MAX_DECIMALS:
         key = key_for_count("decimals", quantity.decimals) if quantity.decimals else "whole"

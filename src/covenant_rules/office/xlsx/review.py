@@ -97,11 +97,13 @@ def _rows(
     measures: Mapping[str, Any],
     language: Language,
 ) -> Iterator[ShownRow]:
-    """Yield the row of each criterion with its hidden key, then the rows of the shared rules.
+    """Yield a row of the worksheet for each criterion, and then one for each rule that several criteria share.
 
-    Those stand last, so that they move no other cell as they come and go.
+    The shared rules stand last, so that they move no other cell as they come and go. *criteria* are the dicts of the
+    YAML file, in the order of `covenant.criteria`.
     """
-    # By position: the reading of each criterion's target, applied or proposed; None where it has no target.
+    # Find the criteria that score a target in the same way. `targets` has each one's rule in words, applied or only
+    # proposed, and None for a criterion without a target.
     targets = [target_reading(values, measures, _proposal(values)) for values in criteria]
     above = [_titles_above(criterion, covenant) for criterion in covenant.criteria]
     rules = find_shared_rules(criteria, targets, [tuple(titles) for titles in above], language)
@@ -110,12 +112,14 @@ def _rows(
         _criterion_row(criterion, values, covenant, measures, language)
         for criterion, values in zip(covenant.criteria, criteria, strict=True)
     ]
+    # Complete each row. Its hidden key records what it shows, so that the reader can tell what was edited.
     shared_rows: dict[str, ShownRow] = {}
     for position, target in enumerate(targets):
         row = rows[position]
         key_entries = dict(_RELEASE_FLAGS)
         if target is not None:
-            # Its list also offers the direction, and its key names the shared row that it follows, if any.
+            # With a target, the drop-down also offers whether more or less is better, and the hidden key names the
+            # shared rule that the row follows: "" if none.
             row = evolve(row, choices=[*_direction_choices(target, language), *row.choices])
             key_entries[shared_rules.FOLLOWS] = ""
             if rule := rule_at.get(position):
@@ -149,13 +153,19 @@ def _direction_choices(target: TargetReading, language: Language) -> list[str]:
 def _shared_row(
     name: str, rule: SharedRule, rows: Sequence[ShownRow], language: Language
 ) -> ShownRow:
-    """Return the row of a shared *rule*, whose members are among the *rows* of all criteria."""
+    """Return the row that states a shared *rule* once for all the criteria that follow it.
+
+    *rows* are those of all criteria, among which `rule.members` has the positions. *name* is the new row's id.
+    """
     members = [rows[position].cells for position in rule.members]
     numbers = "; ".join(cells[layout.NUMBER] or cells[layout.TITLE] for cells in members)
     has_proposals = any(cells[layout.CORRECTION] for cells in members)
-    if has_proposals:  # some member still waits for the rule, which may not even have words yet
+    # A filled correction cell is a proposal of `import` that nobody has accepted yet. The rule is then only proposed
+    # too, or has not even got words.
+    if has_proposals:
         state = "proposed" if rule.text else "unstated"
     else:
+        # The rule is in force; an exception is one that departs from another shared rule.
         state = "exception" if rule.is_exception else "applied"
     cells = {
         layout.TITLE: say("rule_review.shared_title", language, numbers),
@@ -173,16 +183,21 @@ def _shared_row(
 def _as_member(
     row: ShownRow, target: TargetReading, rule: SharedRule, language: Language
 ) -> ShownRow:
-    """Return *row* with a reference, "theo quy tắc chung" (by the shared rule), in place of what that *rule* says."""
+    """Return the *row* of a criterion that follows a shared *rule*, so that the rule can be edited in one place.
+
+    Its correction cell refers to the rule by "theo quy tắc chung" (by the shared rule), and does not repeat it.
+    """
     cells = dict(row.cells)
     if cells[layout.CORRECTION]:  # a proposal keeps its own question and direction
         proposal = evolve(target, rule=say("reading.target_shared", target.language))
         cells[layout.CORRECTION] = clean_text(proposal.text)
     elif rule.is_exception:
-        # It departs from another shared rule, and shows its own. Typing the reference is then an edit, which ends that.
+        # This rule departs from the usual shared one, so the row spells it out. Whoever types the reference over it
+        # then makes a visible edit, which ends the exception.
         cells[layout.CORRECTION] = f"{upper_first(rule.text)}."
     else:
         cells[layout.CORRECTION] = upper_first(say("reading.target_shared", language))
+    # The office's wording is not repeated either, if the shared row shows the same paragraph.
     if rule.paragraph and cells[layout.WORDING] == clean_text(rule.paragraph):
         cells[layout.WORDING] = say("rule_review.shared_words", language)
     return evolve(row, cells=cells)
@@ -200,10 +215,12 @@ def _criterion_row(
     language: Language,
 ) -> ShownRow:
     """Return the row of a criterion, still without its key and any reference to a shared rule."""
+    # Whether the criterion is open or confirmed, and whether its wording and its rule agree.
     verdict = verdict_on(criterion, values, covenant)
-    # There is none, and so no examples, where the points depend on other units or on a registration.
+    # This computes the examples. It is None where the points depend on other units or on a registration.
     scorer = scorer_of(criterion, covenant)
     proposal = _proposal(values)
+    # `import` may have proposed a rule. It can be chosen as it is only if it has no blanks to fill.
     can_apply_proposal = bool(proposal) and not has_blanks(proposal)
     state_lines = [say(f"rule_review.state_{verdict.state}", language)]
     if verdict.difference is not None:  # the wording says something else than the rule
@@ -212,6 +229,7 @@ def _criterion_row(
         state_lines.append(verdict.doubt.in_(language))
     if can_apply_proposal:
         state_lines.append(say("rule_review.proposal", language))
+    # The rule in sentences that can be typed back. A rule without such sentences is shown as the forms word it.
     reading = reading_of(values, measures, language)
     cells = {
         layout.NUMBER: printed_number(criterion.id),
@@ -241,7 +259,11 @@ def _titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:
 def _rule_as_on_forms(
     criterion: Criterion, covenant: Covenant, language: Language
 ) -> Iterator[str]:
-    """Yield the lines for a rule that has no reading: the words of the units' forms, which cannot be typed back."""
+    """Yield the lines that describe a rule which the editable sentences cannot express.
+
+    They begin with a notice that it cannot be typed back. Then come the words of the units' forms, and the figures
+    asked for.
+    """
     slot_rule = slot_rule_texts(criterion, language)
     yield say("rule_review.slot_not_typed" if slot_rule else "rule_review.not_typed", language)
     if criterion.slot is not None:  # each unit registers what is measured
@@ -273,6 +295,7 @@ def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> No
     worksheet.set_row(0, None, None, {"hidden": True})
     book.write_merged(worksheet, 1, list(widths.values()), _hint(rows, language), "hint")
     worksheet.set_row(_HEAD_ROW, 2 * _line_height(usual_size) + _ROW_PADDING)
+    # Each row gets a font in which it fits, and a list of states. The list refuses nothing that is typed instead.
     state_column = layout.REVIEW_COLUMNS.index(layout.STATE)
     for number, row in enumerate(rows, _HEAD_ROW + 1):
         size, height = _size_and_height(row, widths)
@@ -307,6 +330,7 @@ def _widths(rows: Sequence[ShownRow]) -> dict[str, int]:
     """
     title_length = sum(len(row.cells[layout.TITLE]) for row in rows)
     wording_length = sum(len(row.cells[layout.WORDING]) for row in rows)
+    # The 1 avoids a division by zero. Neither column may then become too narrow to read.
     title_width = _WORDS_WIDTH * title_length // (title_length + wording_length + 1)
     title_width = min(max(title_width, _MIN_WORDS_WIDTH), _WORDS_WIDTH - _MIN_WORDS_WIDTH)
     return {**_WIDTHS, layout.TITLE: title_width, layout.WORDING: _WORDS_WIDTH - title_width}

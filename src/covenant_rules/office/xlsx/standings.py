@@ -80,6 +80,7 @@ def standings_workbook(
         writer.write_stages()
     if standings.bloc.awards is not None:
         writer.write_awards(conclude(standings))
+    # A worksheet for each unit would be too many in a large bloc.
     if not writer.is_large:
         for result in standings:
             writer.write_account(result.ledger)
@@ -194,6 +195,7 @@ class _Writer:
         name = self._say("content", number)
         subtitle = f"{content.title.in_(language)}. {self._title_with_stage()}"
         titles = (self._say("points_of", number), subtitle)
+        # Many units do not fit side by side on a page, so the table is turned.
         if len(self.standings) > MAX_UNIT_COLUMNS:
             table = self._table_with_unit_rows(name, titles, self.standings, points)
         else:
@@ -202,6 +204,7 @@ class _Writer:
         if standards_sum != content.points:  # as where the content is a mean of its criteria
             note = self._say("standards_sum", format_points(standards_sum, language))
             table.add_note(upper_first(note))
+        # A note names the criteria whose points were entered as such, and not computed from figures.
         with_stated_points = [
             series.id for series in points.series if any(cell.stated for cell in series.cells)
         ]
@@ -230,6 +233,7 @@ class _Writer:
         titles = (self._say("stages_heading"), self.standings.covenant.title.in_(language))
         table = self._new_table(self._say("stages"), titles, heads)
         for unit in review.units:
+            # Each unit begins with its total. In a large bloc that is all, to keep the worksheet short.
             total = unit.rows[0]
             table.add_row(["", unit.title.in_(language), *total.points, *total.deltas], ["band"])
             if self.is_large:
@@ -244,7 +248,10 @@ class _Writer:
         self._finish(table)
 
     def write_awards(self, conclusions: Conclusions) -> None:
-        """Write every decision about classes and awards, with its reasons; a large bloc has no refusals or reasons."""
+        """Write the worksheet with every decision about classes and awards, and its reasons.
+
+        To stay short, that of a large bloc leaves out the refusals and all reasons.
+        """
         language = self.language
         grounds = Grounds(conclusions)
         elections = {award.id for award in conclusions.policy.awards if award.elected}
@@ -288,6 +295,7 @@ class _Writer:
         table = self._new_table(name, titles, heads)
         for row in statement_rows(ledger, self.language):
             standard = None if row.standard is None else Interval.point(row.standard)
+            # The outermost rows and the sums stand out, in one style across the row.
             sum_style = "band" if row.depth == 0 else SUM_STYLES.get(row.kind)
             styles = [sum_style] if sum_style else ["text", "text", "number", "number", "text"]
             cells: list[Value] = [

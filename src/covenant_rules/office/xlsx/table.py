@@ -97,6 +97,7 @@ class Table:
         set_up_page(self.sheet, footer=footer, head_row=self.head_row)
         if self.letterhead:
             self._sign(self.letterhead)
+        # The heads and the first two columns, which name a row, stay in view.
         self.sheet.freeze_panes(self.head_row + 1, 2)
         self.sheet.print_area(0, 0, self.row - 1, len(self.widths) - 1)
 
@@ -109,14 +110,17 @@ class Table:
         if not style.endswith("number"):  # points stand on the right, as in `band_number`
             style = f"{style}_number"
         points = value.points
+        # No points to show: a dash, or the word for an exemption.
         if points is None:
             words = "—" if value.applies else say("standings.exempt", self.language)
             return self._write_text(column, words, style)
+        # A figure is still missing, so the points are a range, which only text can show.
         if points.exact is None:
             return self._write_text(
                 column, value.mark + format_points(points, self.language), style
             )
         number = to_finite_decimal(points.exact)
+        # At least the covenant's decimals are shown, and more if the number has them.
         decimals = max(self.decimals, decimal_places(number) or 0)
         # The mark is part of the format, so that the cell stays a number.
         mark = f'"{value.mark}"' if value.mark else ""
@@ -144,9 +148,10 @@ class Table:
         self.row += 1
 
     def _page_breaks(self) -> list[int]:
-        """Return the rows at which pages of equal length begin. The last begins earlier if it would lack units.
+        """Return the rows at which new pages begin, so that the pages are of equal length.
 
-        Excel cannot itself keep the last rows of the table together with the signatures.
+        The signatures must not stand alone on the last page, and Excel cannot prevent that itself. So the last break
+        moves up, if need be, until a few rows of the table are on that page too.
         """
         page_count = ceil(self.row / ROWS_ON_A_PAGE)
         breaks = [self.row * page // page_count for page in range(1, page_count)]
@@ -164,6 +169,7 @@ class Table:
         self.row += ROOM_TO_SIGN
         self._side_by_side(letterhead["secretary_name"], letterhead["signer_name"])
         self.sheet.center_horizontally()
+        # A short paper is shrunk to one page. A longer one gets page breaks that keep the signatures with the table.
         if self.row <= MAX_ON_ONE_PAGE:
             self.sheet.fit_to_pages(1, 1)
         else:

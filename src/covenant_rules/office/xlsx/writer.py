@@ -154,6 +154,7 @@ def as_number(value: Fraction) -> float | None:
     A decimal of 15 digits is the shortest one of its float, so it is read back as it was.
     """
     places = decimal_places(value)
+    # It has no finite decimal, as 1/3 has none, or more digits than Excel keeps.
     if places is None or abs(value) * 10**places >= 10**DIGITS:
         return None
     return float(value)
