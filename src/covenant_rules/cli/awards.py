@@ -62,6 +62,7 @@ def _find_verdict(conclusions: Conclusions, unit: str, award: str) -> Verdict:
     Raises:
         ReportError: there is no such unit, or nothing of that name is decided for it.
     """
+    # Units and people can both get awards. Only those about whom something was decided can be asked for.
     titles = {result.card.unit: result.card.title for result in conclusions.standings}
     titles |= {person.person: person.title for person in conclusions.policy.year.people}
     candidates = {verdict.who: titles[verdict.who] for verdict in conclusions.verdicts}

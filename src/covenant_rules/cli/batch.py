@@ -103,6 +103,7 @@ def _load_without_reports(path: Path, registrations: Path | None, language: Lang
     # This command has a bar of its own, which its options switch on and off.
     with reporting_progress_to(None):
         files = Files.of(path, registrations=registrations).without_reports
+        # The files are hashed now and checked below, so that one which is saved meanwhile is noticed.
         hashes = FileHashes.of(files)
         loaded = inspect_files(files, installed_rules(), doubts=False)
     # It is no cause for a warning that no unit is registered: the units then come from the table.

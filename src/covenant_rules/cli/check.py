@@ -49,6 +49,7 @@ def check_command(
     """
     language = language_of(lang)
     registry = installed_rules()
+    # Find all covenants and audits under the paths; without any, under the current folder.
     covenant_files: list[Path] = []
     audits: list[Path] = []
     problems: list[Diagnostic] = []
@@ -92,6 +93,7 @@ def _covenant_files(
     """
     if not path.is_dir():
         covenant_file = covenant_beside(path)
+        # An `audit.yaml` is checked as an audit, and not as a covenant.
         if covenant_file not in audits:
             yield covenant_file
         return
@@ -106,7 +108,10 @@ def _covenant_files(
 
 
 def _show_reports(bloc: Bloc, language: Language) -> None:
-    """Describe the reports of the last stage, and of each earlier one that holds some unit's latest report."""
+    """Write to stderr what was read from the reports, so that the user can see that they were understood.
+
+    The latest stage is described first. An earlier one follows only if it has a unit that no later stage has.
+    """
     from covenant_rules.output.wording.read_reports import describe_reports  # noqa: PLC0415  (a covenant alone needs no words)
 
     described_units: set[str] = set()

@@ -60,6 +60,7 @@ def diff_command(
     registry = installed_rules()
     old_files = Files.of(old, registrations=registrations, reports=reports)
     new_files = Files.of(new, registrations=registrations, reports=reports)
+    # A draft often has only a covenant, so each edition may borrow the other's registrations and reports.
     editions = [
         inspect_files(_with_missing_parts(old_files, taken_from=new_files), registry),
         inspect_files(_with_missing_parts(new_files, taken_from=old_files), registry),
@@ -67,6 +68,7 @@ def diff_command(
     blocs = [
         edition.bloc for edition in editions if edition.bloc is not None and not edition.errors
     ]
+    # An edition with errors cannot be scored, so there is nothing to compare.
     if len(blocs) < len(editions):
         faulty = [edition for edition in editions if edition.bloc is None or edition.errors]
         problems = [problem for edition in faulty for problem in edition.diagnostics]
@@ -123,6 +125,7 @@ def review_command(
         unit = None if unit is None else resolve_title_to_id(unit, units)
         if unit is not None and unit not in units:
             raise ReportError(unknown_unit_error(unit, units))
+        # Compare the stages of this year with each other, or else one stage with an earlier file of its reports.
         if against is None:
             names = None if stages is None else [name.strip() for name in stages.split(",")]
             review = review_stages(bloc, names)
@@ -169,7 +172,9 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, scenarios, language=screen.language_of(lang)) as bloc:
         if out is not None:
+            # An unknown ending is refused now, before the long work.
             write_method = _frame_writer_for(out)
+        # The file says which figures vary, and how many scenarios to draw from them.
         assumptions, draws, weights = read_scenarios(scenarios, bloc)
         results = what_if(bloc, assumptions, draws=draws, stage=stage)
         # The file may also ask which ranks a unit can reach if the weights vary within limits.
@@ -180,10 +185,12 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
             limits = places.WeightLimits(spans, weights.same_maximum)
             reachable = places.reachable_places(bloc, limits, stage=stage)
     if out is not None:
+        # The table is written to memory first, so that the file appears whole or not at all.
         sink = BytesIO()
         getattr(results.table(), write_method)(sink)
         write_atomically(out, sink.getvalue())
     if format == "json":
+        # A file that only asks about weights has no scenarios to show.
         document = scenarios_data(results) if assumptions else {}
         if weights is not None:
             document["weights"] = output.reachable_data(reachable)

@@ -50,8 +50,9 @@ def dispatch(arguments: Sequence[str]) -> int:
 
 
 def parse_usual(words: Sequence[str], known: Options) -> tuple[Path, dict[str, Any]] | None:
-    """Return the one path in *words* and their options; None unless each is known, valid and given once.
+    """Parse a simple command line without the parser, which is slow to load: return its one path and its options.
 
+    For anything else, such as an unknown, invalid or repeated option, return None, so that the parser deals with it.
     *known* has for each option its type, or the tuple of its choices.
 
     >>> parse_usual(["khoi-1", "--lang", "en", "--format=json"], CHECK_OPTIONS)[1]

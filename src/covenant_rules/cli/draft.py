@@ -79,6 +79,7 @@ def import_command(  # noqa: PLR0913  (one for each option)
         target = out / WORKBOOK
         data = bloc_workbook(parts, installed_rules(), document_language(lang))
     make_folder(out)
+    # An existing covenant is never overwritten.
     if not create_atomically(target, data):
         raise CovenantError(diagnostic(FILE_EXISTS, file=target))
     language = language_of(lang)
@@ -87,6 +88,7 @@ def import_command(  # noqa: PLR0913  (one for each option)
         create_atomically(out / REGISTRATIONS, result.registrations.encode())
         advice = say("drafting.next_yaml", language, out / REGISTRATIONS, out)
     else:
+        # The advice on what to do next says how many criteria a person must still review in the workbook.
         criteria = scored_criteria(result.definition()["contents"])
         open_count = sum("open" in criterion.get("review", ()) for criterion in criteria)
         advice = say("rule_review.next", language, target, open_count, out, out)
@@ -125,7 +127,8 @@ def _column_number(option: str | None) -> int:
 def _total_sentence(result: Draft, language: Language) -> str:
     """Return the sentence that compares the total that the table prints with what its rows add up to."""
     computed = number_text(result.perfect_total, language)
-    # The criteria add up to more than their sections, which hold them to the sections' points.
+    # The criteria add up to more than their sections allow. The sentence then gives the printed total, the sum of the
+    # rows, and what a unit can really get.
     if result.surplus and result.printed_total is not None:
         printed = number_text(result.printed_total, language)
         sum_of_rows = number_text(result.perfect_total + result.surplus, language)
@@ -134,6 +137,7 @@ def _total_sentence(result: Draft, language: Language) -> str:
         # The printed total includes any bonus.
         computed = number_text(result.highest_total, language)
     elif result.highest_total > result.perfect_total:
+        # Bonuses can raise it further, so the sentence says that they are left out.
         computed = say("drafting.before_bonus", language, computed)
     if result.printed_total is None:
         return say("drafting.no_total", language, computed)

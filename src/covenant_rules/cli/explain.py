@@ -107,6 +107,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     """
     language = language_of(lang)
     is_page = format == "html"
+    # Only the plain account can show the notes on figures; a page or a Word file cannot.
     if notes and (is_page or out is not None):
         raise ReportError(diagnostic(NOTES_DO_NOT_APPLY))
     with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as bloc:
@@ -114,9 +115,11 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     unit = _known_unit(standings, unit)
     _check_criterion(bloc, criterion)
     if out is not None:
+        # A file holds the account alone, without advice.
         _write_file(out, standings, unit, document_language(lang), path, templates)
         return CLEAN
 
+    # For each goal that the options name, work out how the unit could reach it.
     result = standings[unit]
     rank = result.position.rank
     goals = _requested_goals(bloc, goal_rank, goal_total, goal_class)
@@ -194,6 +197,7 @@ def _known_unit(standings: Standings, name: str) -> str:
 def _check_criterion(bloc: Bloc, name: str | None) -> None:
     """Refuse the id of a content or criterion that the covenant does not have."""
     nodes = bloc.covenant.nodes
+    # A heading is not among the nodes, but is known by the criteria under it.
     if name is not None and name not in nodes and not criteria_of(bloc.covenant, name):
         suggestion = did_you_mean(name, nodes)
         raise ReportError(

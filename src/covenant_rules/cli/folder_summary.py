@@ -69,6 +69,7 @@ class Summary:
             return not scored.errors and any(
                 problem.code == NO_UNITS for problem in scored.diagnostics
             )
+        # Nobody asked for the mid-year review, so it was scored only because the year's end is not reported yet.
         if self.stage is None and is_half_year(scored.rows[0].stage):
             return True
         return any(row.status == Status.PENDING for row in scored.rows)

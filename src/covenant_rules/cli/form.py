@@ -81,6 +81,7 @@ def form_command(
         unit = require_reporting_unit(bloc, unit_id)
     _warn_if_overruled(bloc, files, stage, language)
 
+    # `--out` is either one workbook, or a folder that gets a workbook for each unit.
     if out.suffix.lower() == SUFFIX:
         unit_of_file = {out: unit}  # None stands for all units in one workbook
     elif out.suffix[1:].isalpha() and not out.is_dir():  # it looks like a file of another type
@@ -94,6 +95,7 @@ def form_command(
 
     workbooks = build_forms(bloc, unit_of_file.values(), stage, document_language(lang), prefill)
     advice = None if prefill is None else word("commands.after_prefill").filled(prefill)
+    # A form that somebody has filled in is moved aside, not overwritten, and the user is told where it went.
     with backing_up(language, FORMS_MOVED_ASIDE, advice) as backups:
         for file, data in zip(track_progress(unit_of_file, "writing"), workbooks, strict=True):
             write_over_form(file, data, backups)
@@ -127,10 +129,14 @@ def _warn_if_overruled(bloc: Bloc, files: Files, stage: str, language: Language)
 
 
 def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
-    """Return the reported stage that would decide without the figures of *stage*, if there is one."""
+    """Return the stage that would decide the year without using the figures of *stage*; None if they would count.
+
+    If `final` is reported already, for example, new forms for `appraised` would change nothing.
+    """
     if is_half_year(stage):  # the mid-year review has papers of its own
         return None
     stages = list(bloc.stages)
+    # Suppose that the new forms have come back.
     if find_stage(stage, stages) is None:
         stages.append(stage)
     deciding = deciding_stage(stages, bloc.covenant.corrects)
@@ -142,8 +148,13 @@ def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
 
 
 def _load_for_prefill(files: Files, stage: str, language: Language) -> Bloc:
-    """Return the year with its reports; if its covenant was edited since the forms went out, with what still fits."""
+    """Load the year with the reports from which new forms are to be prefilled.
+
+    If the covenant was edited after the forms went out, those forms no longer load. Their answers are then carried over
+    to today's rows as far as they fit, and the user is warned of each one that needs a look.
+    """
     loaded = inspect_files(files, installed_rules())
+    # All is well, or there are no files of reports to carry over.
     if not loaded.errors or not isinstance(files.reports, Path):
         return scorable_bloc(loaded, language)
     without_reports = inspect_files(files.without_reports, installed_rules())
@@ -162,7 +173,11 @@ def _load_for_prefill(files: Files, stage: str, language: Language) -> Bloc:
 
 
 def _load_for_blank_forms(files: Files) -> Loaded:
-    """Return the year without its reports, unless only they name its units and they have no errors."""
+    """Load what blank forms need: the covenant and the units.
+
+    The reports are left out, so that a faulty one does not stop new forms. But a year without registrations knows its
+    units only from its reports, so there they are used if they load.
+    """
     without_reports = inspect_files(files.without_reports, installed_rules())
     if without_reports.bloc is None or without_reports.bloc.registrations:
         return without_reports

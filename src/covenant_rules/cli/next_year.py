@@ -63,6 +63,8 @@ def next_year_command(
     warnings: list[Diagnostic] = []
     with opened(files, language=language) as bloc:
         parts = next_year(bloc, edition, warnings=warnings)
+    # The new year takes results from other years, its sources. Each needs a path from the new folder, first the old
+    # year.
     sources = parts["links"]["sources"] if parts["links"] else {}
     if LAST_YEAR in sources:
         sources[LAST_YEAR]["path"] = _path_from(out, folder)
@@ -72,6 +74,7 @@ def next_year_command(
     links_file = WORKBOOK if as_workbook else LINKS
     notices += _set_other_paths(sources, bloc, folder, out, links_file, language)
 
+    # All files are made in memory first, so that an error leaves no half-written folder.
     contents = _file_contents(parts, lang, as_workbook=as_workbook)
     if office := find_office_file(folder):
         contents[office.name], office_notices = _next_office(office, bloc, stage, language)
@@ -89,7 +92,10 @@ def next_year_command(
 
 
 def _set_stage(last_year: dict[str, Any], bloc: Bloc, requested: str | None) -> None:
-    """Write a `stage` into the source *last_year* if one is *requested*, or if a correction of `final` decided."""
+    """Say in the link *last_year* which stage of the old year to take results from, where that needs saying.
+
+    It does if the user *requested* one, or if the stage that decided is a correction of `final`.
+    """
     # This raises where the stage is unclear, which is better now than when the new folder does not load.
     chosen = choose_stage(bloc, requested or bloc.deciding_stage)
     if requested or chosen in corrections_of_final(bloc.stages, bloc.covenant.corrects):
@@ -114,7 +120,11 @@ def _file_contents(
 def _next_office(
     office: Path, bloc: Bloc, stage: str | None, language: Language
 ) -> tuple[bytes, list[str]]:
-    """Return next year's `office.yaml` and notices on it; its signers are emptied if others were elected."""
+    """Return the content of next year's `office.yaml`, and notices for the user about it.
+
+    It is copied as it is, unless this year's election chose other officers. The names of its signers would then be
+    wrong, and are emptied.
+    """
     content = read_data(office, str(office))
     if not offices(bloc):  # the bloc elects nobody
         return content, []
@@ -135,10 +145,11 @@ def _set_other_paths(
     links_file: str,
     language: Language,
 ) -> list[str]:
-    """Write paths into the *sources* other than last year, and return a notice for each.
+    """Give the *sources* other than last year their paths from the new folder *out*; return a notice for each.
 
-    A campaign that is still running keeps its folder. Any other source gets its old path with the next year in it;
-    if that path names no year, the user is asked to fill it in.
+    A campaign that is still running keeps its folder. Any other source gets its old path with the next year in it, such
+    as `../cum-1/2018` for `../cum-1/2017`. If that path names no year, the user is asked to fill it in, in
+    *links_file*. *bloc* is the old year, which lies in *folder*.
     """
     notices = []
     for name in sorted(running_movements(bloc) & sources.keys()):

@@ -49,8 +49,12 @@ def _topic_line(topic: str, names: list[str], language: Language) -> str:
 
 
 def _left_behind(bloc: Bloc, new: Parts) -> dict[str, list[str]]:
-    """Return the topics of what *bloc* has and the *new* year lacks, such as targets and units that have ended."""
+    """Return what the old year *bloc* had and the *new* year does not take over, for the user's checklist.
+
+    Each topic comes with those whom it concerns, as in `{"targets": ["an-binh"], "unit": ["hoa-loi"]}`.
+    """
     old = definition(bloc)
+    # Keys that hold for one year only, such as the targets.
     topics = _owners_by_key(old, Lifetime.ONE_YEAR, Lifetime.EMPTIED)
     for key in ("path", "hash"):  # each source has a notice of its own
         topics.pop(key, None)
@@ -58,18 +62,23 @@ def _left_behind(bloc: Bloc, new: Parts) -> dict[str, list[str]]:
     old_units = {unit["unit"]: unit for unit in _units(old)}
     new_units = {unit["unit"]: unit for unit in _units(new)}
     for name, old_unit in old_units.items():
+        # The unit has ended, and is not in the new year at all.
         if name not in new_units:
             topics["unit"].append(name)
             continue
         if "ranked" in old_unit and "ranked" not in new_units[name]:  # a newcomer is now ranked
             topics["ranked"].append(name)
+        # Its slots stated numbers as targets, which must now be registered anew.
         if _count_open_targets(new_units[name]) > _count_open_targets(old_unit):
             topics["slot_targets"].append(name)
     return topics
 
 
 def _kept(bloc: Bloc, new: Parts) -> dict[str, list[str]]:
-    """Return the topics of what the *new* year took over from *bloc*, but may need to change."""
+    """Return what the *new* year took over from *bloc* but often changes, for the user's checklist.
+
+    Each topic comes with the units, ballots or titles that it concerns.
+    """
     new_units = {unit["unit"]: unit for unit in _units(new)}
     topics = _owners_by_key(new, Lifetime.REVIEWED)
     topics["slot_targets"] = [
@@ -88,11 +97,13 @@ def _units(parts: Parts) -> list[Parts]:
 
 
 def _owners_by_key(parts: Parts, *lifetimes: Lifetime) -> dict[str, list[str]]:
-    """Return the keys in *parts* that have one of *lifetimes*, each with the units or sources that state it.
+    """Return which units or sources state each key that has one of *lifetimes*.
 
-    An example is `{"targets": ["an-binh", "hoa-loi"]}`. The owner of a fact of the year is "".
+    A key's lifetime says what `next-year` does with it: drop it, or keep it for review, say. An example of the result
+    is `{"targets": ["an-binh", "hoa-loi"]}`. The facts of the year belong to nobody, so their owner is "".
     """
     sources = (parts.get("links") or {}).get("sources", {})
+    # Each entry is an owner's name, what it states, and the class of the model that knows the lifetimes of those keys.
     owners: list[tuple[str, Parts, type]] = [
         (unit["unit"], unit, Registration) for unit in _units(parts)
     ]

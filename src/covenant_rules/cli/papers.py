@@ -97,6 +97,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     logging.getLogger(paper_writers.__module__).addHandler(logging.NullHandler())
 
     language = language_of(lang)
+    # Several folders give the summary of a province, in place of one bloc's papers.
     is_province = bool(others)
     # The signed covenant (giao ước) holds no results, so missing figures do not matter to it.
     needs_results = not only.startswith("giao")
@@ -115,6 +116,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
             labels.append(_bloc_label(folder, year.bloc, document_language(lang)))
     elif not office:  # a bloc's office.yaml serves only its own papers
         office = find_office_file(path)
+    # This collects the warnings that come up while the papers are made, to be shown at the end.
     notices = Notices()
     writers = paper_writers(
         years if is_province else years[0],
@@ -189,11 +191,11 @@ class _Scorer:
     ) -> Standings | list[Standings] | None:
         """Score the earlier years in *folders*, to compare with *years*: None, one alone, or a list of several."""
         scored = []
+        # Each earlier year is scored at the stage that matches the year it is compared with.
         for folder, year in zip(folders, _compared_years(years, len(folders)), strict=False):
             last_year = _load(folder, self.language)
-            scored.append(
-                self.standings(folder, last_year, _stage_before(last_year, year.stage), [])
-            )
+            stage = _stage_before(last_year, year.stage)
+            scored.append(self.standings(folder, last_year, stage, blocs=[]))
         if len(scored) == 1:
             return scored[0]
         return scored or None
@@ -228,7 +230,10 @@ def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:
 
 
 def _stage_of_movement(movement: Bloc, wanted: str | None, blocs: list[Bloc]) -> str | None:
-    """Return the stage of a movement in papers of *blocs* at the *wanted* stage; None stands for its deciding one."""
+    """Return the stage at which to score a themed campaign for a province's papers; None means its deciding stage.
+
+    *wanted* is the stage that the user asked for, and *blocs* are all those in the papers.
+    """
     if wanted is None or find_stage(wanted, movement.stages) is None:
         return None  # it has its own calendar, and may be over at mid-year
     year = next((bloc.covenant for bloc in blocs if not bloc.covenant.themed), None)
@@ -255,6 +260,7 @@ def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> Non
     from covenant_rules.output.wording.half_year import quoted_titles, year_end_criteria  # noqa: PLC0415
     from covenant_rules.output.wording.tables import standings_by_bloc  # noqa: PLC0415
 
+    # A council's year may take all its figures from linked years, and then needs no reports.
     if not standings.bloc.reports and not standings.bloc.sources:
         show([diagnostic(NO_REPORTS, folder=folder)], language)
         return

@@ -78,6 +78,7 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
     heads = [word(f"commands.head_{key}") for key in keys]
     rows = []
     for plugin in installed:
+        # `proved` loads the plugin and checks its rules. One that does not load has no count.
         rules = "–" if plugin.proved.sector is None else str(plugin.rules)
         origin = plugin.origin
         status = str(plugin.proved.status)
@@ -114,6 +115,7 @@ def show_command(name: str, *, as_json: Json = False, lang: Lang = None) -> int:
     """
     registry = installed_rules(strict=False)
     language = language_of(lang)
+    # A sector that is installed but broken is reported with its reasons, and not as unknown.
     faults = [
         reason
         for plugin in registry.plugins
@@ -228,6 +230,7 @@ def check_command(
     except ConformanceFailure as error:
         if isinstance(error.__cause__, CovenantError):  # its own diagnostics point at their places
             raise PluginError(error.__cause__.diagnostics) from error
+        # The kit's message has a line for each reason.
         reasons = [diagnostic(KIT_FAILS, reason=line[:500]) for line in str(error).splitlines()]
         raise PluginError(reasons) from error
     if as_json:

@@ -40,6 +40,7 @@ class _Bars:
 
     def follow(self, items: Iterable[T], step: str, total: int | None) -> Iterator[T]:
         """Yield *items*; once they take long, show a bar with the title of *step* until the loop ends."""
+        # Nothing is drawn in a command's first second, and then only a few times a second, to keep the loop fast.
         next_refresh = max(self.quiet_until, monotonic() + REFRESH_SECONDS)
         task = None
         try:

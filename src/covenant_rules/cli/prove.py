@@ -34,7 +34,8 @@ def show_with_proofs(
         write(json_document({"diagnostics": diagnostics, "proofs": documents}))
     else:
         if proofs and all(map(is_remark, problems)):
-            show_remarks(problems, language)  # "No errors" would stand oddly before a refutation.
+            # Only remarks are left. `show` would also say "No errors", which would read oddly above a refuted claim.
+            show_remarks(problems, language)
         else:
             show(problems, language)
         texts = (_proof_text(path, proof, language) for path, proof in proofs.items())

@@ -63,13 +63,18 @@ def target_lines(ready: Ready, registry: Registry, language: Language) -> Iterat
 
 
 def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator[str]:
-    """Yield how a form words the first worked case of a criterion, and the figures that it asks for."""
+    """Yield an example of a ready criterion as units would see it: its rule in words, and the figures that it asks for.
+
+    Words need concrete points and settings, so those of its first worked case are used. Without a case, or for anything
+    but a criterion, there are no lines.
+    """
     if ready.kind is not Kind.CRITERION or not ready.cases:
         return
     case = ready.cases[0]
     # The points are those of its source, or else of the case, or else a round number.
     points = case.get("points", USUAL_POINTS) if ready.points is None else ready.points
     covenant = _covenant_of(ready, points, case.get("with"), registry)
+    # The case does not load, which is for the conformance kit to report.
     if covenant is None:
         return
     example = {"points": points}
@@ -112,6 +117,7 @@ def ready_lines(
         return
     if registry is not None:
         yield from target_lines(ready, registry, language)
+    # With a registry, a criterion can be compiled and shown as a form words it.
     in_words = [] if registry is None else list(form_lines(ready, registry, language))
     yield from in_words
     if ready.points is not None:
@@ -121,6 +127,7 @@ def ready_lines(
         for key, value in ready.definition.items():
             items = value if isinstance(value, list) else [value]
             yield from (f"  {key}: {_inline_yaml(item)}" for item in items)
+    # Each worked case is shown as its inputs, and what they give.
     for case in ready.cases:
         inputs = {key: value for key, value in case.items() if key != "gives"}
         yield "  " + say(
@@ -129,7 +136,11 @@ def ready_lines(
 
 
 def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
-    """Yield a line for each of its own settings, and then, for an indicator, for each other shared one."""
+    """Yield a line for each setting that a covenant can give *ready* under `with`.
+
+    Its own come first. If it is an indicator, the settings that all indicators take follow, such as `target`, each with
+    an explanation.
+    """
     indicator = indicator_of(ready)
     # A criterion that is scored from its indicator even without settings has only the shared ones.
     own_settings = () if is_scored_from_indicator(ready, {}) else ready.settings

@@ -75,12 +75,14 @@ def record_command(  # noqa: PLR0913  (one for each option)
         A private key, made by keygen, to sign the record with.
     """
     previous_record = None if previous is None else read_record(previous)
+    # The new record points to the previous one by its hash, so that must not be overwritten.
     if previous is not None and out is not None and out.resolve() == previous.resolve():
         raise RecordError(diagnostic(WOULD_OVERWRITE_PREVIOUS, file=out))
     private_key = None if sign is None else read_record_bytes(sign)
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, language=screen.language_of(lang)) as bloc:
         record = make_record(bloc, installed_rules(), stage=stage, at=at, previous=previous_record)
+    # The user should see the warnings on the classes and awards that go on record.
     if bloc.awards is not None:
         show_warnings(conclude(score(bloc, stage=stage)).warnings, screen.language_of(lang))
 
@@ -130,6 +132,7 @@ def verify_command(
     language = screen.language_of(lang)
     sources = dict(map(_named_path, source))
     signer = None if key is None else signing.public_key(read_record_bytes(key), str(key))
+    # The records of `--previous` come first in the chain. Only their hashes are checked.
     previous_files = () if previous is None else _record_files(previous)
     files = [file for argument in (path, *later) for file in _record_files(argument)]
     chain = [Verdicts.of(file) for file in (*previous_files, *files)]
@@ -143,6 +146,7 @@ def verify_command(
     for verdicts in chain[len(previous_files) :]:
         if verdicts.record is not None:
             verdicts.check(verdicts.record, registry, signer, sources if verdicts is last else None)
+    # Sources that were not named are sought near the record and under the current folder.
     if not alone:
         last.compare_nearby_sources(registry)
 
@@ -206,6 +210,7 @@ def keygen_command(*, out: Path, lang: options.Lang = None) -> int:
     # `with_name` would fail for a path without a name, such as `.`.
     public_file = out.parent / f"{out.stem}.pub{out.suffix or '.pem'}"
     private_key, public_key = signing.new_keys()
+    # A key is never overwritten: what was signed with it could no longer be checked.
     for file in (public_file, out):
         if file.exists():
             raise RecordError(diagnostic(KEY_EXISTS, file=file))

@@ -78,6 +78,7 @@ def _show_one(name: str, registry: Registry, language: Language) -> None:
     ready = None if owner is None else owner.ready.get(name)
     if owner is not None and ready is not None:
         write(fitted("\n".join(ready_lines(ready, language, registry)) + "\n"))
+        # It is only a ready definition. Otherwise the page of the rule with the same id follows.
         if name not in owner.rules:
             return
         write("\n")
@@ -107,6 +108,7 @@ def _show_example(example: RuleExample, language: Language) -> None:
 def _list_all(sectors: Sequence[LoadedSector], registry: Registry, language: Language) -> None:
     """Write every rule and ready definition; what has ended or has a later text comes last."""
     dated: list[Ready] = []
+    # A sector with an `until` has a last day, and comes after the current ones.
     for sector in sorted(sectors, key=lambda sector: sector.until is not None):
         write(f"{sector.id}: {sector.title.in_(language)}\n")
         for rule in sector.rules.values():
@@ -146,6 +148,7 @@ def _search(
         suggestion = did_you_mean(query, names_without_sector)
         raise UnknownRuleError(diagnostic(NOTHING_FOUND, words=query, suggestion=suggestion))
 
+    # Many matches are only listed, without the example of each one's form.
     is_brief = len(definitions) > MOST_IN_FULL
     for ready in definitions:
         heading = ready_heading(ready, language, last_day_in_force(ready, registry))
@@ -213,7 +216,8 @@ def _formula_in_words(rule: Rule, choices: tuple[str, ...], language: Language) 
 
     formula = simplify_formula(rewrite(rule.reading.formulas[choices], table_as_name))
     # The wording is made for a line of a covenant, so the rule is dressed as a scoring line without values.
-    clause = LineClause(clause_of_rule(formula), {}, None, is_stated=True)
+    clause = LineClause(clause_of_rule(formula), figures={}, subject=None, is_stated=True)
+    # Each parameter is called by its name, but the standard points get their usual words.
     titles = {POINTS_SETTING: say("clauses.the_standard", language)}
     names = {symbol: titles.get(symbol.name, symbol.name) for symbol in symbols(formula)}
     words = ClauseWords(

@@ -135,6 +135,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     if bom:
         _check_is_csv(out, language)
     _check_jobs(jobs, language)
+    # A folder of folders gives one table of all their units, in a way of its own.
     if folders := _folders_inside(path):
         from covenant_rules.cli.score_folders import score_many  # noqa: PLC0415  (one bloc needs no workers)
 
@@ -148,9 +149,12 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
             folders, stage=stage, printed_format=format, out=out, bom=bom, jobs=jobs, lang=lang
         )
 
+    # One bloc-year. The output file is checked first, so that a wrong name fails before the scoring.
     write_file = None if out is None else _file_writer(out, path, lang, bom=bom)
     files = Files.of(path, registrations=registrations, reports=reports)
+    # The files are hashed now and checked after scoring, so that one which is saved meanwhile is noticed.
     hashes = FileHashes.of(files)
+    # Classes and awards are needed for a file, and for some printed formats.
     concludes = printed_format.concludes or out is not None
     loaded = inspect_files(files, installed_rules(), concludes=concludes)
     bloc = scorable_bloc(loaded, language)

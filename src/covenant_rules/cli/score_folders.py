@@ -69,7 +69,7 @@ def score_many(
     except KeyboardInterrupt:
         sys.stderr.write(say("folders.interrupted", language) + "\n")
         raise
-    except BrokenExecutor as error:
+    except BrokenExecutor as error:  # a worker process died, or could not be started
         raise CovenantError(diagnostic(WORKER_LOST)) from error
     summary.show()
     if out is not None:
@@ -140,7 +140,7 @@ def _write_text(folders: Iterable[ScoredFolder], out: Path, *, bom: bool) -> Non
                 spool.write(piece.encode(errors="backslashreplace"))
             spool.seek(0)
             write_atomically(out, spool)
-    except WriteError:
+    except WriteError:  # it is an OSError too, but already names the file and the reason
         raise
     except OSError as error:
         raise WriteError.of(out, error) from error

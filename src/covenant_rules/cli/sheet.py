@@ -67,12 +67,14 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     hashes = FileHashes.of(files)
     loaded = inspect_files(files, registry, doubts=False)
     bloc = scorable_bloc(loaded, language)
+    # Criteria were renumbered in the workbook, while the reports may still use the old numbers.
     if loaded.places is not None and loaded.places.moved:
         _warn_of_moved_numbers(path, registry, loaded, language)
 
     # The name of the file says which part it gets; any name but those of the other parts means the covenant.
     texts = bloc.texts
     part = out.name.lower()  # Windows and macOS find a file in any case
+    # The year has no such part. Writing the covenant under that name would make the folder misread it.
     if part in OTHER_FILES and part not in texts:
         names = ", ".join([WORKBOOK, *texts])
         raise ReportError(diagnostic(NO_SUCH_PART, file=out, part=part, names=names))

@@ -70,6 +70,7 @@ class _Pool(Executor):
         context = multiprocessing.get_context("spawn")
         try:
             pipe, workers_end = context.Pipe()
+            # Our copy of the worker's end is closed once it has started, so that the pipe ends when the worker does.
             with workers_end, _interrupts_blocked():
                 worker = context.Process(target=_work, args=(workers_end,))
                 worker.start()
@@ -100,6 +101,7 @@ class _Pool(Executor):
             if wait_for_any([worker.sentinel], timeout=0):
                 raise BrokenExecutor  # further tasks would fill a pipe that nobody reads
             pipe.send(task)
+            # Wait for the answer, or for the worker's death, whichever comes first.
             if pipe not in wait_for_any([pipe, worker.sentinel]):
                 raise BrokenExecutor
             result, failure = pipe.recv()
@@ -115,6 +117,7 @@ class _Pool(Executor):
 @contextmanager
 def _interrupts_blocked() -> Iterator[None]:
     """Hold Ctrl-C back. A new worker inherits that, so it prints no traceback while it starts."""
+    # Windows cannot block signals.
     if not hasattr(signal, "pthread_sigmask"):
         yield
         return
