@@ -88,6 +88,7 @@ class Case:
                 f"the rule gives {self._result_text(actual)}, the case says {self.shape.gives}"
             )
         printed = self.shape.printed
+        # The case may quote a document's rounded figure, and says whether the rule's result agrees with it.
         if printed is not None:
             rounded = round_exact(actual, printed.decimals, printed.mode)
             does_agree = rounded == printed.value
@@ -124,6 +125,7 @@ class Case:
         """Return what the rule gives for the case's evidence and settings, which are read as those of a covenant."""
         problems = Problems(self.document.places)
         self._require_evidence_names(problems)
+        # Parse the figures and then the settings, collecting all mistakes before raising.
         evidence: dict[str, Fraction] = {}
         sources: dict[str, Source] = {}  # they tell the loader the units of the evidence
         for name, value in self.shape.evidence.items():

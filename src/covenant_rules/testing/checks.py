@@ -153,6 +153,7 @@ def columnar(_: Subject, rule: Rule) -> Failures:
     for call in _samples(rule)[:12]:
         formula = call.formula
         huge = {name: value * _HUGE for name, value in call.evidence.items()}
+        # Each sample is tried as it is and scaled up; a row for which the formula has no value is left out.
         rows, expected = [], []
         for row in (call.evidence, huge):
             value = _value_or_none(formula, row)
@@ -160,6 +161,7 @@ def columnar(_: Subject, rule: Rule) -> Failures:
                 rows.append(row)
                 expected.append(value)
         actual = _evaluate_as_columns(formula, rows)
+        # None means that columns leave this formula to the exact evaluator, so nothing can differ.
         if actual is not None and actual != expected:
             yield f"{_call_text(call)}: columns give {actual}, the exact fold {expected}"
             return
@@ -225,6 +227,7 @@ def _find_counterexample(rule: Rule, sign: int) -> str | None:
     allowed = (Direction.STEADY, Direction.RISING if sign > 0 else Direction.FALLING)
     for call in _samples(rule):
         name = next(iter(call.evidence), None)
+        # The sample has no evidence to vary.
         if name is None:
             return None
         if direction(call.formula, name) in allowed:  # proved for these settings
@@ -234,6 +237,7 @@ def _find_counterexample(rule: Rule, sign: int) -> str | None:
         for other in _values_to_compare(value, quantity):
             other_result = evaluate([call.formula], dict(call.evidence) | {name: other})[0]
             result = call.by_formula()
+            # How much the result grows from the smaller of the two values to the larger.
             rise = other_result - result if other > value else result - other_result
             if rise * sign < 0:
                 return (
@@ -255,6 +259,7 @@ def _values_to_compare(value: Fraction, quantity: Quantity) -> list[Fraction]:
 
 def pure(subject: Subject, rule: Rule) -> Failures:
     """Check that tracing the rule again gives the same fingerprint, in this process and in fresh ones."""
+    # A function that reads the clock, a random number or the like gives another formula when it is traced again.
     if rule.function is not None:
         again = build_rule(
             rule.id, rule.function, title=rule.title, origin=rule.origin, better=rule.better

@@ -105,17 +105,20 @@ class Conformance:
         sector = self.subject.sector
         bad = [outcome for outcome in self.outcomes if outcome.is_bad]
         lines = []
+        # A line on the ready definitions, after a reminder if their fingerprints were never committed.
         if sector.ready:
             if predates_fingerprints(self.subject):
                 lines.append(say("ready.uncommitted", language, sector.id))
             failed = sum(isinstance(outcome.rule, Ready) for outcome in bad)
             cases = sum(len(ready.cases) for ready in sector.ready.values())
             lines.append(say("ready.conformance", language, len(sector.ready), cases, failed))
+        # Checks that are newer than the plugin's last `--commit` were not run, and the author is told which.
         binding = {check.code for check, _ in _binding_checks(self.subject)}
         not_run = sorted({check.code for check, _ in _every_check(self.subject)} - binding)
         if not_run:
             lines.append(say("ready.spared", language, ", ".join(not_run), sector.id))
         lines.append(self._counts(language))
+        # The counts leave out the check of the whole sector, so its failure gets a line of its own.
         if any(outcome.check is SECTOR_IS_STABLE for outcome in bad):
             lines.append(say("ready.not_as_committed", language))
         return "\n".join(lines)
@@ -158,7 +161,10 @@ def check_one(
 
 
 def _failed_wrongly_before(subject: Subject, check: Check, rule: Checked) -> bool:
-    """Say whether the author may expect this failure only because the kit of the last `--commit` was wrong."""
+    """Say whether an older kit failed this check wrongly, at the time of the plugin's last `--commit`.
+
+    Its author may then have listed it as an expected failure, and must not be failed now that it passes.
+    """
     if check.code in EASED_IN_0_8:
         # K19 came with 0.8, so an earlier last check shows a commit by an older kit.
         return bool(subject.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
@@ -257,11 +263,13 @@ def commit(subject: Subject) -> list[str]:
     """
     publication = Publication(subject)
     changed = [name for name in publication.names if publication.change(name)]
+    # From version 1 on, covenants rely on what was published. Before that, the author may still change it.
     if changed and subject.is_released:
         remedy = f"if it was never published, delete its lines in `{subject.file.name}`"
         failures = (f"K15 stable: {publication.change(name)}; {remedy}" for name in changed)
         raise ConformanceFailure("\n".join(failures))
     entries = publication.entries()
+    # From now on, all checks up to today's newest are binding for this plugin.
     entries[LAST_CHECK] = max(check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE))
     # With a line for each, a diff shows which definitions a release adds.
     lines = [f"  {json.dumps(key)}: {json.dumps(entry)}" for key, entry in entries.items()]

@@ -42,11 +42,13 @@ class Publication:
         uncommitted = []
         for name in names:
             change = self.change(name)
+            # A changed meaning is always a fault, but before version 1 the author may accept it.
             if change and self.subject.is_released:
                 yield change
             elif change:
                 yield f"{change} (before version 1, {command} accepts the change)"
             elif name in self._definitions and not self._is_committed(name):
+                # New definitions are named together, at the end.
                 uncommitted.append(f"`{name}`")
             else:
                 yield from self._unpinned_rules(name)
@@ -56,6 +58,7 @@ class Publication:
     def change(self, name: str) -> str | None:
         """Return how the definition *name* has lost its committed meaning, if it has."""
         change = self._comparison.change(name)
+        # A file from before 0.8 has no meanings to compare with, so only there is the fingerprint looked at.
         if change or self._comparison.is_published(name):
             return change
         return self._change_of_former_fingerprint(name)

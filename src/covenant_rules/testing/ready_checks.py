@@ -48,6 +48,7 @@ def worked(subject: Subject, ready: Ready) -> Iterator[str]:
     """Check that it has worked cases and gives what each says; a scorecard must load."""
     registry = registry_with(subject.name)
     if ready.kind is Kind.SCORECARD:
+        # A whole covenant has no cases. If it does not load, this raises, which fails the check.
         load(ready, registry=registry)
         return
     if not ready.cases:

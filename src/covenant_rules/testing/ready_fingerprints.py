@@ -40,6 +40,7 @@ def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> boo
     ready = sector.ready[key.removeprefix(READY).removeprefix(INDICATOR)]
     if fingerprints_of(ready, sector)[key] == committed:
         return True
+    # It differs as it is written today. Rewrite it with each earlier way to name its rules, and hash that.
     rules = _rules_named_by(ready, sector)
     choices = [_spellings(rule, sector) for rule in rules.values()]
     for spellings in islice(product(*choices), MOST_SPELLINGS):

@@ -108,7 +108,7 @@ YEAR = (date(2026, 1, 1).toordinal(), date(2026, 12, 31).toordinal())
 def draw_table(
     tape: Tape, columns: Mapping[str, Quantity], points: tuple[int, int], shape: Shape | None
 ) -> Table:
-    """Return a table in which every value of *columns* finds a row, or else the `otherwise`.
+    """Return a random table of points over *columns*, in which every value finds a row or else the `otherwise`.
 
     *points* are the least and the most that a row earns. Without a *shape*, one is drawn that fits the columns.
     """
@@ -133,6 +133,7 @@ def draw_table(
         levels = [Band(Fraction(n), Fraction(n)) for n in range(len(first.names))]
         return Table(names, tuple(Row((band,), draw_points()) for band in levels))
     rows = []
+    # Bands or a grid: rows that cover every value exactly once.
     for band in partition(tape, first):
         if others:  # a grid, which divides each band again by its second column
             rows += [Row((band, inner), draw_points()) for inner in partition(tape, others[0])]
@@ -196,6 +197,7 @@ def _draw_number(tape: Tape, name: str, quantity: Quantity) -> Fraction:
     if quantity.unit in UNITS_IN_WORDS:
         return tape.value(quantity)
     low, high = quantity.low, quantity.high
+    # Standard points are kept small, as in a real criterion.
     if name == POINTS_SETTING:
         low, high = Fraction(0), Fraction(10)
     return tape.number(-5 if low is None else low, SPREAD if high is None else high)
@@ -227,8 +229,10 @@ def exact_value_text(value: Fraction, quantity: Quantity) -> str:
 def evidence(tape: Tape, rule: Rule, settings: Mapping[str, Setting]) -> tuple[Fraction, ...]:
     """Return evidence for *rule*, three times in four at or beside one of its thresholds."""
     tables = [setting for setting in settings.values() if isinstance(setting, Table)]
+    # A decision table takes as many figures as it has columns.
     column_count = len(tables[-1].columns) if tables else 1
     thresholds = _thresholds(rule, settings)
+    # Mistakes in a rule mostly show at its thresholds, so those and their neighbours are the preferred values.
     nearby = sorted({limit + offset for limit in thresholds for offset in (-QUARTER, 0, QUARTER)})
     values: list[Fraction] = []
     for parameter in rule.evidence:

@@ -37,8 +37,10 @@ def disagreements(call: Call) -> Iterator[str]:
 
     validator = Draft202012Validator(settings_object(call.rule, "en"))
     written = _written_settings(call)
+    # This sample cannot be written in a file, so there is nothing to compare.
     if written is None:
         return
+    # The sample is valid for the rule, so it is a fault even if both agree in refusing it.
     if not validator.is_valid(written) and not _loader_accepts(call, written):
         yield f"{call.rule.id} with {written}: no covenant can write it"
         return

@@ -106,6 +106,7 @@ def subject(name: str) -> Subject:
         plugins = Registry.discover(strict=False).plugins
         plugin = next(plugin for plugin in plugins if plugin.sector == name)
     else:
+        # A plugin that is still being written has no entry point, so one is made up for its module.
         package = f"covenant_rules_{name}"
         claims = [Claim(name, package, Origin(package, "not installed"))]
         plugin = claims[0].plugin()

@@ -43,6 +43,7 @@ def told(subject: Subject, ready: Ready) -> Iterator[str]:
         (criterion,) = bloc.covenant.criteria
         card = score(bloc)[UNIT].card
         points = card.criteria[criterion.id].points.exact
+        # Only a case with definite points below the standard gets advice.
         if points is None or points >= criterion.points:
             continue
         advice = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
@@ -140,11 +141,12 @@ def _numbers_on_form(bloc: Bloc, language: Language) -> set[Fraction]:
 
 
 def _unstated_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
-    """Return the thresholds of *line* that are not among the *numbers* on its form.
+    """Return the thresholds of *line* that its form fails to mention; *numbers* are all that the form prints.
 
-    For `result >= 0.8 * target` with a target of 50, the form may state them as written, 0.8 and 50, or as they
-    work out, 40. The way that lacks fewer counts.
+    For `result >= 0.8 * target` with a target of 50, the form may state them as written, 0.8 and 50, or as they work
+    out, 40. Either will do, so the shorter list of missing ones is returned.
     """
+    # `line.bound` has the rule's arguments: words that choose one of its formulas, and numbers that the covenant sets.
     choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
     settings = {name: node for name, node in line.bound.items() if isinstance(node, Constant)}
     formula = line.rule.reading.formula(choices)

@@ -124,9 +124,9 @@ def _losses_at(trial: Trial, name: str, value: Fraction, other: Fraction) -> Fau
 
 
 def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
-    """Yield each criterion, and the total, that earns less for the better of two values of the figure *name*.
+    """Yield a fault for each criterion, and for the total, that earns less with the better value of the figure *name*.
 
-    A *claim* is what one line's rule says about whether more or less of the figure is better.
+    The two trials differ only in that figure. Which value is better follows from what the rules that use it claim.
     """
     subject = lower.subject
     claims_by_criterion = claims_by_figure(subject.reports).get(name, {})  # None is the total
@@ -135,8 +135,10 @@ def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
         better = claimed_direction(claims) if is_refutable(claims) else None
         with_lower = _points_of(lower, criterion)
         with_higher = _points_of(higher, criterion)
+        # Nothing can be judged without a clear direction, or while the points are still a range.
         if better is None or with_lower.exact is None or with_higher.exact is None:
             continue
+        # The sign is 1 where more is better and -1 where less is, so a negative product is a loss.
         if SIGNS[better] * (with_higher.exact - with_lower.exact) < 0:
             low = subject.as_written(lower.figures)[name]
             high = subject.as_written(higher.figures)[name]
@@ -162,6 +164,7 @@ def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     names = [name for name in trial.figures if name.partition("@")[0] not in required]
     if not names or not trial.card.is_classified:
         return
+    # Score the same report with some figures left out, and compare each part's range with its final points.
     withheld = data.draw(st.sets(any_of(names), min_size=1), label="not yet reported")
     reported = {name: trial.figures[name] for name in trial.figures.keys() - withheld}
     early_card = subject.trial(reported).card
@@ -182,6 +185,7 @@ def accounts_add_up(trial: Trial) -> Faults:
     entries_sum = reduce(add, (entry.points for entry in ledger.entries), Interval.of(0, 0))
     if not card.total.within(entries_sum):
         yield f"the entries add up to {_points_text(entries_sum)}, and the total is {_points_text(card.total)}"
+    # The printed account is checked apart, since it has rows of its own.
     *rows, last_row = statement_rows(ledger, "en")
     outermost = [row.points for row in rows if row.depth == 0 and row.points is not None]
     rows_sum = reduce(add, outermost, Interval.of(0, 0))
@@ -195,6 +199,7 @@ def routes_agree(trial: Trial) -> Faults:
     subject = trial.subject
     if not trial.figures:
         return
+    # First route: write the reports as CSV, and read those rows back.
     text = reports_csv(trial.bloc)
     delimiter = text[len("unit")]  # the header begins with `unit`, and then the delimiter
     rows = list(csv.DictReader(StringIO(text), delimiter=delimiter))
@@ -202,6 +207,7 @@ def routes_agree(trial: Trial) -> Faults:
     if _outcome(from_rows) != _outcome(trial.card):
         yield f"rows of a file give {_outcome(from_rows)}, and not {_outcome(trial.card)}"
 
+    # Second route: the same rows as the columns of a data frame.
     columns = {column: [row[column] for row in rows] for column in rows[0]}
     table = score(trial.bloc, columns, stage=subject.stage, all_registered=True).table
     row = next(row for row in table.iter_rows(named=True) if row["unit"] == subject.unit)

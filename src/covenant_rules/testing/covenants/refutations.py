@@ -24,9 +24,14 @@ MOST_TRIES = 100  # at making a failing report smaller
 def refutation_message(
     answer: Answer, bloc: Bloc, subjects: Sequence[Subject], allowed: Interval
 ) -> str:
-    """Return the sentence of *answer* and, where figures alone show the fault, a whole report that does."""
+    """Return the message for a refuted claim: the prover's sentence, and if possible a report that shows the fault.
+
+    The prover's figures are scored for one unit after another, and the first report that really fails is printed, so
+    that the user can reproduce it. *allowed* is the range of totals that the user means to be possible.
+    """
     sentence = answer_text(answer, bloc).en
     for subject in subjects:
+        # The answer is about other units.
         if answer.units and subject.unit not in answer.units:
             continue
         try:
@@ -58,7 +63,11 @@ def _trial_of_witness(subject: Subject, witness: Witness) -> Trial:
 
 
 def _simplify(trial: Trial, allowed: Interval) -> Trial:
-    """Return *trial* with simpler figures, changed one at a time, as long as it still passes a limit or *allowed*."""
+    """Return a simpler report that still breaks a limit, so that the failure message is easy to read.
+
+    One figure at a time is replaced by a simpler value, and the change is kept if the fault remains. *allowed* is the
+    range of totals that the user means to be possible.
+    """
     subject = trial.subject
     changes = [
         (name, value) for name in subject.quantities for value in subject.notable_values(name)

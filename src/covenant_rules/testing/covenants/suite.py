@@ -111,11 +111,13 @@ class _Suite:
         __tracebackhide__ = True
         if self.allowed != Interval(None, None):  # the caller gave a limit
             require_targets(self.subjects)
+        # First the proof. A limit of the covenant's that the caller has raised fails nothing, and is only warned of.
         answers = self.prover.limits(self.allowed)
         overruled = [answer for answer in answers if self._is_overruled(answer)]
         binding = [answer for answer in answers if answer not in overruled]
         self._fail_if_refuted(binding, self.subjects)
 
+        # Then real reports: always the best and the worst, and random ones where the proof is incomplete.
         law = partial(laws.totals_within_limits, allowed=self.allowed)
         for trial in extreme_trials(self.subjects):
             _fail_on(law(trial), trial)
@@ -143,6 +145,7 @@ class _Suite:
         withdrawn = self.prover.withdrawn(answers)
         binding = [answer for answer in answers if answer not in withdrawn]
         self._fail_if_refuted(binding, subjects)
+        # What was not proved is tried: beside the best and the worst report, and then on random ones.
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided or not self.has_solver:
             figures = (answer.figure or "" for answer in undecided or answers)

@@ -141,6 +141,7 @@ class Subject:
                 # The place of an error about a figure is its name.
                 paths = {problem.span.path for problem in error.diagnostics if problem.span}
                 refused = [name for name in figures if name in paths]
+                # The error is about no single figure, so changing one would not help.
                 if not refused:
                     raise
             for name in refused:
@@ -204,9 +205,10 @@ def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
 
 
 def _among_others(party: Party, bloc: Bloc) -> Bloc:
-    """Return the whole *bloc* as the setting for trials of the party's unit, whose rules look at the others.
+    """Return the bloc in which to try reports of a unit whose rules look at the others, as the bloc's mean does.
 
-    That unit gets the party's registration. The awards are dropped, and every link is replaced by its value.
+    The others keep their reports, and the unit under test gets the registration of *party*. Figures that come from
+    other years are fixed at their values, and the awards are dropped, since trials only look at points.
     """
     evidence = evidence_of(bloc, party.stage)
     unit = party.registration.unit

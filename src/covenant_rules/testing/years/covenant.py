@@ -194,6 +194,7 @@ def _draw_children(
     for number in range(1 + drawing.tape.below(largest)):
         name = f"{parent}.{number + 1}"
         follows_single_rule = bool(criteria) and "rule" in criteria[-1]
+        # Now and then a criterion is written as `like` the one before it.
         if follows_single_rule and drawing.tape.chance(3):
             criteria.append(_repeat_criterion(drawing, name, criteria[-1]))
         else:
@@ -228,7 +229,8 @@ def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) 
     """Return a criterion of 1 to 5 points: an indicator, a slot, a grade that a person gives, or mostly rules."""
     tape = drawing.tape
     criterion = _draw_node(drawing, name, combines_above)
-    # One draw decides the points and whether a third is added, so that a seed keeps the rest of its year.
+    # One draw from 0 to 19 gives both the points, 1 to 5, and one of four variants, of which the last gets a third of a
+    # point more. A second draw would change the year that each seed gives.
     variant, remainder = divmod(tape.below(20), 5)
     points = Fraction(1 + remainder)
     criterion["points"] = points
@@ -273,7 +275,11 @@ def _draw_grading(drawing: Drawing, name: str, points: Fraction) -> Document:
 
 
 def _add_a_third(criterion: Document, scoring: Document) -> None:
-    """Raise the standard points by 1/3, unless lines share them or need them to be a multiple of a step."""
+    """Raise a criterion's standard points by 1/3, in place, so that points without a finite decimal are tested too.
+
+    Its lines are raised with it. Nothing changes if a line has only a share of the points, or rounds to a step, of
+    which the new points would be no multiple.
+    """
     points = criterion["points"]
     lines = list(_lines_of(scoring))
     if any("round_to" in line or line.get("points", points) != points for line in lines):

@@ -74,6 +74,7 @@ def draw_count(drawing: Drawing, ballot: Document, units: Sequence[str], seats: 
     if ballot["written"]:
         count["written"] = 1
     count |= drawing.optional(spoilt=(1, 2))
+    # No unit can get more votes than there are valid papers, nor all together more than the papers have marks.
     valid_papers = present - count.get("spoilt", 0)
     votes_left = valid_papers * seats
     count["votes"] = {}

@@ -68,6 +68,7 @@ def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
     measures = year.covenant["measures"]
     measures["total"] = measures[part] | {"title": "Tổng số"}
     measures[part] = measures[part] | {"part_of": drawing.tape.of(("total", ["total"]))}
+    # Each report of the part gets one of the whole.
     rows = list(year.rows)
     for row in year.rows:
         if row["measure"].partition("@")[0] != part:
@@ -90,6 +91,7 @@ def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
     quantity = drawing.quantities[original]
     measures = year.covenant["measures"]
     measures["spare"] = measures[original] | {"title": "Số liệu phụ"}
+    # The copy stands alone, even if the original is a part of a whole.
     measures["spare"].pop("part_of", None)
     copied_rows = [
         row | {"measure": row["measure"].replace(original, "spare")}
@@ -103,6 +105,7 @@ def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
         limit = "2"
         rank = {"bloc": "rank_lowest_first", "of": "spare"}
         measures[deciding] = {"title": "Thứ hạng theo số liệu phụ", "from": rank}
+    # The figure decides a new award, or else breaks ties.
     if year.awards is not None and tape.chance(2):
         condition = {"measure": {"of": deciding, "over": "maximum", "is": f">= {limit}"}}
         award = {"id": "badge", "title": "Badge", "when": [condition], "quota": {"at_most": "none"}}

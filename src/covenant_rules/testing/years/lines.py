@@ -57,6 +57,7 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
         scoring |= drawing.optional(round_to=[Fraction(1, 4)])
         return scoring | _draw_arguments(drawing, rule, name, "award")
 
+    # Otherwise it gets one to four lines, a few of them groups.
     combine = draw_combination(drawing)
     effects = _draw_effects(drawing)
     if combine == "sum" and effects.count("award") > 1:
@@ -65,10 +66,12 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
     for number, effect in enumerate(effects, start=1):
         draw = _draw_group if tape.chance(6) else _draw_line
         default_id = f"{name}/{number}"
+        # A bonus, penalty or veto may always have dates: the criterion is still scored when it is out of force.
         line = draw(drawing, default_id, effect, points, dated=dated or effect != "award")
         if combine == "mean" and effect == "award":
             line["weight"] = tape.of(WEIGHTS)
         lines[line.get("id", default_id)] = line
+    # Some lines then get an `only_if`, in place.
     _add_gates(drawing, lines)
     return scoring | {"combine": combine, "lines": list(lines.values())}
 
@@ -114,7 +117,7 @@ def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
     """Return the keys of the criterion *name* with one indicator for all units, mostly with their own targets."""
     scoring = draw_indicator(drawing)
     settings = draw_indicator_rule(drawing)
-    # A criterion's own indicator, unlike a slot, takes amounts in per cent. Two drawn keys choose that now and then.
+    # Unlike a slot, such a criterion may state its bonus in per cent. That is tried whenever these two keys were drawn.
     if settings.keys() >= {"most", "steps_of"}:
         settings |= {"each": "2.5%", "most": "10%"}
     quantity = drawing.quantities[scoring["indicator"]["figure"]]
@@ -179,6 +182,7 @@ def _draw_line(
     line |= drawing.optional(when_missing=drawing.treatments, when_invalid=drawing.treatments)
     if effect != "veto":  # a veto has no points to cap or to round
         line |= drawing.optional(at_most=[tape.number(0, 4)])
+        # Rounding is drawn only where the standard points and the cap are multiples of its step.
         limits = (points if effect == "award" else 0, line.get("at_most", 0))
         step = tape.of((Fraction(1, 4), Fraction(3, 10)))
         if all(limit % step == 0 for limit in limits):  # else rounding could pass a limit
@@ -189,7 +193,10 @@ def _draw_line(
 
 
 def _add_gates(drawing: Drawing, lines: Mapping[str, Document]) -> None:
-    """Give some penalties, bonuses and vetoes among *lines* an `only_if`: full points, or a line that has no gate."""
+    """Make some penalties, bonuses and vetoes among *lines* depend on another line, by adding `only_if` in place.
+
+    It names `full`, for full points, or a line that has no `only_if` itself, so that no circle can arise.
+    """
     gates = ["full", *(name for name, line in lines.items() if "award" in line)]
     penalties = {name: line for name, line in lines.items() if "penalty" in line}
     for line in penalties.values():
@@ -241,6 +248,7 @@ def _draw_setting(
         return tape.of((1, Fraction(1, 2)))  # whole marks lie on either step
     if parameter.like is not None:  # such as a target, which has the unit of the result
         quantity = intersect_quantities(quantity, evidence[parameter.like]) or quantity
+    # Now and then the number is left for each unit to register, and noted so that registrations are drawn for it.
     if quantity.low is not None and quantity.high is not None and tape.chance(4):
         drawing.targets.setdefault(line_id, {})[parameter.name] = quantity
         return "registered"

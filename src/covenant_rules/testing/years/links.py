@@ -45,7 +45,10 @@ def _twin(source: BlocYear, measures: list[str]) -> BlocYear:
 
 
 def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
-    """Draw a council's year: that of *source* or the next, with the source's units and two more, `body` and `head`."""
+    """Draw the year of a council that ranks the units of *source* by their results there.
+
+    It has two further units, `body` and `head`, which the source lacks. It is the same year as the source, or the next.
+    """
     units = [unit["unit"] for unit in source.registrations["units"]]
     results = _results_of(source)
     links = _draw_links(tape, units, results)
@@ -60,6 +63,7 @@ def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
         _add_link_to_own_year(tape, links)
     measures = [*links["figures"], REPORTED] if rows else [*links["figures"]]
     covenant = _draw_covenant(tape, measures)
+    # Each of these conditions becomes an award. `chosen` is a group whose members come by a link.
     conditions: list[Document] = [{"group": "chosen"}, {"not": {"group": "chosen"}}, {"rank": 1}]
     if tape.chance(3):  # the same year as the source
         covenant["year"] = {"from": "2026-01-01", "to": "2026-12-31"}

@@ -161,11 +161,13 @@ class PolicyWriter:
             self.facts.setdefault("decided", []).append(choice | {"because": REASON})
 
     def _pass_on_unused_places(self, award: str, quota: Document) -> None:
-        """Perhaps let the first award's unused places go to *award*, if its *quota* makes clear who gets them.
+        """Perhaps let the places that the first award leaves unused go to *award*, whose quota is *quota*.
 
-        It does if both are counted within the same groups and by the same ballot, or if it is over all units.
+        That is drawn only where it is clear who gets them: both quotas are counted within the same groups and by the
+        same ballot, or the second is over all units.
         """
         first_quota = self.policy["awards"][0]["quota"]
+        # An award without a limit has no places to leave.
         is_limited = "unused" in first_quota
         is_alike = all(first_quota.get(key) == quota.get(key) for key in ("within", "ballot"))
         if is_limited and (is_alike or quota.get("within") == "all"):

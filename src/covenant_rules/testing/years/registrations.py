@@ -81,6 +81,7 @@ def _draw_unit(drawing: Drawing, name: str, slots: Sequence[Document]) -> Docume
 
 def _fill_slots(drawing: Drawing, unit: Document, slots: Sequence[Document]) -> None:
     """Give *unit* a filling for each of *slots*; a profile may fill the first of them."""
+    # A profile brings rules of its own, so it fits only if no slot fixes the rule (`with`) or limits the points.
     takes_any_filling = not any({"bounded", "with"} & slot["registered"].keys() for slot in slots)
     if slots and takes_any_filling and drawing.tape.chance(4):
         filled_count = _add_profile(drawing, unit, len(slots))

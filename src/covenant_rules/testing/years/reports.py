@@ -123,6 +123,8 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
     value = drawing.tape.value(quantity)
     if decimal_places(value) is None:  # such as 1/3, which no decimal writes
         value = quantity.low or Fraction(0)
+    # The unit reports the figure itself, unless it was merged and the measure says how figures are merged. Then its two
+    # former units report one each, provided that the merged figure is a value that the measure allows.
     values = {unit["unit"]: value}
     merge = declaration.get("merge")
     if merge and "merged_from" in unit:

@@ -43,6 +43,7 @@ def draw_evidence(drawing: Drawing, rule: Rule, wanted: Quantity) -> Evidence:
     tape = drawing.tape
     if wanted.unit is Unit.ANY:  # the rule takes any unit, so one is chosen
         only_compares = rule.id in COMPARING_RULES
+        # Now and then it gets a rarer kind of evidence: a word, a number of the whole bloc, or a ratio.
         if only_compares and tape.chance(5):
             return draw_measure(drawing, Quantity(tape.of(WORD_UNITS)))
         if only_compares and drawing.uses("juries", 4):
@@ -61,6 +62,7 @@ def draw_evidence(drawing: Drawing, rule: Rule, wanted: Quantity) -> Evidence:
 
 def draw_measure(drawing: Drawing, wanted: Quantity) -> Evidence:
     """Return a reported measure within *wanted*: a new one, or one that another line uses."""
+    # Sharing a measure between lines is worth testing, so look for declared ones whose values the rule accepts.
     fitting = [
         name
         for name, quantity in drawing.quantities.items()
@@ -110,6 +112,7 @@ def _draw_quantity(drawing: Drawing, wanted: Quantity) -> Quantity:
         return Quantity(Unit.LEVEL, 0, len(names) - 1, names=names)
     if wanted.unit is Unit.DATE:
         return Quantity(Unit.DATE, wanted.low or YEAR[0], wanted.high or YEAR[1])
+    # Where the rule sets no limit, a near one is chosen, so that ties and thresholds are met often.
     low = tape.of((0, 0, -2)) if wanted.low is None else ceil(wanted.low)
     high = max(low, 0) + tape.of((3, 10)) if wanted.high is None else floor(wanted.high)
     is_whole = wanted.unit in (Unit.COUNT, Unit.DAY, Unit.POINTS)
@@ -157,6 +160,7 @@ def _draw_jury(drawing: Drawing, wanted: Quantity) -> Evidence:
     first = draw_measure(drawing, wanted)
     second = declare_measure(drawing, first.quantity)
     marks = [first.source, second]
+    # A year that goes without the feature "juries" gets only the mean of two marks.
     combine = "mean"
     if drawing.uses("juries"):
         combine = drawing.tape.of(("mean", "least", "greatest", "median", "mean_without_extremes"))

@@ -96,6 +96,7 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
     registrations = draw_registrations(drawing, covenant, units or 2 + tape.below(3))
     rows, tasks = draw_reports(drawing, covenant, registrations["units"])
     if mid_year:
+        # A second, independent set of reports serves as the mid-year review.
         early_rows, early_tasks = draw_reports(drawing, covenant, registrations["units"])
         rows = _at_stage("half_year", early_rows) + _at_stage("final", rows)
         tasks = _at_stage("half_year", early_tasks) + _at_stage("final", tasks)
