@@ -54,13 +54,14 @@ def rule_in_words(
     covenant = bloc.covenant
     targets = NO_TARGETS
     if unit is not None:
+        # A unit's registration fills the covenant's open slots, and gives its targets.
         registration = _registration(bloc, unit_id(unit))
         covenant = fill(covenant, registration)
         targets = registration.targets
 
     criteria = {known.id: known for known in covenant.criteria}
     if criterion not in criteria:
-        # It may be a heading, a class or an award.
+        # No criterion has this id. If a heading has it, each criterion under that is worded in turn.
         paragraphs = []
         for part in criteria_of(covenant, criterion):
             words = rule_in_words(bloc, part.id, unit=unit, language=language)
@@ -69,6 +70,7 @@ def rule_in_words(
         is_content = criterion in covenant.nodes
         if paragraphs and not is_content:
             return "\n\n".join(paragraphs)
+        # Otherwise it may be a class, an award or an election.
         decisions = {rule.id: rule for rule in bloc.awards.decisions} if bloc.awards else {}
         if criterion in decisions:
             return _terms_of(bloc, decisions[criterion], language)
@@ -126,10 +128,12 @@ def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> st
 
     assert bloc.awards is not None
     covenant = bloc.covenant
+    # The terms say that ranks and quotas hold within each bloc only where the year has several blocs.
     blocs = {registration.bloc for registration in bloc.registrations}
+    quoted_titles = veto_line_titles(covenant) | group_names(bloc)
     terms = PolicyTerms(
         bloc.awards,
-        TitledWording(covenant, {}, veto_line_titles(covenant) | group_names(bloc), {}),
+        TitledWording(covenant, names={}, quoted_titles=quoted_titles, violation_titles={}),
         language,
         bloc_noun=say("terms.bloc", language) if len(blocs) > 1 else "",
         has_bonus=any(line.effect is Effect.BONUS for line in covenant.lines),

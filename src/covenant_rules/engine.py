@@ -85,6 +85,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     >>> result.card.score("A").points.exact  # the content; a criterion's id works too
     Fraction(4, 1)
     """
+    # The usual call: a bloc with its own reports.
     if frame is None and isinstance(covenant, Bloc):
         if decimals is not None:
             raise TypeError(
@@ -92,6 +93,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
                 "write `score(bloc, frame, decimals=2)`, or leave it out"
             )
         return score_bloc(covenant, stage=stage, period=period)
+    # Two common mistakes get a message that says what to write instead.
     if frame is None:
         raise TypeError(
             f"`score` takes a loaded bloc, and this is a {type(covenant).__name__}; "

@@ -231,7 +231,7 @@ class _Prepared:
 
 
 def _prepared(bloc: Bloc, unit: UnitKey | None, stage: str | None) -> _Prepared:
-    """Return the cached `_Prepared` of *unit* at *stage*, or prepare it now."""
+    """Return the work that all calls for *unit* at *stage* share, which is done once and then kept with the bloc."""
     if unit is not None and type(unit) is not str:
         unit = unit_id(unit)  # 1 and 1.0 would be one key of the cache, but are two ids
     units = _prepared_units(bloc, stage)
@@ -251,7 +251,10 @@ def _prepared_units(_bloc: Bloc, _stage: str | None) -> dict[str | None, _Prepar
 
 
 def _prepare(bloc: Bloc, unit: str | None, stage: str | None) -> _Prepared:
-    """Reduce *bloc* to what the score of *unit* at *stage* needs."""
+    """Do the work that calls for one *unit* at one *stage* share, whatever their figures.
+
+    The bloc is cut down to what that unit's score needs, so that each call has little to read.
+    """
     name = ANY_UNIT if unit is None else unit_id(unit)
     if unit is None or not bloc.registrations:
         # No registration applies, so the figures are those of a made-up unit that is alone in its bloc.
@@ -259,8 +262,10 @@ def _prepare(bloc: Bloc, unit: str | None, stage: str | None) -> _Prepared:
         bloc = evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
     bloc, stage = _at_stage(bloc, stage)
     links_own_units = bloc.links.own is not None  # some take figures from other units of this year
+    # The other units' reports are dropped, unless they can affect this unit's score.
     if (bloc.reports or links_own_units) and not _depends_on_other_units(bloc, name):
         bloc = _without_reports(bloc)
+    # These generate faster code once the same names of figures have come often enough.
     shortcuts = shortcuts_of(bloc, name, stage)
     return _Prepared(bloc, name, stage, shortcuts, _warnings_affecting_points(bloc))
 
@@ -268,7 +273,10 @@ def _prepare(bloc: Bloc, unit: str | None, stage: str | None) -> _Prepared:
 def _evaluation(
     prepared: _Prepared, figures: Mapping[str, object], *, is_criterion: bool
 ) -> Evaluation:
-    """Score *figures* by the shortcut for their names if there is one, and else in the ordinary way."""
+    """Score *figures*, by generated code if there is some for their names, and else by reading them as a report.
+
+    The generated code, a *shortcut*, makes calls in a loop fast. Both ways give the same result.
+    """
     bloc = prepared.bloc
     shortcuts = prepared.shortcuts
     report = _Report(bloc, prepared.unit, prepared.stage, figures)
@@ -288,9 +296,11 @@ def _evaluation(
     if len(present) < len(figures):
         return _evaluation(prepared, present, is_criterion=is_criterion)
 
+    # The ordinary way.
     card = report.score()
     reported = report.read()
     has_total = card.is_classified and card.unrounded.exact is not None
+    # Only a call with a definite total and no warning of its own is counted towards a shortcut.
     if shortcuts is not None and has_total and reported.warnings == bloc.warnings:
         # Enough calls like this one, with a total and no new warning, earn these names a shortcut.
         short_names = _short_names(bloc.covenant)
@@ -331,11 +341,12 @@ def _without_units(covenant: Covenant) -> Bloc:
 
 @once_per_value
 def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
-    """Return *bloc* with the reports of the stage to score alone, and that stage."""
+    """Return a copy of *bloc* that keeps only the reports of the stage to score, and the name of that stage."""
     stage = choose_stage(bloc, stage)
     # These warnings were about the bloc's own units and reports, and not about the figures of a call.
     outdated = (NO_UNITS, ABSENT_ZERO, RESERVED_NAME)
     warnings = tuple(warning for warning in bloc.warnings if warning.code not in outdated)
+    # A rule that compares with the other units means little if there are none, so the caller is warned.
     is_alone = len(bloc.registrations) == 1
     if is_alone and compares_units(shared_covenant(bloc.covenant, bloc.registrations[0])):
         warnings += (diagnostic(COMPARED_WITH_NOBODY),)
@@ -350,7 +361,7 @@ def _without_reports(bloc: Bloc) -> Bloc:
 def _depends_on_other_units(bloc: Bloc, unit: str) -> bool:
     """Say whether a unit's scorecard may depend on the report of another unit."""
     registration = roster_of(bloc).registrations.get(unit)
-    # A merged unit takes the figures of its predecessors.
+    # A merged unit takes the figures of its predecessors. Of an unknown unit nothing can be ruled out.
     if registration is None or registration.merged_from:
         return True
     # A link may give it the results of other units of the same year.
@@ -375,6 +386,7 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
     if unit not in roster_of(bloc).registrations:
         titles = {registration.unit: registration.title for registration in bloc.registrations}
         raise UnknownUnitError(unknown_unit_error(unit, titles))
+    # The unit's own earlier report is replaced. A figure that is None counts as missing.
     others = [report for report in bloc.at(stage).values() if report.unit != unit]
     present = {key_text(name): value for name, value in figures.items() if value is not None}
     if not present:
@@ -383,6 +395,7 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
         absent = absent_zeros(evidence_of(bloc, stage).of(unit))
         warnings = [diagnostic(ABSENT_ZERO, unit=unit, measure=key) for key in absent]
         return evolve(bloc, warnings=(*bloc.warnings, *warnings))
+    # The figures are read and checked like any report, and the other units' reports are then put back.
     problems = Findings()
     reported = with_cells(bloc, _cells(bloc, unit, stage, present, problems), problems)
     if problems:
@@ -394,7 +407,10 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
 def _cells(
     bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], problems: list[Diagnostic]
 ) -> Iterable[Cell]:
-    """Return *figures* as the cells of a report, each with its name as the location for diagnostics."""
+    """Turn the *figures* of one call into the cells of a report. An error in a cell is located by the figure's name.
+
+    Figures that are named by id are converted directly. Anything else goes through the slower reader of tables.
+    """
     short_names = _short_names(bloc.covenant)
     vocabulary = Vocabulary.of(bloc)
     # `note` gives the reason for special rows, unless the covenant has a measure of that name.
@@ -404,15 +420,17 @@ def _cells(
         figures = {name: value for name, value in figures.items() if name != NOTE}
     origin = Origin(FigureNames(tuple(figures)))
 
-    # The quick way, for figures that are named by id.
+    # The quick way. A short name such as `offences` is first replaced by its id, `police.offences`.
     by_id = figures
     if not short_names.keys().isdisjoint(figures):
         by_id = {short_names.get(name, name): value for name, value in figures.items()}
     names_a_measure_twice = len(by_id) < len(figures)  # which the reader of tables refuses
     if note is None and not names_a_measure_twice:
         cells = cells_of_figures(unit, stage, by_id, origin, vocabulary)
+        # It is None if the quick way cannot take these figures.
         if cells is not None:
             return cells
+    # Only a `note` was given.
     if not figures:
         return ()
 

@@ -40,7 +40,10 @@ def _sort_key(problem: Diagnostic) -> tuple[str, int, int, int, int, str]:
 
 
 def _once_per_missing_sector(diagnostics: list[Diagnostic]) -> Iterator[Diagnostic]:
-    """Keep one error for a missing or unusable sector in each folder: one fix serves all its uses."""
+    """Yield *diagnostics* with only one error for each missing or broken sector plugin in a folder.
+
+    Every rule and measure of that sector brings an error, but installing or repairing the plugin fixes them all.
+    """
     unusable = {
         problem.values.get("sector") for problem in diagnostics if problem.code == _UNUSABLE_PLUGIN
     }
@@ -63,7 +66,10 @@ def _once_per_missing_sector(diagnostics: list[Diagnostic]) -> Iterator[Diagnost
 
 
 def without_repeats(diagnostics: Iterable[Diagnostic]) -> list[Diagnostic]:
-    """Keep one warning for a missing target with a bonus: it is missing on two lines, which read the same."""
+    """Return *diagnostics* without a second, identical warning that a unit's target is missing.
+
+    A criterion with a bonus needs the same target on two lines, so it would be warned of twice.
+    """
     kept = []
     seen = set()
     for problem in diagnostics:

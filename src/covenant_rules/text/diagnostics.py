@@ -229,6 +229,7 @@ class Diagnostic:
         in_cells = template.in_cells if self.span and self.span.sheet else None
         in_values = template.in_values if self.span and self.span.path is not None else None
         text = self._filled(in_cells or in_values or template.help, language)
+        # This one diagnostic brings a help of its own, for a case in which the code's help would mislead.
         if OWN_HELP in self.values:
             text = sanitised(self.values[OWN_HELP].in_(language))
         if self.suggestion is None:

@@ -23,6 +23,7 @@ def excerpt_lines(span: Span, *, arrow: str) -> list[str]:
     has_line_to_show = span.path is None and span.text.strip()
     if not has_line_to_show:
         return [location]
+    # The carets are placed by terminal cells, since accents take none and some characters take two.
     start = span.column - 1
     end = start + span.length
     visible, offset = _visible_part(span.text, start, end)
@@ -42,6 +43,7 @@ def _visible_part(line: str, start: int, end: int) -> tuple[str, int]:
     """Return the part of a long *line* around the fault from *start* to *end*, and the offset of that part."""
     if len(line) <= _WIDEST_EXCERPT:
         return line, 0
+    # Begin a little before the fault, and early enough that its end comes at about the middle.
     offset = max(0, min(start, end - _WIDEST_EXCERPT // 2) - _CONTEXT_BEFORE)
     return line[offset : offset + _WIDEST_EXCERPT], offset
 

@@ -43,6 +43,7 @@ def accepts_former_arguments(
             args = translate(args, keywords)
             initialise(self, *args, **keywords)
 
+        # An old pickle holds its fields under the old names, which are translated like keywords.
         def translated_restore(self: object, state: Keywords) -> None:
             translate((), state)
             restore(self, state)
@@ -73,6 +74,7 @@ def _refuse_model_arguments(
     That shows in a keyword that only the model takes, or in an argument that is a part of the model.
     """
     values = [*args, *keywords.values()]
+    # A list, such as the contents, is judged by its first item.
     first_items = [value[0] for value in values if isinstance(value, (list, tuple)) and value]
     modules = {kind.__module__ for kind in set(map(type, values + first_items))}
     has_model_part = "covenant_rules.model.covenant" in modules
@@ -126,6 +128,7 @@ def former_scorecard(args: Arguments, keywords: Keywords) -> Arguments:
     if "exact" in keywords:
         keywords["unrounded"] = keywords.pop("exact")
     old_order = ("vetoes", "open_vetoes", "missing", "because", "filled")
+    # Read the further arguments in the old order, and see whether anything shows that this order was meant.
     as_old_call = dict(zip(old_order, args[_SHARED_OF_SCORECARD:], strict=False))
     is_old_call = (
         "filled" not in keywords

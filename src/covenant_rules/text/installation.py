@@ -50,10 +50,12 @@ def absence_of(sector: str) -> Text:
 
 def install_advice(sector: str) -> Text:
     """Return how to get *sector*: a command, wherever its package can be found, unless it is installed already."""
+    # It is installed, but the registry in use was made without it.
     if _is_installed(sector):
         return word("installation.discover")
     if sector not in BUNDLED:
         return word("installation.from_its_author")
+    # It comes with this library's source, perhaps with another sector that it builds on.
     needed = BUNDLED[sector]
     origin = _origin()
     requirements = [_requirement(name, origin) for name in needed]
@@ -74,12 +76,17 @@ def _origin() -> Mapping[str, Any]:
 
 
 def _requirement(sector: str, origin: Mapping[str, Any]) -> str | None:
-    """Return the URL or path from which pip can install *sector*, or None if it is not at the library's *origin*."""
+    """Return the URL or path from which pip can install *sector*, or None if it cannot be found.
+
+    The sectors are on no package index, so they are sought where this library was installed from, its *origin*. In a
+    repository, a source archive or a folder, they lie under `plugins/`.
+    """
     if "url" not in origin:
         return None
     url: str = origin["url"]
     folder = Path(origin.get("subdirectory", ""), "plugins", f"covenant-rules-{sector}")
 
+    # From a repository: the sector at the same commit.
     if "vcs_info" in origin:
         revision = origin["vcs_info"]
         return f"{revision['vcs']}+{url}@{revision['commit_id']}#subdirectory={folder.as_posix()}"
@@ -96,11 +103,13 @@ def _requirement(sector: str, origin: Mapping[str, Any]) -> str | None:
     if address.scheme != "file":  # only a local origin can be checked
         return url
 
+    # On this computer, make sure that it is still there, so that the advised command does not fail.
     path = _local_path(url)
     if "dir_info" in origin:
         path /= folder
     if not path.exists():
         return None
+    # Only a URL can name a folder inside an archive.
     return url if is_source_archive else str(path)
 
 

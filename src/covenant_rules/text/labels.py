@@ -54,7 +54,11 @@ def _endings(keys: list[str]) -> Iterator[str]:
 
 
 def _key_candidates(keys: list[str]) -> Iterator[tuple[str, str]]:
-    """Yield the candidates for the label of a key, such as `["quota", "ties"]`, the best first."""
+    """Yield the places in the catalogue where the label of a key may stand, as (file, entry), the best first.
+
+    *keys* is the key's path, such as `["quota", "ties"]`. The whole path is tried before its shorter endings. Most
+    labels were written for the workbook, whose entries have various prefixes, so each of those is tried.
+    """
     for ending in _endings(keys):
         yield "labels", ending
         # The workbook's words for the keys of `links.yaml` and `awards.yaml` have prefixes of their own.
@@ -71,11 +75,16 @@ def _key_candidates(keys: list[str]) -> Iterator[tuple[str, str]]:
         yield "worksheets", f"settings.{ending}"
         if ending.startswith(("with.", "from.")):  # a rule's setting or measure
             yield "choices", ending
+    # Last, the key may be a kind of row in the workbook, such as `bonus`.
     yield "worksheets", f"kind_{keys[-1]}"
 
 
 def _choice_candidates(keys: list[str], choice: str) -> Iterator[tuple[str, str]]:
-    """Yield the candidates for the label of one value of a key, such as `secret` of `ballots.manner`."""
+    """Yield the places in the catalogue where the label of a key's value may stand, as (file, entry), the best first.
+
+    An example is the value `secret` of the key `ballots.manner`. A label for just this key comes before one that the
+    value has under several keys.
+    """
     for ending in _endings(keys):
         yield "labels", f"{ending}={choice}"
         yield "choices", f"{SAME_CHOICES.get(ending, ending)}.{choice}"

@@ -142,8 +142,10 @@ def decimal_places(value: Fraction) -> int | None:
     >>> decimal_places(Fraction(5, 4)), decimal_places(Fraction(1, 3))
     (2, None)
     """
-    # A decimal is finite if the denominator has no factors but 2 and 5. Each place absorbs one of either.
+    # A decimal is finite if the denominator has no factors but 2 and 5, and needs as many places as the commoner of the
+    # two occurs: 40 is 2 × 2 × 2 × 5, so 1/40 is 0.025.
     rest = value.denominator
+    # This is the largest power of two that divides it: 8 for 40.
     lowest_bit = rest & -rest
     twos = lowest_bit.bit_length() - 1
     rest >>= twos
@@ -183,6 +185,7 @@ def number_text(value: Fraction, language: Language, decimals: int | None = None
     '978.00'
     """
     text = exact_text(value)
+    # No decimal writes it exactly, so 25/3 becomes "8 1/3".
     if "/" in text:
         whole, rest = divmod(abs(value), 1)
         sign = "-" if value < 0 else ""

@@ -43,9 +43,11 @@ def memo_of(value: Any) -> dict[object, Any]:
 
 
 def stand_in(value: Value) -> Value:
-    """Return the copy of *value* that shares its cache without keeping it alive; it is made on the first call.
+    """Return a copy of *value* that a cached result may safely refer to; it is made on the first call.
 
-    A value whose cache is a plain dict and no `Memo`, such as a criterion, is returned itself.
+    A result that referred to *value* itself would form a cycle through the cache, and keep both in memory. The copy
+    shares the cache, but only by a weak reference. A value whose cache is a plain dict, such as a criterion, has no
+    results that refer back to it, and is returned itself.
     """
     memo = memo_of(value)
     if not isinstance(memo, Memo):
@@ -72,6 +74,7 @@ def once_per_value(function: F) -> F:
         result = results.get(key, _ABSENT)
         if result is not _ABSENT:
             return result
+        # A value may live for months in a server, so its cache must not grow without end.
         if len(results) >= MAX_RESULTS:
             results.clear()
         return results.setdefault(key, function(stand_in(value), *key))

@@ -30,6 +30,7 @@ def clean_text(text: str) -> str:
     >>> clean_text(" \uf02d Xã\u200b An Bình\r\n")
     '- Xã An Bình'
     """
+    # Most text needs none of this. Word's symbols become ordinary ones first, or they would be dropped as invisible.
     if not text.replace("\n", "").isprintable():
         lines = "\n".join(text.translate(_SYMBOL_FONT).splitlines())
         text = "".join(character for character in lines if not is_invisible(character))
@@ -123,6 +124,7 @@ class NameIndex:
             self._tables = self._build_tables()
         by_title, by_key, by_bare_key = self._tables
         key = name_key(name)
+        # The exact title wins, then another spelling of it, and last a match without diacritics.
         return tuple(by_title.get(name) or by_key.get(key) or by_bare_key.get(key) or {})
 
     def find(self, name: str) -> str | None:

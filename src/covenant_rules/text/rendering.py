@@ -80,10 +80,12 @@ def _kind(problem: Diagnostic, language: Language) -> tuple[str, ...]:
 
 
 def _render_kind(problems: Mapping[int, Diagnostic], language: Language) -> dict[int, str]:
-    """Return the texts of those *problems* of one kind that are printed in full, by their position in the output.
+    """Print a group of like diagnostics briefly: the first few in full, and the rest as a summary under them.
 
-    A message is printed in full only once. The last text ends with the summary of all other problems.
+    *problems* and the returned texts are keyed by their position in the whole output, so that the caller can keep its
+    order.
     """
+    # The same message is printed in full only once.
     first_position_by_message: dict[str, int] = {}
     for position, problem in problems.items():
         first_position_by_message.setdefault(problem.message(language), position)
@@ -91,6 +93,7 @@ def _render_kind(problems: Mapping[int, Diagnostic], language: Language) -> dict
     first = problems[in_full[0]]
     is_many = len(first_position_by_message) > MOST_ALIKE or first.code in _CAUSED_BY_ONE_EDIT
     is_in_several_files = len(set(map(file_of, problems.values()))) > 1
+    # If they are spread over files, or are many warnings, one example is enough.
     if is_in_several_files or (is_many and not _is_error(first)):
         in_full = in_full[:1]  # more would bury a single warning of another kind
     texts = {position: render(problems[position], language) for position in in_full}
@@ -107,6 +110,7 @@ def _summary(problems: Sequence[Diagnostic], language: Language) -> str:
     for problem in problems:
         by_message.setdefault(problem.message(language), []).append(problem)
     first = problems[0]
+    # In a new year nearly every unit lacks its targets. They are then listed by unit, which takes far fewer lines.
     if first.code == MISSING_TARGET and len(by_message) > MOST_LINES:
         lines = _missing_target_lines(problems, language)
     else:
@@ -118,7 +122,11 @@ def _summary(problems: Sequence[Diagnostic], language: Language) -> str:
 
 
 def _missing_target_lines(warnings: Sequence[Diagnostic], language: Language) -> list[str]:
-    """Return one line for all units that lack the same targets, as in a new year nearly all units do."""
+    """Return the warnings of missing targets in few lines: one for each set of units that lack the same targets.
+
+    In a new year nearly all units lack all of them, so a line for each warning would fill the screen.
+    """
+    # First collect what each unit lacks, and then group the units that lack the same.
     criteria_by_unit: dict[Text, list[Text]] = {}
     for warning in warnings:
         criteria_by_unit.setdefault(warning.values["unit"], []).append(_criterion_number(warning))
@@ -143,7 +151,11 @@ def _criterion_number(missing_target: Diagnostic) -> Text:
 
 
 def _message_lines(by_message: Mapping[str, Sequence[Diagnostic]], file_count: int) -> list[str]:
-    """Return a line for each message with its locations. Of too many lines, each file keeps an equal share."""
+    """Return a summary's lines: each distinct message once, after the places where it occurs.
+
+    If there are too many, each file keeps an equal share of the lines, so that one file cannot crowd out the others. A
+    last line of "…" shows that some are left out.
+    """
     most_per_file = MOST_LINES
     if len(by_message) > MOST_LINES:
         most_per_file = max(1, MOST_LINES // file_count)

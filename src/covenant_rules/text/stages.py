@@ -122,6 +122,7 @@ def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | 
             return None  # to take one would drop the corrections of the other
         return latest[0] if latest else final
 
+    # Without a final stage, the latest appraisal decides; without any appraisal, the latest stage there is.
     appraisals = [stage for stage in stages if stage_key(stage) not in superseded]
     if len(appraisals) > 1 and not all(map(usual_stage, appraisals)):
         return None  # nothing says whether a bloc's own stage comes before or after another

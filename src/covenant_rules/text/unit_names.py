@@ -47,6 +47,7 @@ class UnitNames:
         """Return the ids that *name* may mean: none, one, or several where it is ambiguous."""
         if name in self.titles:
             return (name,)
+        # So long a text is no name, and is not worth the search.
         if not self.titles or len(name) > MAX_NAME_LENGTH:
             return ()
         if units := self._index.matches(name):
@@ -58,7 +59,8 @@ class UnitNames:
         place = _bare_place(name)
         index = self._short_index
         units = index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))
-        # Special zones come last: in a signed year with both, `Cô Tô` has meant the commune.
+        # Last, the name may be that of a special zone ("đặc khu") without those words. It must come last: in a signed
+        # year that has both a commune and a zone of that name, `Cô Tô` has meant the commune.
         return units or index.matches(f"{_SPECIAL_ZONE} {place}")
 
     def id_for(self, name: str) -> str:
