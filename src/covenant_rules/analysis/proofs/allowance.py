@@ -45,17 +45,20 @@ class _Excess:
 
 def allowance_of(covenant: Covenant) -> Allowance:
     """Return the limits that *covenant* states for its total: 100 and 105 for 100 points and a bonus of up to 5."""
-    if covenant.limits.ceiling is not None:
+    if covenant.limits.ceiling is not None:  # a ceiling on the total already covers every bonus
         return Allowance(without_bonus=None, in_all=covenant.limits.ceiling)
     standard = _standard_points(covenant)
     excess = _parent_excess(covenant, [_content_excess(content) for content in covenant.contents])
     scale = covenant.scale
     if scale is not None and scale > standard:  # such a scale includes the bonus
         return Allowance(without_bonus=None, in_all=scale)
+
+    # Else the limit is the standard points, plus what scoring lines may earn beyond them, plus the bonuses.
     award_excess = excess.award
     if scale is not None:
         standard = scale
-        award_excess = award_excess or NOTHING  # a printed scale holds for open-ended awards too
+        # Scoring lines that go on without a limit (None) must still keep to a printed scale.
+        award_excess = award_excess or NOTHING
     without_bonus = _sum([standard, award_excess])
     if excess.bonus == 0:  # without bonuses, one limit says it all
         return Allowance(without_bonus=None, in_all=without_bonus)
@@ -78,6 +81,7 @@ def _content_excess(content: Content) -> _Excess:
 
 
 def _criterion_excess(criterion: Criterion) -> _Excess:
+    """Return how far the scoring lines and the bonuses of *criterion* may take it beyond its standard points."""
     awards = (item for item in criterion.items if item.effect is Effect.AWARD)
     award = _together(criterion.combine, [_beyond_standard(item) for item in awards])
     bonus = _sum(_cap_of(item) for item in criterion.items if item.effect is Effect.BONUS)
@@ -117,7 +121,7 @@ def _under_ceiling(excess: _Excess, node: Content | Criterion) -> _Excess:
     room = max(node.limits.ceiling - node.points, NOTHING)
     if excess.award == 0 and excess.bonus != 0:  # only bonuses can fill it
         return _Excess(NOTHING, room if excess.bonus is None else min(room, excess.bonus))
-    return _Excess(room, NOTHING)
+    return _Excess(room, NOTHING)  # scoring lines may fill it all, which leaves none for bonuses
 
 
 def _capped(bonus: End, limits: Limits) -> End:

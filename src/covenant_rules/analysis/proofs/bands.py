@@ -21,7 +21,10 @@ FREED_CLUSTERS = 4  # around the step that jumps over a band
 
 
 def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFigures:
-    """Return figures for which *node* lies in *band*, or why there are none."""
+    """Return figures for which the formula *node* lies in *band*, or why there are none.
+
+    The reports with its greatest and least value are tried first, since they often answer without a new search.
+    """
     greatest = extremes.of(node, UP)
     if band.holds(greatest.value):
         return greatest.figures
@@ -43,9 +46,10 @@ def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFi
 def _between(
     node: Node, band: Band, extremes: Extremes, worst: Figures, best: Figures
 ) -> Figures | None:
-    """Return figures in *band* on the way from the *worst* report to the *best*, or None if none were found.
+    """Return figures for which *node* lies in *band*, by mixing the *worst* report with the *best*; None if that fails.
 
-    Each step gives one more cluster its best figures, and bisection finds the step that reaches the band.
+    Starting from the worst report, each step copies one more group of related figures from the best.
+    Bisection finds a step at which the value reaches the band.
     """
     space = extremes.space
     clusters = space.clusters_in(node)

@@ -42,8 +42,9 @@ class Best(Enum):
 
 @lru_cache(maxsize=1024)
 def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
-    """Return where *formula* is greatest along *figure*, on many backgrounds.
+    """Return which values of *figure* make *formula* greatest: the highest, the lowest, those in the middle, and so on.
 
+    The figure is run through its values many times, each time with other fixed values for the remaining symbols.
     *is_first* says whether the figure is the first that the rule takes, which is usually its result.
     """
     curve = _Curve(formula, figure)
@@ -65,7 +66,7 @@ def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
         return Best.MIDDLE
     if len(best_ends) > 1:  # the background decides which end is better
         return Best.VARYING
-    if not best_ends:
+    if not best_ends:  # on no curve does one end earn the most alone
         return Best.BOTH_ENDS
     # One end is best, but the figure may still be a baseline or a workload rather than a result.
     if _is_context(usual_curves, max(top_by_place.values()), is_first=is_first):
@@ -83,7 +84,11 @@ def other_figures(formula: Node, figure: Symbol) -> list[Symbol]:
 
 
 def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> bool:
-    """Say whether *figure* dips only by changing what *result* must reach, as a workload eases a target."""
+    """Say whether *figure* is no result itself, but only changes what the figure *result* must reach.
+
+    A heavy workload may ease the target for files on time, say. Such a figure has a dip: somewhere a step towards its
+    *best_end* earns fewer points. Yet on both sides of the dip the result can earn the same least and most points.
+    """
     # There is one curve along the result for each value of the figure, from its worst to its best.
     usual = _usual_values(formula)
     worst_first = list(_Curve(formula, figure).points(usual))
@@ -118,14 +123,19 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
 
 
 def _is_context(curves: Sequence[Sequence[Fraction]], top: Fraction, *, is_first: bool) -> bool:
-    """Say whether a figure is like a baseline or a workload: the *top* can be earned at both of its ends."""
+    """Say whether a figure only describes the circumstances, as a baseline or a workload does, and is no result.
+
+    That is so if the *top* points can be earned both at its lowest and at its highest value.
+    Each of the *curves* lists the points at rising values of the figure, while the other figures stay fixed.
+    """
     at_lowest = {points[0] for points in curves}
     at_highest = {points[-1] for points in curves}
     if top not in at_lowest or top not in at_highest:
         return False
     if not is_first:
         return True
-    # A rule's first figure is its result, unless its lowest value alone excuses all else, as "no cases" does.
+    # A rule's first figure is its result. The exception is one like the number of cases: its lowest value,
+    # "no cases", earns the top whatever else is reported, while the very next value may not.
     return at_lowest == {top} and any(points[1] < top for points in curves)
 
 
@@ -144,6 +154,7 @@ def _backgrounds(formula: Node, figure: Symbol) -> Iterator[dict[str, Fraction]]
     # An axis holds the values of one symbol that are worth trying, in rising order.
     axes = [list(_Curve(formula, symbol).points(usual)) for symbol in others]
     ends = [[axis[0], axis[-1]] for axis in axes]
+    # The combinations of ends are drawn apart, since a sample of all combinations could miss them.
     for chosen in dict.fromkeys([*_combinations(ends), *_combinations(axes)]):
         yield {symbol.name: value for symbol, value in zip(others, chosen, strict=True)}
 
@@ -213,9 +224,14 @@ def _margins(nodes: Sequence[Node]) -> Iterator[Node]:
 
 
 def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fraction]:
-    """Yield the values at which a margin may be 0, given the *margins* at some values."""
+    """Yield the values of a figure at which a comparison may flip, so that they are tried next.
+
+    *margins* holds, for each value tried so far, the difference between the two sides of every comparison.
+    If one is -2 at the value 10 and 3 at 20, it is probably 0 at 14.
+    """
     for low, high in pairwise(sorted(margins)):
         for before, after in zip(margins[low], margins[high], strict=True):
+            # The signs differ, or one is 0. The numerators carry the signs, and are cheaper to multiply.
             reaches_zero = before.numerator * after.numerator <= 0 and before != after
             if reaches_zero:
                 yield low + (high - low) * before / (before - after)  # where a straight line does

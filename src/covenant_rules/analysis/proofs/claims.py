@@ -92,8 +92,11 @@ def is_refutable(claims: Iterable[Claim]) -> bool:
 
 
 def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
-    """Return the claim of *line* on each figure that bears on its points."""
-    if line.effect is Effect.VETO:
+    """Return, for each figure that bears on the points of *line*, whether the line calls more or less of it better.
+
+    A figure by which another is divided gets no direction, since it is what the other is measured against.
+    """
+    if line.effect is Effect.VETO:  # it changes no points
         return {}
     sources = [source.node for source in line.sources.values()]
     moves = directions(ranges([line.formula, *sources]))
@@ -108,7 +111,7 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     for figure in line.measures:
         if figure not in wholes:
             claims[figure] = _claim(line, figure, moves, covenant)
-        elif _has_own_threshold(line.formula, figure):
+        elif _has_own_threshold(line.formula, figure):  # a divisor that is also judged by itself
             claims[figure] = _yardstick(line, NoDirection.DIVISOR_AND_RESULT)
         else:
             claims[figure] = _yardstick(line, NoDirection.DIVISOR)
@@ -152,7 +155,8 @@ def _figures_in(formula: Node) -> set[str]:
 def _stated_sign(line: Line) -> int:
     """Return 1 or -1 if the rule or a setting of *line* says that more or less of its first source is better, or 0."""
     stated: object = line.rule.better
-    # In a penalty this setting names the side that is counted, such as the steps under a target.
+    # A rule may leave it to the line's setting `better`. But in a penalty that setting only names the side
+    # that is counted, such as the steps under a target.
     if stated is None and line.effect is not Effect.PENALTY:
         stated = line.bound.get("better")
     return SIGNS[Better(str(stated))] if stated in tuple(Better) else 0
@@ -167,18 +171,23 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
     is_award = line.effect is Effect.AWARD
     # How each source moves with the figure; None for a source that does not read it.
     source_moves = [moves[source.node].get(figure) for source in line.sources.values()]
+    # Whether the figure counts only through the rule's first input, which it moves one way.
     is_only_in_first = (
         bool(source_moves) and source_moves[0] in _ONE_WAY and not any(source_moves[1:])
     )
+
+    # 1. The rule states which way its first input is better, and the figure inherits that.
     if is_only_in_first and _stated_sign(line):
         first_source_sign = 1 if source_moves[0] is Direction.RISING else -1
         return Claim(first_source_sign * _stated_sign(line), is_award)
 
+    # 2. The line's formula is proved to rise, or to fall, with the figure.
     effect_sign = -1 if line.effect is Effect.PENALTY else 1  # a greater penalty is worse
     move = moves[line.formula][figure]
     if move in _ONE_WAY:
         return Claim(effect_sign if move is Direction.RISING else -effect_sign, is_award)
 
+    # 3. Sample values may show that one end is best. `sampled` is the figure, or an input computed from it.
     formula, sampled, sampled_sign = _formula_to_sample(line, figure, moves, covenant)
     if move is Direction.STEADY:  # the points do not change with the figure
         reason = NoDirection.BOTH_ENDS
@@ -188,6 +197,7 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
         gained = tree.multiply(tree.constant(effect_sign), formula)
         best = best_values(gained, sampled, is_first=is_only_in_first)
         if best in (Best.HIGHEST, Best.LOWEST):
+            # Samples prove nothing, so the claim records each ground for doubting it.
             return Claim(
                 sampled_sign if best is Best.HIGHEST else -sampled_sign,
                 is_award,
@@ -196,30 +206,36 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
                 is_guessed=bool(other_figures(formula, sampled)),
                 is_beside_result=bool(_stated_sign(line)) and source_moves[0] is None,
             )
-        reason = NoDirection[best.name]
+        reason = NoDirection[best.name]  # the other members of `Best` have namesakes there
     return _undirected_claim(line, figure, reason, covenant, is_only_in_first=is_only_in_first)
 
 
 def _undirected_claim(
     line: Line, figure: str, reason: NoDirection, covenant: Covenant, *, is_only_in_first: bool
 ) -> Claim:
-    """Return the claim on a figure for which *line* shows no direction: mostly, that it is a yardstick."""
+    """Return the claim on a figure of which *line* calls neither more nor less better.
+
+    Mostly the figure is then a yardstick: other figures are measured against it, so no line may give it a direction.
+    *is_only_in_first* says that it counts only through the rule's first input, which is usually the result.
+    """
+    # A figure that the covenant declares as the whole of another, and that has no other job here, is like a divisor.
     is_declared_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
     if is_declared_whole and not is_only_in_first and not _has_own_threshold(line.formula, figure):
         return _yardstick(line, NoDirection.DIVISOR)
     is_only_input = is_only_in_first and len(line.sources) == 1
     if reason is NoDirection.BOTH_ENDS or is_only_input:
-        # Other lines may still give it a direction.
-        return Claim(0, line.effect is Effect.AWARD, reason=reason)
+        # The line favours neither end, or has nothing to measure against it. Other lines may give it a direction.
+        return Claim(sign=0, is_award=line.effect is Effect.AWARD, reason=reason)
     return _yardstick(line, reason)
 
 
 def _formula_to_sample(
     line: Line, figure: str, moves: Moves, covenant: Covenant
 ) -> tuple[Node, Symbol, int]:
-    """Return the formula of *line*, the symbol to vary in it, and 1 or -1 as that rises or falls with *figure*.
+    """Return the formula of *line*, the symbol to vary in it, and 1 or -1 as that symbol rises or falls with *figure*.
 
-    A computed source, such as a rate, becomes one nameless symbol if the figure counts through it alone.
+    If the figure counts only through one input of the rule, such as the rate `done / received`, that input is
+    replaced by a nameless symbol, so that it can be varied directly. Otherwise the figure itself is varied.
     """
     symbol_by_name = {symbol.name: symbol for symbol in symbols(line.formula)}
     declared_wholes = _declared_wholes(figure, covenant)
@@ -230,9 +246,10 @@ def _formula_to_sample(
             stand_in = Symbol("", source.quantity)
             formula = _with_symbol(line.formula, source, stand_in)
             if wholes and source.node == symbol_by_name[figure]:
-                # A part above its whole is not examined, so its points say nothing.
+                # The figure is a declared part. No report has it above its whole, so the samples are capped there.
                 formula = tree.substitute(formula, {stand_in.name: tree.minimum(stand_in, *wholes)})
-            if figure not in {symbol.name for symbol in symbols(formula)}:
+            counts_only_through_source = figure not in {symbol.name for symbol in symbols(formula)}
+            if counts_only_through_source:
                 return formula, stand_in, 1 if move is Direction.RISING else -1
     return line.formula, symbol_by_name[figure], 1
 

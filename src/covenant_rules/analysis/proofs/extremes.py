@@ -105,6 +105,7 @@ class Extremes:
         if extreme.bound is not None and sign * extreme.bound <= sign * limit:
             return IMPOSSIBLE
         # The limit lies between what was found and what is proved, so the solver is asked about just that limit.
+        # Figures that move the formula one way only are first put at their best ends, which makes the question smaller.
         at_ends = self._directed_ends(node, ranges([node]), sign)
         rest = _with_values(node, at_ends)
         answer = self.solve(rest, beyond(rest, limit, sign))
@@ -122,11 +123,15 @@ class Extremes:
                     yield _within(part, known.bound, sign)
 
     def _search(self, node: Node, sign: int, depth: int) -> Extreme:
-        """Return the extreme of *node*, by the cheapest means that makes it exact."""
+        """Return the greatest value of the formula *node*, or the least for `DOWN`, trying the cheapest means first.
+
+        The search ends as soon as the value found meets the proved bound. *depth* counts the levels of recursion.
+        """
         if isinstance(node, Constant):
             return Extreme(node.value, {}, node.value)
 
-        # Terms that share no cluster have their extremes apart. So has the single term of `2 * x + 1`.
+        # In a sum, terms that share no related figures can each be taken to their own extreme.
+        # Likewise, the extreme of `2 * x + 1` follows from that of its single term `x`.
         factors = terms_of(node)
         groups = self.space.independent(factors)
         wraps_single_term = node not in factors and len(factors) <= 1
@@ -140,7 +145,8 @@ class Extremes:
             rest = self.of(_with_values(node, at_ends), sign, depth)
             return Extreme(rest.value, {**rest.figures, **at_ends}, rest.bound)
 
-        # Else the gap between the plain report's value and the formula's range is closed step by step.
+        # Else start with the value of a report near zero, and with the end of the formula's range as the bound.
+        # Three ever dearer means close the gap; trying value after value is only affordable in a small formula.
         best = Extreme(self.space.value(node, {}), {}, _end(node_ranges[node], sign))
         if len(node_ranges) * len(self.space.names_in(node)) <= MOST_CLIMBED:
             best = self._improved_by_climbing(node, best, sign)
@@ -153,9 +159,14 @@ class Extremes:
     def _directed_ends(
         self, node: Node, limits: dict[Node, Interval], sign: int
     ) -> dict[str, Fraction]:
-        """Return the best end of each symbol that moves *node* one way only, and is tied to no other."""
+        """Return the best value of each figure that can be settled without a search.
+
+        If more of a figure never lowers *node*, the greatest value is reached at that figure's upper limit.
+        *limits* holds the range of each part of the formula.
+        """
         ends = {}
         for name, move in directions(limits)[node].items():
+            # A figure under a check, such as a part that must not pass its whole, cannot be set by itself.
             if move is Direction.UNKNOWN or self.space.conditions_on([name]):
                 continue
             if move is Direction.STEADY:  # any value will do
@@ -175,7 +186,10 @@ class Extremes:
         sign: int,
         depth: int,
     ) -> Extreme:
-        """Return the extreme of a sum from those of *groups* of its terms; exact if they are independent."""
+        """Return the extreme of the sum *node* by finding that of each group of its terms, and adding them up.
+
+        The bound always holds. The value reaches it if the *groups* share no figures and each extreme is exact.
+        """
         figures: dict[str, Fraction] = {}
         bounds = []
         weighted = []
@@ -183,12 +197,13 @@ class Extremes:
         if len(groups) >= MANY_TERMS:
             waiting = track_progress(groups, "reach")
         for group in waiting:
-            if len(group) == 1:
+            if len(group) == 1:  # a lone term is searched without its multiplier
                 part = group[0]
                 factor = factors[part]
             else:
                 part = sum_of(factors, group)
                 factor = Fraction(1)
+            # A part that is subtracted must go the opposite way.
             extreme = self.of(part, sign if factor > 0 else -sign, depth)
             figures |= self._whole_clusters(extreme.figures)
             weighted.append((part, factor))
@@ -225,12 +240,13 @@ class Extremes:
             extremes = [self.of(branch, sign, depth) for branch in branches]
             candidates = [self._whole_clusters(extreme.figures) for extreme in extremes]
             merged = {name: figures[name] for figures in candidates for name in figures}
-            candidates.append(merged)
+            candidates.append(merged)  # all arguments may be at their extremes at once
+            # The operator, applied to the bounds of its arguments, gives its own bound.
             argument_ranges = [_up_to(extreme.bound, sign) for extreme in extremes]
             if node.op is Op.WHEN:  # its first argument, the condition, may hold or not
                 argument_ranges.insert(0, Interval.of(0, 1))
             bound = _end(range_of_operator(node, argument_ranges), sign)
-        else:
+        else:  # of any other operator, the extremes of the arguments tell too little
             return best
         farthest = max(
             [best.figures, *candidates], key=lambda figures: sign * self.space.value(node, figures)
@@ -239,7 +255,10 @@ class Extremes:
         return Extreme(value, farthest, _tighter(best.bound, bound, sign))
 
     def _improved_by_climbing(self, node: Node, start: Extreme, sign: int) -> Extreme:
-        """Return the best that is reached from *start* by changing a figure, or its whole cluster, at a time."""
+        """Return the best report that hill climbing reaches from *start*: a change is kept if it is valid and better.
+
+        Each change sets one figure, or one group of related figures. This often spares the solver, but proves no bound.
+        """
         best = start
         names = self.space.tied_to(self.space.names_in(node))
         candidates = {name: self.space.values_to_try(name, [node]) for name in names}
@@ -252,7 +271,7 @@ class Extremes:
                 value = self.space.value(node, figures)
                 if sign * value > sign * best.value and self.space.allows(figures, change):
                     best = Extreme(value, figures, best.bound)
-            if best is before:
+            if best is before:  # a whole round brought nothing
                 break
         return best
 
@@ -278,7 +297,8 @@ class Extremes:
         for attempt in range(MOST_ROUNDS):
             if value == bound:
                 break
-            # Asking for any better value ends the search; asking for a far better one shortens it.
+            # Rounds alternate. Even ones ask for any better value, where a "no" proves the value to be the extreme.
+            # Odd ones take a long stride: far ahead while there is no bound, and else halfway to the bound.
             if attempt % 2 == 0:
                 limit = value
             elif bound is None:
@@ -293,7 +313,7 @@ class Extremes:
                 wanted = _within(node, bound, -sign)
             answer = self.solve(node, wanted, effort=NARROWING_EFFORT)
             if answer is UNKNOWN and not is_long_shot:
-                break
+                break  # the solver gave up, so the gap stays
             if answer is IMPOSSIBLE:
                 bound = limit
             elif not isinstance(answer, NoFigures):

@@ -35,7 +35,11 @@ def claims_by_line(covenant: Covenant) -> dict[str, dict[str, Claim]]:
 
 
 def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]]]:
-    """Return the claims on each figure of a report, by criterion. Under None, for the total, stand all of them."""
+    """Return what the lines say about the better direction of each reported figure, grouped by criterion.
+
+    The key None stands for the total, and holds the claims of all criteria:
+    `{"late": {"1.2": [a], "3.1": [b], None: [a, b]}}`.
+    """
     participation = reports.party.evidence.participation
     line_claims = claims_by_line(reports.party.covenant)
     claims: dict[str, dict[str | None, list[Claim]]] = {}
@@ -54,9 +58,12 @@ def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]
 
 
 def improvement_answers(reports: Reports) -> Iterator[Answer]:
-    """Yield an answer for each figure that the rules call better one way, in each criterion and in the total."""
+    """Yield whether improving a figure can ever cost points, once for each criterion that uses it and for the total.
+
+    The answer is proved if no such pair of reports exists, and refuted if the real engine confirms one.
+    """
     formula = reports.formula
-    total = reports.fixed(formula.total)
+    total = reports.fixed(formula.total)  # with the registered targets and the like filled in
 
     def best_and_worst_report() -> list[Figures]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
@@ -67,7 +74,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
         nodes = formula.periods[period].nodes
         for criterion, claims in by_part.items():  # the criterion None is the total
             better = claimed_direction(claims)
-            if better is None:
+            if better is None:  # neither more nor less is meant to be better, so nothing is asked
                 continue
             undecided = Answer(
                 question=Question.BETTER, subject=criterion, figure=figure, better=better
@@ -79,7 +86,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
                 yield evolve(undecided, verdict=Verdict.PROVED)
                 continue
             witnesses = None
-            if isinstance(loss, Step):
+            if isinstance(loss, Step):  # a loss was found; it is shown between close values
                 loss = losses.narrowed(reports.fixed(node), figure, loss, sign)
                 witnesses = _replayed(reports, node, loss, sign)
             if witnesses:
@@ -89,7 +96,11 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
 
 
 def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witness, ...] | None:
-    """Return the worse report and the better one, if the engine gives the better one fewer points in *node*."""
+    """Confirm a loss that the search found, by scoring both reports of *step* with the real engine.
+
+    The result is the report with the worse figure and then that with the better one, if the latter really earns fewer
+    points in *node*; else None. *sign* is 1 if more of the figure is better, and -1 if less is.
+    """
     is_total = node is reports.formula.total
     scope = None if is_total else node  # for a criterion, only its own figures are shown
     pair = [completed(reports, scope, values) for values in (step.figures, step.after)]
@@ -98,9 +109,11 @@ def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witn
         before, after = (reports.space.value(reports.fixed(node), values) for values in candidates)
         return sign * after < sign * before
 
-    # Round figures read better, as long as they still show the loss.
+    # Round figures read better, as long as they still show the loss. The total is slow to compute, so there
+    # the default test (None) is used, that every criterion keeps its points.
     lower, higher = rounded_off(reports, pair, None if is_total else still_loses)
     worse_first = (lower, higher) if sign > 0 else (higher, lower)
+    # Where units are compared, the loss may show only beside certain reports of the other units.
     for other_units in surroundings(reports, worse_first[0]):
         replays = (replay(reports, values, other_units) for values in worse_first)
         worse, better = (None if taken is None else taken.witness(node) for taken in replays)

@@ -33,6 +33,7 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
     total = reports.formula.total
     for question, sign in ((Question.LEAST, DOWN), (Question.GREATEST, UP)):
         extreme = reports.extremes.of(reports.fixed(total), sign)
+        # The example is easier to read without exemptions and the like that do not change its total.
         keeps_value = partial(eq, extreme.value)
         figures = without_needless_marks(reports, total, extreme.figures, keeps_value)
         witness = _farthest(reports, total, figures, sign)
@@ -43,6 +44,7 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
             with_marks=reports.with_marks,
             bound=extreme.bound,
             witnesses=(witness,) if witness else (),
+            # The figures whose own limits end the total, such as "at most 50 initiatives" where there is no cap.
             ended_by=FrozenDict(ending_limits(reports, figures, sign) if is_reached else {}),
         )
 
@@ -64,7 +66,7 @@ def limit_answers(reports: Reports, allowed: Interval) -> Iterator[Answer]:
             (stated,) = evaluate([total_of(Constant(unrounded), covenant)], {})
             yield _limit_answer(reports, Answer(question=question, is_stated=True), stated)
         callers = callers_limits.get(question)
-        if callers is not None and callers != stated:
+        if callers is not None and callers != stated:  # the same limit is not asked about twice
             yield _limit_answer(reports, Answer(question=question), callers)
 
 
@@ -77,7 +79,7 @@ def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answe
         node = total_of(reports.formula.overall.sides.with_penalty, reports.party.covenant)
 
     figures = reports.extremes.passing(reports.fixed(node), limit, sign)
-    if isinstance(figures, NoFigures):
+    if isinstance(figures, NoFigures):  # no report passes the limit, or the solver gave up
         return evolve(undecided, verdict=Verdict.PROVED) if figures is IMPOSSIBLE else undecided
 
     def passes(points: Fraction) -> bool:
@@ -86,10 +88,12 @@ def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answe
     def still_passes(candidates: Sequence[Figures]) -> bool:
         return passes(reports.space.value(reports.fixed(node), candidates[0]))
 
+    # A report passes it. That is made easy to read, and refutes the limit only if the real engine agrees.
     figures = without_needless_marks(reports, node, figures, passes)
     if any(abs(value) >= UNBOUNDED_FIGURE for value in figures.values()):
         # Such a huge figure only stands for "no limit", so figures that somebody might report are shown.
-        (figures,) = rounded_off(reports, [completed(reports, None, figures)], still_passes)
+        whole_report = completed(reports, node=None, values=figures)
+        (figures,) = rounded_off(reports, [whole_report], still_passes)
     witness = _farthest(reports, node, figures, sign)
     if witness is not None and passes(witness.points):
         return evolve(undecided, verdict=Verdict.REFUTED, witnesses=(witness,))
@@ -98,6 +102,6 @@ def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answe
 
 def _farthest(reports: Reports, node: Node, figures: Figures, sign: int) -> Witness | None:
     """Return the real report for *figures*, amid those other units with which it goes farthest."""
-    (values,) = rounded_off(reports, [completed(reports, None, figures)])
+    (values,) = rounded_off(reports, [completed(reports, node=None, values=figures)])
     witnesses = witnesses_of(reports, node, values)
     return max(witnesses, key=lambda witness: sign * witness.points, default=None)

@@ -99,13 +99,18 @@ class Losses:
         return self._directions[node]
 
     def _search(self, node: Node, figure: str, sign: int, depth: int) -> Step | NoFigures:
-        """Return a loss in *node*. Its proved direction is asked first, then its parts, and last the solver."""
+        """Return two reports between which *figure* rises and the formula *node* moves the wrong way, or why none do.
+
+        The solver is slow, so the formula's proved direction is looked at first, and then its parts one by one.
+        """
         moves = self._moves(node)
+        # The bloc's means, ranks and the like in this formula that change when the figure does.
         aggregates = [name for name in self._aggregates_moving_with(figure) if name in moves]
         move = moves.get(figure, Direction.STEADY)
         if not aggregates and move in (Direction.STEADY, Direction(sign)):
             return IMPOSSIBLE  # it is proved to stay, or to move the right way
 
+        # Read the formula as a sum. Only the terms that change with the figure can cause a loss.
         if node not in self._terms:
             self._terms[node] = terms_of(node)
         factors = self._terms[node]  # each term of the sum, with its multiplier
@@ -129,6 +134,8 @@ class Losses:
             answer = self._ask_solver(moving_sum, figure, aggregates, sign)
             if answer is not UNKNOWN:
                 return answer
+
+        # If no part can lose, neither can the whole. What the parts leave open goes to the solver.
         if parts and depth < MOST_DEPTH:
             answers = [self.find(part, figure, part_sign, depth) for part, part_sign in parts]
             if all(answer is IMPOSSIBLE for answer in answers):
@@ -159,14 +166,17 @@ class Losses:
         The second report has symbols of its own, such as `late'`, for what changes. All others are shared.
         """
         space = self.space
+        # Name the symbols of the second report, and collect all figures that the question involves.
+        # A share is the unit's own value in an aggregate, such as its late reports in the bloc's mean.
         changing = [figure, *aggregates]
         raised = {name: evolve(space.symbols[name], name=name + RAISED) for name in changing}
         shares = {name: share for name in aggregates if (share := self._shares[name]) is not None}
         formulas = (node, *shares.values())
         names_read = [name for formula in formulas for name in space.names_in(formula)]
         names = space.tied_to([*changing, *names_read])
-        # The second report must keep the conditions too. But an aggregate that *node* lacks has no second symbol,
-        # although it moves, so the conditions on it say nothing here.
+
+        # The second report must pass the checks on figures too. But an aggregate that *node* does not read moves
+        # without getting a second symbol, so the checks that mention it are left out.
         left_out = set(self._aggregates_moving_with(figure)) - set(aggregates)
         affected = [
             condition
@@ -175,12 +185,13 @@ class Losses:
         ]
         in_second = replaced([node, *affected, *shares.values()], raised)
 
+        # State the question.
         greater, smaller = (node, in_second[node]) if sign > 0 else (in_second[node], node)
         conditions = [
             tree.apply(Op.MORE, raised[figure], space.symbols[figure]),  # the figure rises
             tree.apply(Op.MORE, greater, smaller),  # the formula moves the wrong way
-            *space.conditions_on(names),
-            *(in_second[condition] for condition in affected),
+            *space.conditions_on(names),  # the first report is valid
+            *(in_second[condition] for condition in affected),  # and so is the second
         ]
         for name, share in shares.items():
             share_change = tree.subtract(in_second[share], share)
@@ -189,15 +200,16 @@ class Losses:
         solution = space.solver.solve(conditions)
         if isinstance(solution, NoFigures):
             return solution
+        # There is a loss. Round figures read better, and a figure that the solver left free gets a value near zero.
         solution = self._in_round_figures(conditions) or solution
         figures = {name: solution.get(name, space.plain[name]) for name in names}
         changes = {name: solution.get(name + RAISED, figures[name]) for name in changing}
         return Step(figures, changes)
 
     def _in_round_figures(self, conditions: Sequence[Node]) -> Figures | None:
-        """Return a solution in which figures that allow very many decimals have only a few.
+        """Solve *conditions* again with fewer decimals, so that an example reads 89.99 and not 89.999999999999.
 
-        It is None if there are no such figures, or no such solution was found, which proves nothing.
+        The result is None if no figure allows that many decimals, or if no such solution was found.
         """
         coarser: dict[str, Node] = {}
         for symbol in tree.symbols(*conditions):
@@ -212,14 +224,17 @@ class Losses:
         return None if isinstance(solution, NoFigures) else solution
 
     def narrowed(self, node: Node, figure: str, step: Step, sign: int) -> Step:
-        """Return a part of *step* that goes the wrong way too, between neighbouring values if possible."""
+        """Return the loss *step* narrowed to two close values of *figure*, so that a reader sees where it happens.
+
+        A loss somewhere between 0 and 100 may become one between 89 and 90.
+        """
         if len(step.changes) > 1:  # aggregates move too, and their values in between are not known
             return step
         quantity = self.space.symbols[figure].quantity
         coarse_grain = step_to_try(quantity)
         step = self._halved(node, figure, step, sign, coarse_grain)
         if quantity.grain is None or quantity.grain == coarse_grain:
-            return step
+            return step  # the figure has no finer step of its own
 
         # The figure allows more decimals than anybody reports. So the loss is located exactly, and then widened to
         # whole numbers, to tenths and so on, until it shows with the fewest decimals.
@@ -239,12 +254,15 @@ class Losses:
         return step
 
     def _halved(self, node: Node, figure: str, step: Step, sign: int, grain: Fraction) -> Step:
-        """Return the part of *step* that is left by halving it at multiples of *grain*."""
+        """Narrow the loss *step* by bisection, until its two values of *figure* are neighbouring multiples of *grain*.
+
+        It stops early if the value in the middle would make an invalid report.
+        """
         for _ in range(MOST_HALVINGS):
             low = step.figures[figure]
             high = step.changes[figure]
             middle = floor((low + high) / 2 / grain) * grain
-            if middle <= low:
+            if middle <= low:  # rounding down has made no headway
                 middle += grain
             halfway = {**step.figures, figure: middle}
             if middle >= high or not self.space.allows(halfway, [figure]):
@@ -256,7 +274,10 @@ class Losses:
 
 
 def _aggregate_follows(before: Symbol, after: Symbol, share_change: Node) -> list[Node]:
-    """Return the conditions on how an aggregate changes when the unit's share in it changes by *share_change*."""
+    """Return conditions that tell the solver how a number over the bloc, such as a mean, follows one unit's figure.
+
+    The number goes from *before* to *after* while the unit's own value changes by *share_change*.
+    """
     role, (kind, *_) = split_variable_name(before.name)  # the name is like `bloc:mean:late`
     assert role is Role.BLOC
     change = tree.subtract(after, before)
@@ -266,6 +287,7 @@ def _aggregate_follows(before: Symbol, after: Symbol, share_change: Node) -> lis
             tree.at_least(tree.maximum(share_change, tree.ZERO), change),
         ]
     if kind in RANKS:  # a rank never moves against the share
+        # Where the highest comes first, the change is negated, so that it always goes the way of the share.
         aligned_change = tree.multiply(tree.constant(RANKS[kind]), change)
         share_falls = tree.apply(Op.MORE, tree.ZERO, share_change)
         share_rises = tree.apply(Op.MORE, share_change, tree.ZERO)
@@ -273,4 +295,4 @@ def _aggregate_follows(before: Symbol, after: Symbol, share_change: Node) -> lis
             tree.any_of(share_falls, tree.at_least(aligned_change, tree.ZERO)),
             tree.any_of(share_rises, tree.at_least(tree.ZERO, aligned_change)),
         ]
-    return []
+    return []  # nothing is stated of any other aggregate, so it may change freely

@@ -18,13 +18,16 @@ from covenant_rules.text.diagnostics import CovenantError
 
 
 def ending_limits(reports: Reports, extreme: Figures, sign: int) -> dict[str, Fraction]:
-    """Return the limit of each figure beyond which the total would pass that of the *extreme* report."""
+    """Return the figures whose own limit is all that stops the total of the *extreme* report, each with that limit.
+
+    Each figure of a line that can leave its standard range is tried beyond its limits, to see if the total moves on.
+    """
     lines = (line for line in reports.party.covenant.lines if _may_run_on(line))
     measures = {measure for line in lines for measure in line.measures}
     values = {**reports.space.plain, **extreme}
     limits = {}
     for name, symbol in reports.figures.items():
-        if name.partition("@")[0] not in measures:
+        if name.partition("@")[0] not in measures:  # a name may be `measure@period`
             continue
         for limit, beyond in _values_beyond(symbol.quantity).items():
             if _goes_farther(reports, values, name, limit, beyond, sign):
@@ -40,7 +43,10 @@ def _may_run_on(line: Line) -> bool:
 
 
 def _values_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
-    """Return a value far beyond each limit that the covenant's author chose; 0 and a list of answers end by nature."""
+    """Return each limit of a figure with a value far beyond it to try: `{50: 100}` for a count from 0 to 50.
+
+    Only limits that the covenant's author chose are meant. A limit of 0 is natural, as are those of a list of answers.
+    """
     low = quantity.range.low
     high = quantity.range.high
     if quantity.unit in (Unit.YES_NO, Unit.LEVEL):
@@ -48,7 +54,8 @@ def _values_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
     # One step would not do, since a line may count only every tenth case.
     width = max(abs(low or Fraction(0)), abs(high or Fraction(0)))
     beyond = {}
-    if low:  # an amount with a positive minimum is tried at 0, and not below
+    if low:
+        # An amount with a positive minimum is tried at 0, and not below. For a date, 0 is no natural end.
         beyond[low] = low - width if low < 0 or quantity.unit is Unit.DATE else Fraction(0)
     if high:
         beyond[high] = high + width

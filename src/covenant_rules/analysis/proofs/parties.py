@@ -82,7 +82,11 @@ def is_open_to_all(bloc: Bloc) -> bool:
 
 
 def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
-    """Return the parties of *bloc*. Without links, a figure from another year is as free as a reported one."""
+    """Group the units of *bloc* by what they registered, so that one proof serves each group.
+
+    With *with_links*, figures from other results, such as last year's, keep their known values.
+    Without, they may be anything, as reported figures may.
+    """
     is_signed = bool(bloc.registrations)
     is_open = is_open_to_all(bloc)
     if not is_signed:  # one made-up unit stands for whoever may sign
@@ -99,20 +103,24 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     parties: dict[object, Party] = {}  # each is built from its first unit
     units: dict[object, list[str]] = {}
     for registration in bloc.registrations:
+        # The size of the unit's bloc matters where lines compare units with each other.
         members = bloc_evidence.members[bloc_evidence.bloc_of(registration)]
         peers = (len(members) if is_signed else SUPPOSED_BLOC) - 1
         most_units = None if is_open else _most_units(registration, sizes)
+        # A proof is about all possible reports, so the unit is looked at as if it had not reported yet.
         empty_report = Report(registration.unit, stage)
         before_reporting = UnitEvidence(bloc_evidence, registration, empty_report)
         linked = settled_links(before_reporting)
+        # A person whose post is not known joins one party for each possible post.
         for with_post in _with_posts(before_reporting):
             evidence = UnitEvidence(bloc_evidence, with_post, empty_report)
             key = _party_key(evidence, linked, (peers, most_units))
             if key not in parties:
                 links = Links(figures={with_post.unit: linked} if linked else {})
                 alone = Bloc(bloc.covenant, (with_post,), links=links)
-                parties[key] = Party(alone, stage, (), peers, most_units)
+                parties[key] = Party(alone, stage, units=(), peers=peers, most_units=most_units)
             units.setdefault(key, []).append(with_post.unit)
+    # The made-up unit of an unsigned covenant is not named to the user.
     return [
         evolve(party, units=tuple(units[key]) if is_signed else ())
         for key, party in parties.items()

@@ -152,6 +152,7 @@ def limits_as_interval(total: tuple[Exact | float | None, Exact | float | None])
 
 
 def _answer_data(answer: Answer, bloc: Bloc) -> dict[str, Any]:
+    """Return *answer* as data for JSON, with its sentence in both languages."""
     text = answer_text(answer, bloc)
     return {
         "question": str(answer.question),

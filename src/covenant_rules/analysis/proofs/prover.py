@@ -87,10 +87,11 @@ class Prover:
         return tuple(dict.fromkeys(measures))
 
     def withdrawn(self, answers: Iterable[Answer]) -> list[Answer]:
-        """Return the *answers* about a direction that only samples suggested, and that cannot stand.
+        """Return the *answers* to drop because they test a direction that the covenant never stated.
 
-        Those are the undecided ones, and the refuted ones beside a stated result. The covenant never made such a
-        claim, so its figure is named as not examined and the verdict stands.
+        Where a rule does not say whether more or less of a figure is better, that is guessed from sample values.
+        A guess must not spoil the verdict. So its answer is dropped if it is undecided, and also if it is refuted
+        while the rule names another figure as its result. The caller lists the figure as not examined.
         """
         # Each is a figure, a criterion or None for the total, and the verdict that cannot stand there.
         unfounded = set[tuple[str | None, str | None, Verdict]]()
@@ -136,9 +137,9 @@ class Prover:
     def _ask(
         self, parties: list[Party], questions: Callable[[Party], Iterable[Answer]]
     ) -> list[Answer]:
-        """Return the answers for all *parties*; those that are alike in several parties or periods stand once."""
-        firsts: dict[object, Answer] = {}
-        units: dict[object, dict[str, None]] = {}
+        """Ask the *questions* for each of *parties*, and merge equal answers into one that names all their units."""
+        firsts: dict[object, Answer] = {}  # the first of each set of equal answers
+        units: dict[object, dict[str, None]] = {}  # and the units of them all, as an ordered set
         for party in track_progress(parties, "proofs"):
             if not party.evidence.participation.counting:
                 continue  # not assessed in this year
@@ -176,8 +177,12 @@ def _question_key(answer: Answer) -> object:
 
 
 def _outdoes(rival: Answer, answer: Answer) -> bool:
-    """Say whether *rival*, an answer to the same question, shows that *answer* promises too much."""
-    if rival.with_marks and not answer.with_marks:  # the rival is about more reports
+    """Say whether *rival*, an answer to the same question for the same units, shows that *answer* promises too much.
+
+    "The greatest total is 100" cannot stand beside "the greatest total is 105", say, found for another possible post.
+    """
+    # What happens with exemptions and the like does not contradict an answer about reports without them.
+    if rival.with_marks and not answer.with_marks:
         return False
     if answer.question in (Question.FULL_POINTS, Question.CLASS):
         return False  # these ask for one report, and promise nothing about all

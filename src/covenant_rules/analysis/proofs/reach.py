@@ -29,6 +29,7 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
     """Yield for each criterion with standard points whether they can be earned."""
     participation = reports.party.evidence.participation
     # A criterion is the same in every period, so the first in which it applies stands for all.
+    # The periods are walked backwards so that the earliest is written last.
     first_period = {
         criterion.id: period
         for period in reversed(participation.counting)
@@ -39,11 +40,12 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
         for criterion in reports.party.covenant.criteria
         if criterion.points and criterion.id in first_period
     ]
-    nodes = [
+    nodes = [  # the formula for the points of each
         reports.formula.periods[first_period[criterion.id]].nodes[criterion.id].points
         for criterion in criteria
     ]
-    # Reading a report takes as long as the covenant is large, and one report answers for most criteria.
+    # Loading a sample report is slow in a large covenant. So one report that is as good as possible in all
+    # criteria is tried first, and it proves most of them.
     best = _best_report(reports, track_progress(nodes, "reach"))
     for criterion, node in zip(criteria, nodes, strict=True):
         undecided = Answer(
@@ -79,17 +81,18 @@ def class_answers(spaces: Sequence[Reports], policy: Policy) -> Iterator[Answer]
     """Yield for each class whether its points can be earned in one of *spaces*: without special rows, or with them."""
     for rule in policy.classes:
         for reports in spaces:
+            # The awards say whether classes go by the rounded total or by the exact one.
             node = reports.formula.total if policy.rounded else reports.formula.overall.points
             undecided = Answer(question=Question.CLASS, subject=rule.id)
             answer = _reach_answer(reports, undecided, node, rule.points)
             if answer.verdict is Verdict.PROVED:
                 break
-        yield answer
+        yield answer  # the first that is proved, or else that about the widest set of reports
 
 
 def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -> Answer:
     """Return the answer *undecided* as proved if a witness has points in *band*, or as refuted if no report can."""
-    fixed = reports.fixed(node)
+    fixed = reports.fixed(node)  # the formula, with the registered targets and the like filled in
     figures = figures_within(fixed, band, reports.extremes)
     if figures is IMPOSSIBLE:
         # The most that can be earned is told only if it is the reason; points may also jump over a band.
@@ -98,7 +101,9 @@ def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -
         return evolve(undecided, verdict=Verdict.REFUTED, bound=bound if is_too_low else None)
     if isinstance(figures, NoFigures):  # the solver gave up
         return undecided
-    scope = None if undecided.question is Question.CLASS else node  # a class takes a whole report
+
+    # The figures are a proof only if the real engine agrees. A class needs a whole report, a criterion only its own.
+    scope = None if undecided.question is Question.CLASS else node
     for witness in witnesses_of(reports, node, completed(reports, scope, figures)):
         if band.holds(witness.points):
             return evolve(undecided, verdict=Verdict.PROVED, witnesses=(witness,))

@@ -49,21 +49,24 @@ class Replay:
 
 
 def replay(reports: Reports, values: Figures, others: Figures | None = None) -> Replay | None:
-    """Return the report of exactly these *values*, or None if the reader refuses it or the unit is not assessed.
+    """Turn the solver's *values* into a real report in a small bloc, so that the real engine can score it.
 
-    With *others*, the unit stands among peers that report those figures. Without, it is alone.
+    With *others*, the unit stands among copies of itself, its peers, that report those figures. Without, it is alone.
+    The result is None if such a report would be refused, or would leave the unit unassessed.
     """
     party = reports.party
+    # Load the figures as a user's are loaded. A mark is a special row, such as `(Mark.WAIVER, "late")`.
     marks = [reports.marks[name] for name in reports.marks if values.get(name)]
     missing = {subject for kind, subject in marks if kind is Mark.MISSING}
     figures = _as_reported(reports, values, missing)
-    peer_figures = _as_reported(reports, others or {}, ())
+    peer_figures = _as_reported(reports, others or {}, left_out=())
     try:
         report = _marked(_read(reports, figures), marks)
         peer_report = _read(reports, peer_figures)
     except CovenantError:
         return None
 
+    # Build the bloc of the unit and its peers.
     unit = party.registration.unit
     peers = [f"{unit}-{number}" for number in range(party.peers if others is not None else 0)]
     # The peers share the figures that the unit takes from other years.
@@ -77,6 +80,8 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
     evidence = evidence_of(bloc, party.stage).of(unit)
     if evidence.participation.counting != party.evidence.participation.counting:
         return None  # exempt from everything, the unit is not assessed at all
+
+    # Keep what a reader will be shown of this report.
     shown = Witness(
         points=Fraction(0),  # `Replay.witness` fills them in
         figures=FrozenDict(figures),
@@ -136,7 +141,11 @@ def reported_value(value: Fraction, quantity: Quantity) -> Reported:
 
 
 def surroundings(reports: Reports, values: Figures) -> Iterator[Figures | None]:
-    """Yield reports for the peers that may bring about the aggregates in *values*; just None if there are none."""
+    """Yield reports to try for the other units, so that the bloc's mean, rank or the like comes out as in *values*.
+
+    The solver picks such numbers freely, but a real bloc must produce them, so several guesses are offered.
+    If *values* has no such number, the only item is None: the unit is scored alone.
+    """
     space = reports.space
     if reports.aggregates.keys().isdisjoint(values):
         yield None
@@ -160,6 +169,7 @@ def _aimed_at_aggregates(reports: Reports, own: Figures) -> Figures:
     peers = reports.party.peers
     for name in reports.aggregates:
         _, (kind, figure) = split_variable_name(name)  # the name is like `bloc:mean:late`
+        # Only a figure that is reported directly can be set, and only if there are peers to report it.
         if figure not in reports.figures or not peers:
             continue
         aggregate = own[name]
@@ -171,6 +181,7 @@ def _aimed_at_aggregates(reports: Reports, own: Figures) -> Figures:
             continue  # a rank tells no figure, and the unit's own figure is already there
         else:  # a minimum, a maximum or a median is the peers' figure itself
             wanted = aggregate
+        # The wanted value may have too many decimals or pass a limit, so the nearest allowed one is taken.
         reportable = values_near(reports.figures[figure].quantity, frozenset([wanted]))
         others[figure] = min(reportable, key=lambda value: abs(value - wanted))
     return others

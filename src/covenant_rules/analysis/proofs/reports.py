@@ -87,10 +87,13 @@ class Reports:
         self._values: dict[str, Node] = {}  # what each symbol of the covenant's formula becomes
         self._fixed: dict[Node, Node] = {}  # and what each of its nodes becomes
 
+        # Find the unknowns. The figures come first. Putting the party's registered values into the formulas
+        # then fills `supposed`, `aggregates` and `marks` with the symbols that remain.
         self._declare_figures()
-        # Fixing the formulas also opens the other symbols in them.
         numbers = (number for parts in self._criteria() for number in parts.numbers)
         self._fix(self.formula.total, self.formula.overall.sides.with_penalty, *numbers)
+
+        # Collect the conditions that a valid report keeps.
         conditions = [
             *self._checks(),
             *self._something_is_assessed(),
@@ -165,7 +168,7 @@ class Reports:
         for check in value_checks(self.party.covenant):
             if isinstance(check.node, Symbol) and check.step:
                 steps.setdefault(check.node.name, []).append(Fraction(*check.step))
-        for name in self._users:
+        for name in self._users:  # each figure that some line in force reads
             measure, _, period = name.partition("@")
             if measure not in measures or name in evidence.linked:
                 continue  # it is a fact of the registration, or comes from another year
@@ -179,16 +182,20 @@ class Reports:
         return symbol
 
     def _value_of(self, symbol: Symbol) -> Node:
-        """Return what a symbol becomes for the party: a constant, or a formula of symbols that this opens."""
+        """Return what replaces *symbol* in the formula for these units: a constant if their registration settles it.
+
+        Whatever is not settled stays an unknown for the solver, and is noted in `aggregates`, `marks` or `supposed`.
+        Reported figures never come here, since they are declared beforehand.
+        """
         role, key = split_variable_name(symbol.name)
-        if role is Role.BLOC:
+        if role is Role.BLOC:  # a mean, a rank or the like, which depends on the other units
             self.aggregates[symbol.name] = None  # the unit's share is filled in later
             return self._opened(symbol)
-        if role is Role.ABSENT:
+        if role is Role.ABSENT:  # whether a line gives nothing for lack of a figure
             return tree.any_of(*self._causes_of_absence(symbol))
 
         registered = self.party.evidence.symbol_value(role, key)  # a value, a range, or None
-        subject = key[0]
+        subject = key[0]  # the id of the line, criterion or figure that the symbol is about
         if role is Role.WAIVED and self.with_marks:  # a report may waive this penalty
             return self._mark(Mark.WAIVER, subject)
         if role is Role.APPLIES and self.with_marks and registered == ON and _is_of_node(subject):
@@ -197,7 +204,7 @@ class Reports:
         if registered is not None and registered.exact is not None:
             return Constant(registered.exact)
         if role is None and subject.partition("@")[0] not in BUILT_IN_MEASURES:
-            # Only lines that do not count read this figure, so any value will do.
+            # A figure that was not declared is read only by lines that do not count. Any allowed value will do.
             return Constant(min(symbol.quantity.probes([Fraction(0)]), key=abs))
 
         # What is left is not registered yet, and is supposed to be anything within its limits.
@@ -212,9 +219,10 @@ class Reports:
         return self._opened(Symbol(name, SWITCH))
 
     def _causes_of_absence(self, absent: Symbol) -> Iterator[Node]:
-        """Open and yield each symbol that can make a line absent; *absent* is named `absent:LINE`, perhaps `@period`.
+        """Yield a yes-or-no unknown for each thing that can make a line give and take nothing for lack of a value.
 
-        A missing figure that would leave the points undecided is not tried.
+        The causes are a fact that was never registered, and a figure that is missing or rejected. Each unknown is also
+        noted in `supposed` or `marks`. The symbol *absent* names the line, as `absent:LINE` or `absent:LINE@period`.
         """
         _, (line_in_period,) = split_variable_name(absent.name)
         line_id, _, period = line_in_period.partition("@")
@@ -227,7 +235,7 @@ class Reports:
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._opened(absent)
             yield absent
-        if not self.with_marks:
+        if not self.with_marks:  # only complete reports are meant, so no figure is lacking
             return
         for measure in line.measures:
             figure = id_at_period(measure, period or None)
@@ -236,17 +244,19 @@ class Reports:
                     yield self._mark(kind, figure)
 
     def _forfeits(self, figure: str) -> dict[Mark, set[str]]:
-        """Return the lines that give and take nothing if *figure* is missing, and if it is rejected.
+        """Return the ids of the lines that give and take nothing if *figure* is missing, and if it is rejected.
 
-        Its other lines wait for it. They keep the figure free, since an exemption or a cap can still settle the total.
+        Lines that would stay undecided instead are not listed. For them the figure keeps any value, since an exemption
+        or a cap can still settle the total.
         """
         users = self._users.get(figure, [])
         missing = {line.id for line in users if line.when_missing is Unknown.ZERO}
         rejected = {line.id for line in users if _when_rejected(line) is Unknown.ZERO}
         if figure in self.party.evidence.linked:  # from another year, so a report cannot omit it
             return {Mark.INVALID: rejected}
-        if figure not in self.figures:
+        if figure not in self.figures:  # the unit does not report it at all
             return {}
+        # Rejecting differs from omitting only if it hits other lines, or takes the unit out of a mean or a rank.
         if rejected == missing and figure not in self._compared:
             return {Mark.MISSING: missing}  # a second mark would change nothing
         return {Mark.MISSING: missing, Mark.INVALID: rejected}
@@ -270,7 +280,7 @@ class Reports:
         return compared
 
     def _is_reported(self, node: Node) -> bool:
-        """Say whether a complete report has all figures of *node*; a check of others is never made."""
+        """Say whether every figure in the formula *node* has a value once the unit's report is complete."""
         evidence = self.party.evidence
         for symbol in symbols(node):
             role, key = split_variable_name(symbol.name)
@@ -283,7 +293,10 @@ class Reports:
         return True
 
     def _checks(self) -> Iterator[Node]:
-        """Yield what the reader of reports demands of computed values, such as that a rate is at most 100 %."""
+        """Yield the checks that `load` makes on computed values, such as that a rate is at most 100 %, as conditions.
+
+        They keep the solver from offering a report that would be refused.
+        """
         for check in value_checks(self.party.covenant):
             if check.code == MARK_IS_CUT:  # only a warning, so a proof must cover such a report
                 continue
@@ -295,6 +308,7 @@ class Reports:
                 yield tree.at_least(value, Constant(Fraction(*check.low)))
             if check.high:
                 yield tree.at_least(Constant(Fraction(*check.high)), value)
+            # A step is stated only for a value that is made of reported figures alone.
             if check.step and all(symbol.name in self.figures for symbol in symbols(check.node)):
                 # The value must be a whole number of steps.
                 steps = tree.multiply(Constant(1 / Fraction(*check.step)), value)
@@ -303,7 +317,7 @@ class Reports:
     def _something_is_assessed(self) -> Iterator[Node]:
         """Yield that exemptions leave something to assess in each period; else the period would not count."""
         covenant = self.party.covenant
-        if not self.with_marks:
+        if not self.with_marks:  # these reports have no exemptions
             return
         for period in self.party.evidence.participation.counting:
             nodes = self.formula.periods[period].nodes
@@ -317,7 +331,10 @@ class Reports:
                 yield self.fixed(tree.any_of(*applying))
 
     def _bounds_of_aggregates(self) -> Iterator[Node]:
-        """Yield the conditions that tie each aggregate to the unit's share, and store that share in `aggregates`."""
+        """Yield conditions that keep each number over the bloc realistic: its maximum is at least the unit's value.
+
+        On the way, the formula of the unit's own value is stored in `aggregates`.
+        """
         for name in list(self.aggregates):
             _, (kind, figure) = split_variable_name(name)  # such as "mean" and "late"
             self.aggregates[name] = self._own_share(figure)
@@ -326,21 +343,28 @@ class Reports:
             if bound is None:
                 continue
             if kind.startswith("rank") and self.party.most_units != 1:
-                yield bound  # a rejected unit stands last, which is second only if it is alone
+                # A rank keeps within the bloc's size even after a rejection, which puts the unit last.
+                # The exception is a unit that is alone, whose rank is then 2.
+                yield bound
             else:
-                yield tree.any_of(bound, *rejections)  # a rejected figure is not in the aggregate
+                # The bound need not hold if the unit's figure is rejected, and so left out of the aggregate.
+                yield tree.any_of(bound, *rejections)
 
     def _bound_of_aggregate(self, name: str, kind: str) -> Node | None:
-        """Return the condition that an aggregate keeps while the unit counts in it; None if nothing is known."""
+        """Return what must hold of the bloc's rank, sum, mean or the like, given that the unit is one of the bloc.
+
+        The bloc's maximum is at least the unit's own value, say. The result is None if nothing is known.
+        """
         aggregate = self._open[name]
-        share = self.aggregates[name]
+        share = self.aggregates[name]  # the unit's own value; None if it is not known
         most_units = self.party.most_units  # None for a bloc of any size
         if kind.startswith("rank") and most_units is not None:
-            return tree.at_least(tree.constant(most_units), aggregate)
+            return tree.at_least(tree.constant(most_units), aggregate)  # no rank is after the last
         if share is None:
             return None
         least = aggregate.quantity.range.low
         is_never_negative = least is not None and least >= 0
+        # A sum is at least each of its terms only if no other unit can report a negative value.
         if kind == "maximum" or (kind == "sum" and is_never_negative):
             return tree.at_least(aggregate, share)
         if kind == "minimum":
@@ -360,7 +384,11 @@ class Reports:
         return [self._mark(Mark.INVALID, name) for name in names if name in self._compared]
 
     def _own_share(self, figure: str) -> Node | None:
-        """Return the unit's own value of *figure* as a formula; None if it needs an aggregate or what is unreported."""
+        """Return the formula of the value that the unit itself adds to the bloc's mean, sum or rank of *figure*.
+
+        It is None if the unit's own report does not settle that value: it is computed from another number over the
+        bloc, or from a figure that is not reported.
+        """
         covenant = self.party.covenant
         measure, _, period = figure.partition("@")
         if measure in covenant.computed:
@@ -392,7 +420,10 @@ def measures_of(line: Line, covenant: Covenant) -> list[str]:
 
 
 def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:
-    """Return *quantity* with one step for its decimals and all *steps*, and with ends that lie on that step."""
+    """Return *quantity* restricted to the values that keep its decimals, its own step and all further *steps*.
+
+    The solver knows only one step for a figure, so they are merged, and the limits are moved inwards onto it.
+    """
     grains = [*steps]
     if quantity.step is not None:
         grains.append(quantity.step)
@@ -407,5 +438,6 @@ def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:
     low = None if limits.low is None else ceil(limits.low / step) * step
     high = None if limits.high is None else floor(limits.high / step) * step
     if low is not None and high is not None and low > high:
-        return quantity  # no value is allowed, which the replay of any witness shows
+        # No value keeps all steps. The quantity stays as it is, and any example is refused when it is loaded.
+        return quantity
     return evolve(quantity, low=low, high=high, step=step)

@@ -159,7 +159,10 @@ class _Writer:
         return self.truths.get(node) or f"(not (= {self.numbers[node]} 0.0))"
 
     def define(self, node: Node) -> None:
-        """Write the term of *node*, whose arguments are defined already."""
+        """Translate *node*, whose arguments are translated already, and store its term in `numbers`.
+
+        Its possible values are noted in `cases` if they are few, so that a product with it can stay linear.
+        """
         if isinstance(node, Constant):
             self.numbers[node] = _literal(node.value)
             self.cases[node] = [node.value]
@@ -209,7 +212,7 @@ class _Writer:
         self.require(_in_band(f"(to_real {name})", Band(first, last)))
         if first is not None and last == first + 1:  # it has only two values
             self.cases[symbol] = [first * grain, (first + 1) * grain]
-            if first == 0 and grain == 1:
+            if first == 0 and grain == 1:  # and they are 0 and 1
                 self.switches.add(symbol)
         return f"(* {_literal(grain)} (to_real {name}))"
 
@@ -237,13 +240,15 @@ class _Writer:
             case Op.STEPS:  # max(floor((value - threshold) / step), 0)
                 count = self._quotient(None, f"(- {args[0]} {args[1]})", node.args[2])
                 return self._extreme([self._whole(count, RoundingMode.FLOOR), "0.0"], ">=")
+            # Roundings, roots and logarithms are noted in `ordered`, so that the solver is later told that
+            # a greater argument never gives a smaller result.
             case Op.ROUND if isinstance(node.data, tuple):
                 self.ordered.setdefault((node.op, node.data), []).append(node)
                 decimals, mode = node.data
                 scale = _literal(Fraction(10) ** decimals)
                 scaled = self._named(f"(* {scale} {args[0]})")
                 return self._within_range(node, f"(/ {self._whole(scaled, mode)} {scale})")
-            case Op.ROOT | Op.LOGARITHM:
+            case Op.ROOT | Op.LOGARITHM:  # too hard to state exactly, so only the range is stated
                 self.ordered.setdefault((node.op, node.data), []).append(node)
                 return self._free_value(node)
             case Op.TABLE if isinstance(node.data, Table):
@@ -254,7 +259,7 @@ class _Writer:
         """Return the term for *value* rounded to a whole number; at rough precision, a free value as near to it."""
         if self.precision is not Precision.ROUGH:
             return self._named(_whole_number(value, mode))
-        whole = self._free_value(None)
+        whole = self._free_value(like=None)
         self.require(_in_band(f"(- {whole} {value})", _ROUNDING_ERRORS[mode]))
         return whole
 
@@ -265,7 +270,7 @@ class _Writer:
         if condition not in self.switches:
             return choice
         # Bounds that are linear in a switch spare the solver from trying all combinations of switches.
-        # Each is `off + (on - off) * switch`, for the least and for the greatest values of the two branches.
+        # If the choice is 3..5 with the switch on and 0..1 with it off, then `3 * switch <= choice <= 1 + 4 * switch`.
         choice = self._named(choice)
         switch = self.numbers[condition]
         on = self._range_of(then)
@@ -284,19 +289,24 @@ class _Writer:
 
     def _table(self, table: Table, args: Sequence[str]) -> str:
         """Return the term for the points of the first row whose bands hold *args*."""
-        points = self._free_value(None) if table.otherwise is None else _literal(table.otherwise)
+        # The nested if-then-else is built from the inside, where no row holds. Without a default, that is anything.
+        default = table.otherwise
+        points = self._free_value(like=None) if default is None else _literal(default)
         for row in reversed(table.rows):
             holds = " ".join(map(_in_band, args, row.bands))
             points = self._named(f"(ite (and true {holds}) {_literal(row.points)} {points})")
         return points
 
     def _product(self, node: Apply) -> str:
-        """Return the term for a product, which is linear if all factors but one have few cases."""
+        """Return the term for a product, written so that it stays linear if at most one factor has many values.
+
+        If `a` can only be 0 or 2, then `a * x` is written as "2 * x if a is 2, else 0 * x".
+        """
         unknowns = [arg for arg in node.args if arg not in self.cases]
         term = f"(* 1.0 {' '.join(self.numbers[arg] for arg in unknowns)})" if unknowns else "1.0"
         if len(unknowns) > 1:
             self.is_linear = False
-            if self.precision is not Precision.EXACT:
+            if self.precision is not Precision.EXACT:  # only the product's range is stated
                 return self._free_value(node)
         for factor in node.args:
             if factor in self.cases:
@@ -309,18 +319,21 @@ class _Writer:
 
         *node* is the operator whose value this is; None for a division inside another operator.
         """
-        if whole in self.cases:  # it is multiplied by the reciprocal of each case
+        if whole in self.cases:
+            # The divisor has only a few values, so multiplying by the reciprocal of each stays linear.
             reciprocals = {value: 1 / value if value else value for value in self.cases[whole]}
             return self._by_cases(whole, part, reciprocals)
+
+        # Else the quotient becomes a new unknown, and facts about it are stated.
         self.is_linear = False
-        if node is not None:
+        if node is not None:  # it will be stated that quotients by one divisor keep their order
             self.ordered.setdefault(whole, []).append(node)
         divisor = self.numbers[whole]
         quotient = self._free_value(node)
         if self.precision is Precision.EXACT:  # quotient × divisor = part
             self.require(f"(or (= {divisor} 0.0) (= (* {quotient} {divisor}) {part}))")
         # For a positive divisor, `quotient <= 100` is the same as `part <= 100 × divisor`, which is linear.
-        # So any precision can tell a share from an excess, as a fraction and in per cent.
+        # That is stated for 0, 1 and 100, so even a rough question knows that a part within its whole is at most 100 %.
         for limit in map(_literal, (0, 1, 100)):
             for comparison in ("<=", ">="):
                 of_quotient = f"({comparison} {quotient} {limit})"
@@ -354,13 +367,16 @@ class _Writer:
         return self._limits[node]
 
     def _note_cases(self, node: Apply) -> None:
-        """Store all possible values of *node* in `cases`, if they can be listed and are few."""
+        """Store all possible values of *node* in `cases`, if they can be listed and are few.
+
+        A product or a quotient with such a node can then be written case by case, which the solver finds much easier.
+        """
         values: Iterable[Fraction]
         inputs = node.args[1:] if node.op is Op.WHEN else node.args  # of a choice, its branches
         if isinstance(node.data, Table) and node.data.otherwise is not None:
             # A table gives the points of one of its rows, whatever its inputs are.
             values = [*(row.points for row in node.data.rows), node.data.otherwise]
-        elif not all(arg in self.cases for arg in inputs):
+        elif not all(arg in self.cases for arg in inputs):  # some input has too many values
             return
         elif node.op is Op.WHEN:
             values = [value for arg in inputs for value in self.cases[arg]]
@@ -375,7 +391,7 @@ class _Writer:
             if prod(map(len, cases)) > MOST_CASES:
                 return
             values = [compute(node.op, args, node.data) for args in product(*cases)]
-        else:
+        else:  # the values of other operators are not listed
             return
         distinct = sorted(set(values))
         if len(distinct) <= MOST_CASES:

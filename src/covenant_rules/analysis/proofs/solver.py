@@ -83,13 +83,15 @@ class Solver:
 
     def _solve(self, conditions: Sequence[Node], effort: int) -> Figures | NoFigures:
         """Ask from the easiest form of the question to the hardest, until one decides it."""
+        # The rough form allows more than the truth, so its "impossible" is a proof but its solution must be checked.
         rough = translate(conditions, Precision.ROUGH)
         values = self._linear(rough, effort)
         if isinstance(values, NoFigures):
-            return values  # a finer form would be harder still
-        answer = _checked(rough, values, conditions, {})
+            return values  # impossible; or unknown, and then a finer form would be harder still
+        answer = _checked(rough, values, conditions, fixed={})
 
-        # With its divisors fixed a question is mostly linear, and its figures are round.
+        # Try the divisors at round values, such as 100. The question is then mostly linear, and its solution reads
+        # better than the rough one, so it is preferred. A failure here proves nothing.
         for fixed in _round_divisors(conditions):
             simpler = replaced(conditions, {name: Constant(fixed[name]) for name in fixed})
             script = translate([simpler[condition] for condition in conditions], Precision.LINEAR)
@@ -98,11 +100,12 @@ class Solver:
                 return figures
         if answer is UNKNOWN:  # the rough solution failed the check
             linear = translate(conditions, Precision.LINEAR)
-            answer = _checked(linear, self._linear(linear, effort), conditions, {})
+            answer = _checked(linear, self._linear(linear, effort), conditions, fixed={})
+        # The exact form tells more only if unknowns are multiplied or divided. It gets a share of the effort.
         if answer is UNKNOWN and not rough.is_linear:
             exact = translate(conditions)
             values = self._answer(exact, effort // SMALL_SHARE, ARITHMETICS[0])
-            answer = _checked(exact, values, conditions, {})
+            answer = _checked(exact, values, conditions, fixed={})
         return answer
 
     def _linear(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
@@ -138,6 +141,7 @@ class Solver:
             return UNKNOWN
         model = solver.model()
         values = []
+        # The script calls its variables v0, v1 and so on. A figure with a step is an integer that counts steps.
         for number, symbol in enumerate(script.symbols):
             variable = z3.Real if symbol.quantity.grain is None else z3.Int
             value = model.eval(variable(f"v{number}", context), model_completion=True)
@@ -153,14 +157,19 @@ def _checked(
     conditions: Sequence[Node],
     fixed: Figures,
 ) -> Figures | NoFigures:
-    """Return the solver's *values* as figures, with the *fixed* ones; `UNKNOWN` if they fail the *conditions*."""
+    """Return the solver's *values* as figures, together with the *fixed* ones, after checking them exactly.
+
+    The solver may have answered a simplified question, so the result is `UNKNOWN` if they fail the real *conditions*.
+    """
     if isinstance(values, NoFigures):
         return values
     figures = dict(fixed)
     for symbol, value in zip(script.symbols, values, strict=True):
+        # The solver counts in the figure's steps: at a step of 0.1, its 925 is 92.5.
         figures[symbol.name] = value * (symbol.quantity.grain or 1)
     for symbol in symbols(*conditions):
-        if symbol.name not in figures:  # a fixed divisor has made it irrelevant
+        if symbol.name not in figures:
+            # It dropped out of the question when a divisor was fixed, so an allowed value near zero will do.
             figures[symbol.name] = min(symbol.quantity.probes([Fraction(0)]), key=abs)
         if not symbol.quantity.range.contains(figures[symbol.name]):
             return UNKNOWN
@@ -168,7 +177,10 @@ def _checked(
 
 
 def _round_divisors(conditions: Sequence[Node]) -> Iterator[Figures]:
-    """Yield values for all symbols by which *conditions* divide: those nearest to 100, to 1,000, then the greatest."""
+    """Yield three sets of values to try for the divisors in *conditions*: near 100, near 1,000, and the greatest.
+
+    Dividing by a constant is far easier for the solver than dividing by an unknown.
+    """
     operators = (node for node in arrange(conditions) if isinstance(node, Apply))
     divisors = symbols(*(node.args[1] for node in operators if node.op in (Op.DIVIDE, Op.RATIO)))
     if not divisors:

@@ -64,7 +64,10 @@ def step_to_try(quantity: Quantity) -> Fraction:
 def values_near(
     quantity: Quantity, thresholds: frozenset[Fraction] = frozenset()
 ) -> Sequence[Fraction]:
-    """Return the ends of *quantity*, round numbers, and the values at and beside *thresholds*; plain ones first."""
+    """Return the values of a figure that are worth trying, the easiest to read first.
+
+    They are the ends of its range, round numbers, and the values at and beside *thresholds*, where points may jump.
+    """
     limits = quantity.range
     step = step_to_try(quantity)
     ends = {
@@ -73,13 +76,16 @@ def values_near(
     }
     values = {floor(Fraction(number) / step) * step for number in ROUND_NUMBERS}
     for threshold in thresholds:
+        # In whole numbers, a threshold of 90 gives 89, 90 and 91, and one of 90.5 gives 90 and 91.
         below = floor(threshold / step)
         above = ceil(threshold / step)
         values |= {count * step for count in (above - 1, below, above, below + 1)}
         if quantity.grain not in (None, step):
-            # An undeclared figure has a huge range. So the next power of ten is tried too: 10,000 after 4,500.
+            # So fine a grain marks a figure without a declared measure, whose range is huge.
+            # For it the next power of ten is tried too: 10,000 after 4,500.
             power_of_ten = 10 ** len(str(ceil(abs(threshold))))
             values.add(floor(power_of_ten / step) * step)
+    # The list is cut short to save time, but never loses the ends.
     inside = sorted(filter(limits.contains, values - ends), key=simplicity_key)[:MOST_CANDIDATES]
     return sorted([*inside, *filter(limits.contains, ends)], key=simplicity_key)
 
@@ -137,7 +143,10 @@ class Space:
         return list(dict.fromkeys(conditions))
 
     def independent(self, nodes: Iterable[Node]) -> list[list[Node]]:
-        """Return *nodes* in groups that have no cluster in common."""
+        """Return the formulas *nodes* in groups that cannot affect each other, so that each can be examined alone.
+
+        `a + b`, `b * c` and `d` make two groups, unless some condition links `d` to one of the other figures.
+        """
         groups: dict[Node, list[Node]] = {}  # by their leader, which is their latest node
         leader_of: dict[Node, Node] = {}
         last_user_of: dict[str, Node] = {}  # for each symbol

@@ -31,6 +31,7 @@ def proved_claims(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
     claims = [*_proved_limits(answers, bloc)]
     for question in (Question.BETTER, Question.FULL_POINTS, Question.CLASS):
         verdicts = {answer.verdict for answer in answers if answer.question is question}
+        # One sentence sums up all answers to a question, provided that some of them are proved.
         if Verdict.PROVED not in verdicts:
             continue
         claim = phrase(f"every_{question}")
@@ -64,17 +65,20 @@ def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
             claim = phrase("with_marks", sentence=claim)
         elif any(other.with_marks for other in answers):  # marks are possible, but not covered
             claim = phrase("without_marks", sentence=claim)
-        if len(answer.units) < len(assessed):
+        if len(answer.units) < len(assessed):  # it holds only for some units
             units = listed([titles[unit] for unit in answer.units])
             claim = phrase("for_units", sentence=claim, units=units)
         claims.append(claim)
-    yield from dict.fromkeys(claims)
+    yield from dict.fromkeys(
+        claims
+    )  # a limit proved with marks and without gives one sentence twice
 
 
 def directions(answers: Sequence[Answer], undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
-    """Yield which way each figure was taken as better, then those on which lines disagree, then mere divisors.
+    """Yield the lines of text that tell how each figure was understood, so that the covenant's author can check it.
 
-    The first two lists are never cut short, since a reader is to check each entry.
+    There are three lists: the figures of which more, or less, was taken to be better; those on which lines of the
+    covenant disagree; and those that are only divided by. Only the last is cut short if it is long.
     """
     covenants = covenant_by_measure(bloc)
     disputed = _disputed(_signed_covenants(bloc))
@@ -111,7 +115,8 @@ def covenant_by_measure(bloc: Bloc) -> dict[str, Covenant]:
 def claims_by_measure(bloc: Bloc) -> dict[str, dict[str, Claim]]:
     """Return the claims on each measure, by line.
 
-    Where units filled a slot differently, a claim that leaves the figure unexamined replaces the others.
+    Where units filled a slot differently, one line may have several claims on a figure. One that leaves the figure
+    unexamined then wins, so that the reader can be told its reason.
     """
     by_measure: dict[str, dict[str, Claim]] = {}
     for covenant in _signed_covenants(bloc):
@@ -175,7 +180,7 @@ def reports_meant(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
     covenants = _signed_covenants(bloc)
     yield phrase("reports_meant")
     if any(covenant.jurors for covenant in covenants):
-        yield phrase("absent_jurors")
+        yield phrase("absent_jurors")  # the caveat about jurors who give no grade
     if bloc.covenant.periods:  # a report that exempts a whole period was not examined
         yield phrase("struck_periods")
     lines = [line for covenant in covenants for line in covenant.lines]

@@ -17,11 +17,14 @@ from covenant_rules.formula.tree import Node
 
 
 def completed(reports: Reports, node: Node | None, values: Figures) -> dict[str, Fraction]:
-    """Return *values* for just the symbols that bear on *node*, or for all if it is None; plain where one lacks."""
+    """Return all figures that a report needs for the formula *node*, or for the whole covenant if it is None.
+
+    They come from *values*. One that is lacking there gets a valid value near zero.
+    """
     space = reports.space
     if node is None:
         return {**space.plain, **values}
-    # A figure that a target of zero makes irrelevant must still be reported.
+    # The names are read before targets are filled in: a figure that a target of 0 cancels must still be reported.
     names = [name for name in space.names_in(node) if name in space.symbols]
     # For the bloc's mean or the like, the unit must report its own share in it.
     for name in list(names):
@@ -47,14 +50,15 @@ def rounded_off(
     samples: Sequence[Figures],
     still_shows: Callable[[Sequence[Figures]], bool] | None = None,
 ) -> list[dict[str, Fraction]]:
-    """Return the reports *samples* with each figure that they share as round as the test *still_shows* accepts.
+    """Return the sample reports with rounder figures, such as 100 for 97.31, as far as they still make their point.
 
-    By default every criterion must keep its points, which is quick to check however large the covenant is.
+    The test *still_shows* decides that. By default every criterion must keep its points, which is quick to check
+    however large the covenant is. A figure is changed in all *samples* alike.
     """
     space = reports.space
     tidy = [dict(values) for values in samples]
     for name, original in samples[0].items():
-        # Zeros, marks, and the figures in which the samples differ stay as they are.
+        # A zero is round already, a mark is only yes or no, and a difference between the samples is what they show.
         if (
             not original
             or name in reports.marks

@@ -70,7 +70,11 @@ def proof_text(
 
 
 def _distinct_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
-    """Yield the extremes, but not those with marks that are proved to be the same as without."""
+    """Yield the answers about the least and the greatest total that are worth a sentence.
+
+    Each may be asked twice, without exemptions and the like and with them. The second answer is left out if it is
+    decided, and has the same bound as the first for all its units.
+    """
     extremes = [answer for answer in answers if answer.question in EXTREMES]
     units_without_marks: dict[object, set[str]] = {}
     for answer in extremes:
@@ -91,12 +95,16 @@ def unproved_answers(answers: Sequence[Answer]) -> list[Answer]:
     return [
         answer
         for answer in (*refuted, *undecided)
+        # The least and the greatest total have a paragraph of their own, whatever their verdict.
         if answer.question not in EXTREMES and not any(_repeats(answer, other) for other in refuted)
     ]
 
 
 def _repeats(answer: Answer, refuted: Answer) -> bool:
-    """Say whether *answer* is the same question in a wider form: of the total, or with marks."""
+    """Say whether *answer* only asks the question of *refuted* again in a wider form, and so tells nothing new.
+
+    A loss in one criterion comes up again for the total, and a broken limit comes up again with exemptions allowed.
+    """
     if answer.question is not refuted.question or not set(answer.units) <= set(refuted.units):
         return False
     if answer.question is Question.BETTER:
@@ -117,12 +125,14 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
     if 0 < len(answer.units) < len(registrations):  # it holds only for some units
         units = listed([registrations[unit].title for unit in answer.units])
         sentence = phrase("for_units", sentence=sentence, units=units)
+
+    # A least or greatest total is simply stated. Any other answer is worded with its verdict.
     if answer.question in EXTREMES:
         lines = [phrase("sentence", sentence=sentence), *_ending_lines(answer, covenant)]
         return Text.joined(f"\n{INDENT}", lines)
     lines = [phrase(str(answer.verdict), sentence=sentence)]
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
-        lines += _report_lines(answer.witnesses[0], covenant, answer.figure)
+        lines += _report_lines(answer.witnesses[0], covenant, changing=answer.figure)
         if guessing := _guessing_lines(answer, covenant):
             # No rule states that this way is better, so the reader is told how to state it.
             lines.append(phrase(f"guessed_{answer.better}", lines=", ".join(guessing)))
@@ -131,7 +141,10 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
 
 
 def _guessing_lines(answer: Answer, covenant: Covenant) -> list[str]:
-    """Return the lines from which the direction in *answer* was guessed; none if any line is sure of it."""
+    """Return the ids of the lines from whose sample values it was guessed that more, or less, of the figure is better.
+
+    The list is empty if any line backs that direction by more than a guess, or if *answer* is about no direction.
+    """
     if answer.figure is None or answer.better is None:
         return []
     measure = answer.figure.partition("@")[0]
@@ -139,7 +152,7 @@ def _guessing_lines(answer: Answer, covenant: Covenant) -> list[str]:
     agreeing = {
         line.id: claim
         for criterion in covenant.criteria
-        if answer.subject in (None, criterion.id)
+        if answer.subject in (None, criterion.id)  # for the total (None), every criterion counts
         for line in criterion.lines
         if (claim := claims[line.id].get(measure)) and claim.sign == SIGNS[answer.better]
     }
@@ -181,11 +194,13 @@ def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
 def _extreme(answer: Answer) -> Text:
     """Word the least or greatest total: that there is none, its proved value, or how far it is narrowed down."""
     name = phrase(str(answer.question))
+    # A figure without a declared limit has a huge one instead, so a huge total means that there is no end.
     is_endless = any(abs(witness.points) >= UNBOUNDED_POINTS for witness in answer.witnesses)
     if is_endless or _endless_figures(answer):
         return phrase(f"no_{answer.question}")
     if answer.verdict is Verdict.PROVED:
         return phrase("extreme", name=name, points=number(answer.bound))
+    # It lies between the farthest total that a report was found to reach and the proved bound.
     parts = [phrase("extreme_undecided", name=name)]
     if answer.witnesses:
         parts.append(phrase("extreme_found", points=number(answer.witnesses[0].points)))
@@ -233,7 +248,11 @@ def _reach(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
 
 
 def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) -> Iterator[Text]:
-    """Yield the figures of a witness but the *changing* one, then its marks, what it supposes, and the other units."""
+    """Yield the lines of text that describe a sample report, so that a reader can try it out.
+
+    They give its figures, its special rows, the values assumed for what is not registered, and the other units' report.
+    The *changing* figure is left out, since the answer's own sentence gives its two values.
+    """
     figures = {name: value for name, value in witness.figures.items() if name != changing}
     yield from _figure_lines(figures, covenant)
     for mark in witness.marks:
