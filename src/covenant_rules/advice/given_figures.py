@@ -54,16 +54,19 @@ class Restrictions:
 
 
 def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
-    """Return the restrictions on advice about the measures of *lines*.
+    """Return which figures of *lines* advice must leave alone, or may move in one direction only.
 
-    Benchmarks are fixed, and so are wholes, unless another of the *lines* scores the whole as a result.
+    "Lower your plan" or "receive fewer files" would earn points, but is no advice. So plans, targets and the like are
+    fixed. So are the wholes of which results are shares, unless another line scores the whole as a result itself.
     """
     benchmarks = _benchmarks(covenant)
     wholes: set[str] = set()
     inner_wholes: set[str] = set()
     dates: set[str] = set()
+    # For each figure that some line scores as an achievement, the points that those lines add to the total.
     points_by_result: dict[str, list[Node]] = defaultdict(list)
     for line in lines:
+        # Find the figures that this line takes as given: wholes, divisors and baselines.
         pairs = list(_parts_and_wholes(line, covenant))
         declared_parts = {part for part, _ in pairs}
         declared_wholes = {whole for _, whole in pairs}
@@ -74,11 +77,14 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
         wholes |= given
         inner_wholes |= inner
         dates |= _compared_dates(line)
+        # Its other figures are its results.
         for result in set(line.measures) - given:
             if line.effect is Effect.PENALTY:
                 points_by_result[result].append(tree.subtract(tree.ZERO, line.formula))
             elif line.effect is not Effect.VETO:
                 points_by_result[result].append(line.formula)
+
+    # A figure that is given in one line and a result in another may change, provided that it gains as a result.
     scored_wholes = wholes & points_by_result.keys()
     return Restrictions(
         fixed=benchmarks | (wholes - scored_wholes),
@@ -96,6 +102,7 @@ def _benchmarks(covenant: Covenant) -> frozenset[str]:
     for line in (*lines, *computed_figure_lines(lines, covenant)):
         in_settings = _measures(*(node for node in line.bound.values() if isinstance(node, Node)))
         in_sources = _measures(*(source.node for source in line.sources.values()))
+        # A figure in a setting, such as `target`, is a benchmark, unless the line also takes it as an input.
         # A target such as "the result of the year, less 5 %" does not make the result a target.
         benchmarks |= in_settings - in_sources
         benchmarks.update(_named_as_given(line))
@@ -124,10 +131,14 @@ def _is_given_name(name: str) -> bool:
 
 
 def _threshold_choosers(line: Line) -> Iterator[str]:
-    """Yield the yes/no figures and levels that choose a threshold, such as "is a mountain commune"."""
+    """Yield the yes/no figures and levels that only choose which threshold a number must meet.
+
+    "Is a mountain commune" may ease a target, but is a fact about the unit, which advice must not change.
+    """
     for node in arrange([line.formula]):
         match node:
-            # `rate >= (80 if is_mountain else 90)`; only a comparison may have the threshold on its left.
+            # `rate >= (80 if is_mountain else 90)`: one side reads a number, and the other only such answers.
+            # A difference or a count of steps has its threshold on the right; a comparison may have it on either side.
             case Apply(op, (left, right, *_)) if op in (*_COMPARISONS, Op.SUBTRACT, Op.STEPS):
                 if _has_amounts(left) and not _has_amounts(right):
                     yield from _measures(right)
@@ -156,6 +167,7 @@ def _divisors(line: Line, benchmarks: frozenset[str]) -> set[str]:
     for node in arrange([line.formula]):
         if isinstance(node, Apply) and node.op in _QUOTIENTS:
             divisors = _measures(node.args[1])
+            # The dividend must hold a result: a figure that is neither in the divisor nor a plan or the like.
             if _measures(node.args[0]) - divisors - benchmarks:
                 wholes |= divisors
         elif isinstance(node, Apply) and node.op in _COMPARISONS:
@@ -168,9 +180,10 @@ def _divisors(line: Line, benchmarks: frozenset[str]) -> set[str]:
 
 
 def _possible_baselines(line: Line, covenant: Covenant, given: frozenset[str]) -> set[str]:
-    """Return the measures in differences of which no side is known to be *given*.
+    """Return the figures that may be the baseline of a difference, and that advice must therefore leave alone.
 
-    In `a - b`, either figure may be the state at the start of the year, so advice must change neither.
+    In `a - b`, either figure may be the state at the start of the year. So both are returned, unless one side is
+    already known to be *given* to the unit.
     """
     baselines: set[str] = set()
     for node in arrange([line.formula]):
@@ -183,6 +196,7 @@ def _possible_baselines(line: Line, covenant: Covenant, given: frozenset[str]) -
         if parts.isdisjoint(added) or parts.isdisjoint(subtracted):
             both -= parts
         baselines |= both
+    # Dates that are compared with each other have a restriction of their own: they may not be put later.
     return baselines - _compared_dates(line)
 
 
@@ -217,6 +231,7 @@ def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str
         left = _measures(node.args[0])
         right = _measures(node.args[1])
         for pair in pairs:
+            # The whole must stand only on the side opposite the part, as in `done / due`.
             is_part_left = pair.part in left and pair.whole in right - left
             is_part_right = pair.part in right and pair.whole in left - right
             if is_part_left or is_part_right:

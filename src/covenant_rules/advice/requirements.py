@@ -53,31 +53,39 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
     """
     search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
     periods = search.short_periods(evidence)
-    if not periods:
+    if not periods:  # nothing is lacking, or nothing that the unit's figures decide
         return None
     worst_period = periods[0]
     bench = Bench.of(search.frame(worst_period), evidence)
+    # Each lever searches the values of one figure that advice may change.
     levers = [lever for lever in levers_of(bench) if search.may_move(lever)]
     improved = _best_change(bench, levers, criterion.points)
     if improved is None and len(levers) > 1:
+        # No single figure gains, but several may, as in a checklist. Results are put before what they are shares of.
         levers.sort(key=search.position_of)
         improved = gain_together(bench, levers)
     if improved is None or not _gains_overall(bench, improved):
         return None
+    # The changes are listed in the order in which the criterion reads its figures.
     values = {name: improved.changes[name] for name in bench.measures if name in improved.changes}
     return Requirement(values, improved.points, worst_period)
 
 
 def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
-    """Return the bench after the one change that comes nearest to the *standard* points; of equals, the smallest."""
+    """Return the unit's values after the best change of a single figure, or None if no such change gains.
+
+    Each of *levers* searches one figure. The best change comes nearest to the *standard* points, and of equally good
+    ones the smallest is taken.
+    """
     candidates = []
     for lever in levers:
-        lever.aim = standard
+        lever.aim = standard  # this spares the search among values that all earn enough
         most_points = lever.most_points()
         if most_points <= bench.points:
             continue
         aim = min(most_points, standard)
         value = lever.first(lambda roots: roots[POINTS_ROOT] >= aim)  # noqa: B023  (called at once)
+        # A value that is merely the figure's technical limit, such as a million cases, is no advice.
         if value is not None and not lever.is_at_far_end(value):
             # A number is preferred to a yes or no, which may be a fact about the unit.
             is_yes_no = lever.quantity.unit is Unit.YES_NO
@@ -127,9 +135,8 @@ class _CriterionSearch:
         """Return the periods in which the unit's figures give less than the standard, the worst first."""
         if self._measures <= self._judged:  # only judgements, on which there is no advice
             return []
-        is_from_figures = (
-            evidence.participation.is_scored_from_evidence
-        )  # and neither exempt nor stated
+        # Figures change nothing in a period in which the criterion is exempt, or its points are stated.
+        is_from_figures = evidence.participation.is_scored_from_evidence
         periods = [period for period in self._periods if is_from_figures(self._criterion, period)]
         if len(self._periods) == 1:  # nothing to choose from, so the points are not computed
             return periods

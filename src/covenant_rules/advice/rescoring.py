@@ -109,14 +109,19 @@ class Frame:
     ) -> None:
         self.compiled = compiled
         self.covenant = compiled.covenant
+        # Which figures advice must leave alone, such as a plan, or may move in one direction only.
         self.restrictions = restrictions_of(lines, self.covenant)
         # What a rule takes as its `count` is advised in whole numbers.
         counted = (line.sources["count"].node for line in lines if "count" in line.sources)
         self.counts = {node.name for node in counted if isinstance(node, Symbol)}
+
+        # The reported figures that the points depend on, and the checks that a changed report must still pass.
         self.measures = list(dict.fromkeys(self._measures_under(roots[POINTS_ROOT])))
         checks_by_measure = _checks_by_measure(self.covenant, compiled)
         self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}
-        # For a whole that other lines score as a result: their points, which must rise if advice changes it.
+
+        # A figure may be divided by in one line, and be an achievement in others. Its merit is the points of those
+        # others, which must rise if advice changes it.
         self._merits = {}
         for name in self.measures:
             measure, _, period = name.partition("@")
@@ -124,6 +129,7 @@ class Frame:
                 self._merits[name] = formula_in_period(
                     self.restrictions.merits[measure], period or None
                 )
+
         # One calculation holds all of these, the roots first. Each figure is in it, so that it has a place to be set.
         figures = [Symbol(name, self.quantity(name)) for name in self.measures]
         checked = [check.node for checks in self._checks.values() for check in checks]
@@ -154,18 +160,24 @@ class Frame:
         return self._dependents[name]
 
     def _find_dependents(self, name: str) -> Dependents:
-        """Collect the steps, checks, turns and conditions that can change with the figure *name*."""
+        """Collect all that a search needs to try other values of the figure *name* without computing everything.
+
+        Nodes are named by their places, which are indexes into the calculation's list of numbers.
+        """
         quantity = self.quantity(name)
         figure_place = self.places[Symbol(name, quantity)]
         aggregates = self._aggregates.get(name, [])
+        # What must be computed again: all that follows from the figure, or from the bloc's mean of it and the like.
         moving = self._with_all_users({figure_place, *(place for place, _, _ in aggregates)})
         step_places = sorted(moving & self._steps.keys())
         checks = [(self.places[check.node], check) for check in self._checks[name]]
 
+        # Where the points may bend or jump, so that the search tries the values on both sides.
         turns = [turn for place in step_places for turn in self._turns_at(place, moving)]
         for place, check in checks:  # beyond the limit of a check, the report is refused
             turns += [(place, limit) for limit in (check.low, check.high) if limit]
 
+        # The comparisons and tables that it feeds. A search for several changes tries the values that flip one.
         nodes = self.calculation.nodes
         conditions = [
             place for place in step_places if getattr(nodes[place], "op", None) in _DECIDING
@@ -173,6 +185,7 @@ class Frame:
         if quantity.unit is Unit.YES_NO:  # such a figure is a condition itself
             conditions.append(figure_place)
 
+        # A line may demand that the figure keeps a step, such as half points.
         increments = [check.quantity.step for place, check in checks if place == figure_place]
         steps = [self._steps[place] for place in step_places]
         return Dependents(
@@ -224,9 +237,10 @@ class Frame:
         return aggregates
 
     def _turns_at(self, place: int, moving: set[int]) -> Iterator[Turn]:
-        """Yield the turns of the operator at *place*, each as an argument and the argument or number that it passes.
+        """Yield where the operator at *place* bends or jumps, so that the search can try the values on both sides.
 
-        *moving* are the places that change with the figure.
+        Each turn is the place of an argument and what it passes: the place of another argument, or a fixed number.
+        For `min(rate, 90)` that is the places of `rate` and of 90. *moving* are the places that change with the figure.
         """
         node = self.calculation.nodes[place]
         assert isinstance(node, Apply)
@@ -242,12 +256,13 @@ class Frame:
                     if argument in moving:
                         yield from ((argument, end.as_integer_ratio()) for end in band.limits)
 
-        # A divisor, or a number that is used as true or false, turns at zero. A condition has turns of its own.
+        # A divisor, or a number that is used as true or false, turns at zero. An argument that is itself a comparison
+        # or the like is skipped, since it yields its own turns.
         tested_for_zero: Sequence[int] = ()
         if node.op is Op.WHEN:
-            tested_for_zero = arguments[:1]
+            tested_for_zero = arguments[:1]  # the test of an if-then-else
         elif node.op is Op.RATIO:
-            tested_for_zero = arguments[1:2]
+            tested_for_zero = arguments[1:2]  # the divisor
         elif node.op in (Op.ALL, Op.ANY, Op.NOT):
             tested_for_zero = arguments
         for argument in moving.intersection(tested_for_zero):
@@ -356,7 +371,11 @@ class Bench:
         )
 
     def refusals(self, dependents: Dependents, numbers: Numbers) -> set[int]:
-        """Return the places of the checks of one measure that *numbers* fail anew, or worse than the real report."""
+        """Return the places of the checks on one figure that the changed *numbers* fail.
+
+        A check that the real report fails already counts only if the change makes it worse, so that such a report
+        can still get advice.
+        """
         places = set()
         for place, check in dependents.checks:
             number = numbers[place]
@@ -371,7 +390,10 @@ class Bench:
         return name.partition("@")[0] in self.frame.restrictions.fixed
 
     def is_stated(self, name: str) -> bool:
-        """Say whether points that the report states rest on a measure too."""
+        """Say whether the figure *name* is read by a criterion whose points the report states directly.
+
+        Those points would not follow a change of the figure, so its gain cannot be computed.
+        """
         stated = {mark.partition("@")[0] for mark in self.evidence.report.stated}
         if not stated:
             return False
@@ -408,14 +430,18 @@ class Bench:
                 numbers[place] = None
             for step in dependents.calculation.steps:
                 numbers[step[0]] = None  # a step begins with the place that it fills
-        # Computing again restores what is known even so, such as a choice of the other branch.
+        # Computing again restores what is known even so, such as an if-then-else that takes its other branch.
+        # For a single measure, it is enough to redo the steps that depend on it.
         is_single = len(all_dependents) == 1
         calculation = all_dependents[0].calculation if is_single else self.frame.calculation
         calculation.run(numbers, has_gaps=True)
         return numbers
 
     def may_exceed(self, points: Fraction, names: Iterable[str]) -> bool:
-        """Say whether the range of the points reaches above *points* when some measures are left open."""
+        """Say whether any values of the figures *names* might earn more than *points*, the others staying as they are.
+
+        It is judged by interval arithmetic, so a "no" is certain and lets a search give up, while a "yes" is not.
+        """
         numbers = self.without(names)
         calculation = self.frame.calculation
         ranges: dict[int, Interval] = {}

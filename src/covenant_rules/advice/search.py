@@ -71,6 +71,8 @@ class Lever:
         self.dependents = bench.frame.dependents(measure)
         self.quantity = self.dependents.quantity
         self.value = bench.evidence.report.values[measure]
+
+        # The search counts in whole steps of the figure, called positions: at a step of 0.1, 92.5 is position 925.
         self._grain = self.dependents.grain or FINEST
         self._below = floor(self.value / self._grain)
         self._above = ceil(self.value / self._grain)
@@ -78,11 +80,15 @@ class Lever:
         far = FAR * (abs(self._above) + 1)  # stands in for an end that is open
         self._lowest = -far if limits.low is None else ceil(limits.low / self._grain)
         self._highest = far if limits.high is None else floor(limits.high / self._grain)
+
+        # Some figures may be advised one way only: a deadline is never put off, say.
         restrictions = bench.frame.restrictions
         without_period = measure.partition("@")[0]
         self._may_fall = without_period not in restrictions.never_lower
         self._may_rise = without_period not in restrictions.never_higher
         self.stride = int(self._advised_step(without_period) / self._grain)
+
+        # A caller that knows more may set these two before the first search.
         self.moves_one_way = False
         self.aim: Fraction | None = None
         self._numbers = list(bench.numbers)  # every trial overwrites this copy
@@ -157,12 +163,13 @@ class Lever:
         return True
 
     def edges(self) -> list[Fraction]:
-        """Return the values worth trying in a combination of changes.
+        """Return the values of this figure that are worth trying when several figures change together.
 
-        First come, nearest first, those at which a condition changes or a failed check is met; then the ends.
+        Alone, it may gain nothing, as one item of a checklist does. So the values are those at which a comparison
+        flips or a failed check is met, the nearest first; and then the ends of its range.
         """
         positions = []
-        for path in self._paths():
+        for path in self._paths():  # upwards from the reported value, and then downwards
             trials = [self._trial(stop) for stop in path]
             for stop, (previous, trial) in zip(path[1:], pairwise(trials), strict=True):
                 changes_condition = trial.conditions != previous.conditions
@@ -170,7 +177,8 @@ class Lever:
                 if trial.is_advisable and (changes_condition or meets_failed_check):
                     positions.append(stop)
         positions.sort(key=lambda position: abs(position - self._below))
-        # In a sum that must be small or large, no single term passes an edge.
+        # If a sum of several figures must pass a limit, none of them may flip the comparison alone.
+        # Its ends are then the most that this one can contribute.
         positions += [
             end
             for end in (self._lowest, self._highest)
@@ -187,18 +195,24 @@ class Lever:
 
     @cached_property
     def _stops(self) -> list[int]:
-        """The positions of the ends, of the reported value, and on both sides of each edge that matters."""
+        """The positions that are tried first, in rising order; the search then bisects between neighbouring ones.
+
+        They are the ends of the range, the reported value, and both sides of each place where the points bend or jump.
+        """
         stops = {self._lowest, self._highest, *self._within_limits(self._below, self._above)}
         if not self._needs_edges:  # the points move one way, so bisection finds any gain
-            # Most gains lie near, and these spare the bisection of a range of millions.
+            # Most gains lie near. Stops one step away, a sixteenth of the value away, and the whole value away
+            # spare the bisection of a range of millions.
             for distance in (1, abs(self._above) // NEAR, abs(self._above)):
                 stops.update(self._within_limits(self._below - distance, self._above + distance))
             return sorted(stops)
-        # Inner comparisons come first, and cut an outer one into stretches on which it mostly runs one way.
+        # Look for each turn between the stops found so far. Inner comparisons come first, so an outer one is
+        # searched on stretches along which it mostly runs one way.
         for turn in range(len(self.dependents.turns)):
             for low, high in pairwise(sorted(stops)):
                 if high - low > 1:
                     stops.update(self._edges_between(turn, low, high))
+        # Nobody can aim at 33.333333333333336, so such a stop gives way to its neighbours 33.33 and 33.34.
         return sorted({rounded for stop in stops for rounded in self._at_strides(stop)})
 
     def _at_strides(self, position: int) -> list[int]:
@@ -216,9 +230,10 @@ class Lever:
         return [position for position in positions if self._lowest <= position <= self._highest]
 
     def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
-        """Yield the neighbouring positions from *low* to *end* between which the turn with this index is passed.
+        """Yield the two neighbouring positions between which a comparison flips, searching from *low* to *end*.
 
-        There the distance between the turn's two sides changes its sign. It may do so twice: to zero, and beyond.
+        *turn* is the comparison's index. It flips where the difference of its two sides changes sign, which it may
+        do twice: a whole number against a limit of 90 gives 89 and 90 (to zero), and then 90 and 91 (beyond).
         """
         while end - low > 1:
             if self._reaches_aim(low) and self._reaches_aim(end):
@@ -226,7 +241,8 @@ class Lever:
             low_distance = self._trial(low).distances[turn]
             high_distance = self._trial(end).distances[turn]
             if _sign(low_distance) == _sign(high_distance):
-                return
+                return  # both ends are on the same side
+            # Narrow `low` and `high` to neighbours, keeping the change of sign between them.
             high = end
             tries = 0
             while high - low > 1:
@@ -244,7 +260,7 @@ class Lever:
                     high = middle
                     high_distance = distance
             yield from (low, high)
-            low = high
+            low = high  # look for a second change of sign in the rest
 
     @property
     def _needs_edges(self) -> bool:
@@ -268,7 +284,7 @@ class Lever:
         return self._trials[position]
 
     def _try(self, position: int) -> _Trial:
-        """Score the unit with the figure at *position*."""
+        """Score the unit as if it reported the value at *position*, and return all that the search needs to know."""
         bench = self.bench
         numbers = self._numbers
         # The value is position × grain, as a pair in lowest terms; a `Fraction` would be slower.
@@ -277,6 +293,7 @@ class Lever:
         value = (numerator // common, self._grain.denominator // common)
         bench.recompute(numbers, self.measure, value)
 
+        # How far the two sides of each comparison are apart, from which the search finds where it flips.
         distances = []
         if self._needs_edges:
             # The other side of a turn is either an index into the numbers, or a fixed limit.
@@ -285,6 +302,7 @@ class Lever:
                 for place, other in self.dependents.turns
             ]
 
+        # The points count only if they are all known, and a report with this value would be accepted.
         known_roots = [number for place in bench.frame.roots if (number := numbers[place])]
         refusals = bench.refusals(self.dependents, numbers)
         roots = None
@@ -292,7 +310,8 @@ class Lever:
             roots = tuple([Fraction(*number) for number in known_roots])
 
         is_advisable = self._may_rise if position > self._below else self._may_fall
-        # A figure that is a whole in one line and a result in others must gain as a result, by its *merit*.
+        # A figure may be a divisor in one line and an achievement in others. Changing it is advice only if
+        # the points of those others, its merit, rise.
         merit = self.dependents.merit
         if merit is not None and _distance(numbers[merit], bench.numbers[merit]) <= 0:
             is_advisable = False
@@ -310,14 +329,16 @@ def levers_of(bench: Bench) -> Iterator[Lever]:
 
 
 def _first_along(stops: Sequence[int], stride: int, is_enough: Callable[[int], bool]) -> int | None:
-    """Return the first position that is enough on the way from the first of *stops* through the others.
+    """Return the first position that *is_enough* accepts, walking from the first of *stops* through the others.
 
-    Between two stops only the multiples of *stride* are tried.
+    The stops may rise or fall. Once one is enough, the stretch before it is bisected for an earlier position, at
+    multiples of *stride* only. The result is None if no later stop is enough.
     """
     for start, stop in pairwise(stops):
         if not is_enough(stop):
             continue
-        # Bisect between a count of strides that is lacking and one that is enough, both rounded outwards.
+        # `lacking` and `enough` count strides. They are rounded outwards, so that no multiple in between is missed:
+        # from 25 up to 61 at a stride of 10 they are 2 and 7.
         direction = _sign(stop - start)
         if direction > 0:
             lacking = start // stride
@@ -362,6 +383,7 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
 
     def search(trial: Bench, remaining: Sequence[str]) -> Bench | None:
         nonlocal budget
+        # *trial* has the changes made so far, and *remaining* are the figures that are still to be decided.
         if trial.is_accepted and trial.points > present:
             return trial
         if not remaining or budget <= 0:
@@ -369,6 +391,7 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
         budget -= 1
         if not trial.may_exceed(present, remaining):
             return None
+        # Fewer changes are better advice, so the next figure is first left as it is.
         name, *others = remaining
         without_change = search(trial, others)
         if without_change is not None:
@@ -381,6 +404,7 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
     improved = search(bench, _search_order(levers, bench))
     if improved is None:
         return None
+    # The search may have moved a figure farther than needed, even to the end of its range.
     for name in list(improved.changes):
         improved = _no_further_than_needed(bench, improved, name)
     return improved
@@ -400,14 +424,17 @@ def _search_order(levers: Sequence[Lever], bench: Bench) -> list[str]:
 
 
 def _no_further_than_needed(bench: Bench, improved: Bench, name: str) -> Bench:
-    """Return *improved* with one measure at the nearest value that keeps its points; an edge may lie far beyond."""
+    """Return *improved* with the change of the figure *name* cut back to the least that still earns its points.
+
+    *bench* holds the unit's values as reported. The changes of the other figures are kept.
+    """
     with_other_changes = bench
     for other, value in improved.changes.items():
         if other != name:
             with_other_changes = with_other_changes.moved(other, value)
     lever = Lever(with_other_changes, name)
     nearest = lever.first(lambda roots: roots[POINTS_ROOT] >= improved.points)
-    if nearest is None or nearest == lever.value:
+    if nearest is None or nearest == lever.value:  # no smaller change was found
         return improved
     nearer = with_other_changes.moved(name, nearest)
     return nearer if nearer.is_accepted else improved

@@ -189,6 +189,7 @@ def _assumed_fields(node: Content | Criterion, assumed: AssumedSymbols) -> dict[
         if assumption.where != node.id:
             continue
         if assumption.kind is Assumed.CAP:
+            # All caps of a node stand in one value, so each is added to those replaced before it.
             limits = updates.get("limits", node.limits)
             updates["limits"] = evolve(limits, **{assumption.name: symbol})
         elif assumption.kind in _FIELDS:
@@ -229,7 +230,8 @@ def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> Assum
         is_written_in_line = setting in lines[line_id].settings
         is_named_directly = (line_id, setting) in settings
         if is_written_in_line or is_named_directly:
-            restated[Assumption(Assumed.SETTING, line_id, (), setting)] = symbol
+            # The key only says which number is meant, so it needs no values.
+            restated[Assumption(Assumed.SETTING, line_id, values=(), name=setting)] = symbol
     return restated
 
 
@@ -252,14 +254,18 @@ def factors(covenant: Covenant, assumed: AssumedSymbols) -> dict[str, Node]:
 def _symbolic_line(
     line: Line, assumed: AssumedSymbols, standard_points: Node | None = None
 ) -> Line:
-    """Return *line* with its formula built anew, with symbols for its assumed settings, bands and thresholds."""
+    """Return *line* with a symbol in place of each number that scenarios vary, so that one formula serves them all.
+
+    Such a number is a setting, the points of a table's row, or a limit between rows. *standard_points* replaces the
+    line's own points, where those of its criterion are varied.
+    """
     of_line = {
         assumption: symbol for assumption, symbol in assumed.items() if assumption.where == line.id
     }
     if not of_line and standard_points is None:
         return line
     bound = dict(line.bound)  # the value of each setting of its rule
-    band_points = {}
+    band_points = {}  # the symbol for a row's points, by a value that lies in that row
     for assumption, symbol in of_line.items():
         if assumption.kind is Assumed.SETTING:
             bound[assumption.name] = symbol
@@ -277,9 +283,11 @@ def _symbolic_line(
 
 
 def _with_band_points(band_points: Mapping[Fraction | None, Symbol], node: Node) -> Node:
-    """Return a table with a symbol for the points of the row that holds each given value; any other node as it is.
+    """Return a table lookup in which the points of some rows are symbols; any other *node* is returned as it is.
 
-    A table holds only numbers. So a copy with 1 in that row and 0 elsewhere chooses between the symbol and the table.
+    *band_points* names each such row by a value in it. A table holds only numbers, so the result reads
+    "the symbol if the figure is in that row, else the old table". The test is a copy of the table with 1 in that row
+    and 0 in all others.
     """
     if not isinstance(node, Apply) or not isinstance(node.data, Table):
         return node
@@ -322,11 +330,12 @@ def assumption_errors(
         registration.unit: fill(bloc.covenant, registration) for registration in registrations
     }
     titles = {registration.unit: registration.title for registration in registrations}
+    # Units that filled their slots alike share one covenant, which is checked only once.
     distinct = {id(covenant): covenant for covenant in (bloc.covenant, *filled.values())}
     seen_subjects = set[Assumption]()
     for index, assumption in enumerate(assumptions):
         unit = assumption.unit
-        subject = evolve(assumption, values=())
+        subject = evolve(assumption, values=())  # which number it varies, whatever the values
         if not assumption.values:
             yield index, "values", diagnostic("E841")
         elif unit is not None and unit not in titles:
@@ -341,6 +350,7 @@ def assumption_errors(
                 _threshold_faults(assumption, covenants, assumptions),
                 _standard_faults(assumption, covenants, assumptions),
             )
+            # Each check relies on those before it having passed, so no more than one fault may be read.
             first_fault = next(all_faults, None)
             if first_fault is not None:
                 yield index, *first_fault
@@ -375,7 +385,8 @@ def _faults(
         except NumberError as error:
             yield "values", error.diagnostics[0]
     if assumption.kind in (Assumed.SETTING, Assumed.BAND):
-        # The lines are checked in the first covenant that has any.
+        # A new setting or band may break the line's formula. Units that filled a slot differently may lack the line,
+        # so it is checked in the first covenant that has it.
         lines_by_covenant = (_lines_meant(assumption, covenant) for covenant in covenants)
         for line in next(filter(None, lines_by_covenant)):
             yield from _line_faults(evolve(assumption, where=line.id), line)
@@ -413,7 +424,9 @@ def _assumable_numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str,
             for node in nodes:
                 for cap, _value in node.limits:
                     yield node.id, cap, _any_of(CAPS[cap].allowed)
-        case Assumed.WEIGHT:
+        case (
+            Assumed.WEIGHT
+        ):  # it must be positive; an interval includes its ends, so a millionth is the least
             above_zero = _any_of(Interval(Fraction(1, 10**6), None))
             yield from ((node.id, "", above_zero) for node in nodes)
         case Assumed.STANDARD:
@@ -486,12 +499,17 @@ def _line_faults(assumption: Assumption, line: Line) -> Iterator[tuple[str, Diag
 def _standard_faults(
     assumption: Assumption, covenants: Sequence[Covenant], assumptions: Sequence[Assumption]
 ) -> Iterator[tuple[str, Diagnostic]]:
-    """Prove each line with fixed points again, for both ends of its criterion's assumed standard."""
+    """Yield the faults of assuming other standard points for a criterion.
+
+    Some rules give fixed points, such as a table's, which do not follow the standard: a table that gives 10 points
+    does not fit a standard of 8. Each such line is checked at the least and at the greatest assumed standard.
+    """
     if assumption.kind is not Assumed.STANDARD:
         return
     settings = [other for other in assumptions if other.kind is Assumed.SETTING and other.values]
     for covenant in covenants:
         for line in _lines_with_fixed_points(assumption.where, covenant):
+            # Other assumptions may vary the settings of this line at the same time.
             symbols = assumed_symbols(
                 [
                     evolve(setting, where=line.id)
@@ -502,7 +520,7 @@ def _standard_faults(
             for standard in (min(assumption.values), max(assumption.values)):
                 try:
                     points = range_of(_symbolic_line(line, symbols, Constant(standard)).formula)
-                except CovenantError:
+                except CovenantError:  # the formula has no result for some value
                     yield "values", diagnostic("E834", id=line.id, range=assumption.range)
                     return
                 if not fits_declared_result(line.rule.reading.promise, points, standard):
@@ -540,9 +558,11 @@ def _threshold_faults(
         for other in (*assumptions, assumption)
         if (other.kind, other.where) == (assumption.kind, assumption.where) and other.at is not None
     }
+    # The limit to be moved must exist in one of them.
     if all(assumption.at not in limits_of(table) for table in tables):
         limits = ", ".join(str(limit) for table in tables for limit in limits_of(table))
         yield "at", diagnostic(NO_SUCH_LIMIT, id=assumption.where, at=assumption.at, limits=limits)
+    # No new place may cross a neighbouring limit, or leave a value in two rows or in none.
     for table, line in tables.items():
         source = line.sources.get(table.columns[0])  # the figure that the table looks up
         quantity = ANY if source is None else source.quantity

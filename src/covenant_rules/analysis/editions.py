@@ -140,15 +140,17 @@ class _Walk:
     def bloc(self, old: Bloc, new: Bloc) -> Bloc:
         """Return the bloc between two editions: the reports change first, then the covenant, then registrations."""
         reports = _merged_reports(old, new)
-        of_reports = Difference("", "evidence", word("changes.reported_evidence"))
+        # All new figures count as one change, which has no place in the covenant.
+        of_reports = Difference(where="", about="evidence", name=word("changes.reported_evidence"))
         if reports == old.reports or not self.accepts((of_reports,)):
             reports = old.reports
 
         # Dropped measures stay, since lines that are not changed yet may read them.
         measures = {**old.covenant.measures, **new.covenant.measures}
-        covenant = self.part(old.covenant, evolve(new.covenant, measures=measures), "")
+        covenant = self.part(old.covenant, evolve(new.covenant, measures=measures), where="")
 
-        # The fillings in the registrations follow the rule of their slot.
+        # Note for each slot whose scoring rule differs whether the new rule was taken just now.
+        # The lines with which units filled that slot must then follow, without being listed as changes of their own.
         old_rules, rules, new_rules = map(_slot_rules, (old.covenant, covenant, new.covenant))
         for slot in old_rules.keys() & new_rules.keys():
             if old_rules[slot] != new_rules[slot]:
@@ -159,7 +161,10 @@ class _Walk:
     def part(
         self, old: Any, new: Any, where: str, unit_prefix: str = "", criterion: str = ""
     ) -> Any:
-        """Return the part *old* with each field that differs in *new* changed, as far as that is accepted."""
+        """Compare one part of the year, such as a criterion, field by field, and offer each difference as a change.
+
+        The result is *old* with the accepted changes carried out.
+        """
         if isinstance(old, Computed):  # a computed figure changes only as a whole
             if old.source == new.source:
                 return old
@@ -170,15 +175,15 @@ class _Walk:
         for name in _compared_fields(kind):
             old_value, new_value = getattr(old, name), getattr(new, name)
             if old_value == new_value or (kind is Line and name in _FORMULA_FIELDS):
-                continue
-            if name in _ABOUT_MEMBERS:
+                continue  # the fields that make a line's formula only change together, below
+            if name in _ABOUT_MEMBERS:  # a list of further parts, such as a content's criteria
                 updates[name] = self.members(old, new, name, unit_prefix, criterion)
             elif type(old_value) in (Limits, Rounding, Ranking):  # compared field by field
                 updates[name] = self.part(old_value, new_value, where)
             else:
                 about, title = _field_label(kind, name)
                 updates[name] = self.choose(where, about, title, old_value, new_value)
-                if name == "points":
+                if name == "points":  # a criterion's lines will follow its standard points
                     self.restated[where] = updates[name] == new_value
 
         if kind is Line and self.accepts_formula(old, new, where, unit_prefix, criterion):
@@ -205,7 +210,10 @@ class _Walk:
     def members(
         self, old: Any, new: Any, name: str, unit_prefix: str = "", criterion: str = ""
     ) -> Any:
-        """Return the members in the field *name*, such as `criteria`, with the accepted changes, in the new order."""
+        """Compare the list or mapping in the field *name* of two parts, such as their `criteria`, member by member.
+
+        The result holds the members in the new edition's order, with the accepted changes carried out.
+        """
         old_members = _by_key(getattr(old, name))
         new_members = _by_key(getattr(new, name))
         about = _ABOUT_MEMBERS[name]
@@ -215,22 +223,26 @@ class _Walk:
             # The key of a target is its line and its setting. Any other key is an id.
             id_, title = (key[0], Text.same(key[1])) if about == "target" else (key, None)
             where = unit_prefix + id_
+            # Going into a registration or a criterion, the walk remembers which one it is in.
             inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
             inner_criterion = key if name in ("criteria", "slots") else criterion
             if before == after:
                 chosen[key] = before
             elif name == "slots" and key in self.new_rules and before and after:
-                # The slot's rule changed, which was offered already. Only the rest is the unit's own change.
+                # A unit's filling of a slot whose scoring rule changed. That change was offered with the covenant,
+                # so only what differs beyond it is offered here. While the old rule holds, so does the old filling.
                 under_new_rule = _under_rule_of(after, before)
                 changed = self.part(under_new_rule, after, where, inner_prefix, inner_criterion)
                 chosen[key] = changed if self.new_rules[key] else before
             elif type(before) is type(after) and about != "target":
+                # Both editions have this member, so it is compared field by field.
                 chosen[key] = self.part(before, after, where, inner_prefix, inner_criterion)
             else:  # it was added, removed or replaced, or is the number of a target
                 member = "changes.member" if about == "registration" else f"changes.about_{about}"
                 old_text, new_text = _member_text(before, id_), _member_text(after, id_)
                 difference = Difference(where, about, title or word(member), old_text, new_text)
                 chosen[key] = after if self.accepts((difference,)) else before
+        # None stands for a member whose removal was accepted, or whose addition was not.
         kept = {key: part for key, part in chosen.items() if part is not None}
         return kept if isinstance(getattr(old, name), Mapping) else tuple(kept.values())
 
@@ -280,9 +292,11 @@ def _slot_rules(covenant: Covenant) -> Mapping[str, object]:
 
 
 def _under_rule_of(new: Filling, old: Filling) -> Filling:
-    """Return the filling *old* as the slot's new rule would score it: the *new* lines with the *old* target.
+    """Return a unit's *old* filling of a slot as the slot's new rule would score it: *new* lines, but the old target.
 
-    It is *old* itself where the unit changed its indicator too, or where the new lines stand in groups.
+    Comparing that with *new* shows what the unit itself changed, apart from the covenant's change of rule.
+    The two cannot be told apart if the unit also changed what is measured, or if the new lines stand in groups.
+    The result is then *old* itself.
     """
     scoring_lines = [
         line for filling in (old, new) for line in filling.lines if line.effect is Effect.AWARD
@@ -290,18 +304,21 @@ def _under_rule_of(new: Filling, old: Filling) -> Filling:
     figures = {frozenset(line.measures) for line in scoring_lines}
     directions = {line.bound.get("better") for line in scoring_lines} - {None}
     is_same_indicator = len(figures) == 1 and len(directions) <= 1
-    if not is_same_indicator or tuple(new.lines) != new.items:
+    if not is_same_indicator or tuple(new.lines) != new.items:  # items differ from lines by groups
         return old
-    old_target = scoring_lines[0].bound.get("target")
+
+    # Put the old target back into each new line that has another, and build its formula again.
+    old_target = scoring_lines[0].bound.get("target")  # the old filling's lines stand first
     lines = list(new.lines)
     for index, line in enumerate(lines):
         new_target = line.bound.get("target")
         if not (isinstance(old_target, Constant) and isinstance(new_target, Constant)):
-            continue
+            continue  # only a fixed number can be put back
         if new_target.value != old_target.value:
             bound = {**line.bound, "target": old_target}
             settings = {**line.settings, "target": old_target.value}
             formula = line_formula(line.rule, line.sources, bound, line.work)
+            # Emptying `made_of` turns off the check that refuses a line which was changed after loading.
             lines[index] = evolve(line, formula=formula, bound=bound, settings=settings, made_of=())
     return Filling(tuple(lines), new.title, new.combine, new.ready)
 
@@ -363,6 +380,7 @@ def _formula_differences(
         for about, name, before, after in _formula_inputs(old, new, is_registered=is_registered)
         if before != after
     ]
+    # A setting that is a table is compared row by row.
     for _, before, after in _paired(old.bound, new.bound):
         if isinstance(before, Table) or isinstance(after, Table):
             differences += _row_differences(where, _rows(before, old), _rows(after, new))
@@ -453,6 +471,8 @@ def with_new_inputs(old: Bloc, new: Bloc) -> Bloc:
 
     def extended(before: Registration) -> Registration:
         after = new_registrations.get(before.unit, before)
+        # Take over the fillings of criteria that are new, and the targets that no old line reads.
+        # Anything else would change points before its change is carried out.
         old_symbols = symbols(*(line.formula for line in fill(old.covenant, before).lines))
         in_use = {split_variable_name(symbol.name) for symbol in old_symbols}
         slots = {id_: filling for id_, filling in after.slots.items() if id_ not in old_criteria}
@@ -468,7 +488,7 @@ def with_new_inputs(old: Bloc, new: Bloc) -> Bloc:
 
 
 def _merged_reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
-    """Return the reports of the new edition, with the old entries and units that it has no place for.
+    """Return the reports of the new edition, plus the old rows about measures, parts and units that it has dropped.
 
     So the old covenant can still be scored with them, which shows the effect of the new figures alone.
     """
@@ -488,6 +508,7 @@ def _merged_reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
     }  # fmt: skip
 
     def merged(report: Report) -> Report:
+        # Popping leaves in `unmatched` the old reports without a successor. A new report has no old rows to add.
         old_report = unmatched.pop((report.stage, report.unit), report)
         entries = {}
         for name, ids in new_ids.items():
@@ -505,7 +526,11 @@ def _merged_reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
 
 
 def is_consistent(covenant: Covenant) -> bool:
-    """Say whether a covenant between two editions has nothing twice, nothing empty, and names nothing that is gone."""
+    """Say whether a covenant that has only some of the changes between two editions can be scored.
+
+    Halfway, a criterion that moves may stand in two contents, a content may be empty, or a line or a tie-breaker may
+    name something that is gone.
+    """
     node_ids = [content.id for content in covenant.contents]
     node_ids += [criterion.id for criterion in covenant.criteria]
     line_ids = [line.id for line in covenant.lines]

@@ -67,10 +67,15 @@ def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Gap]:
 
 
 def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
-    """Yield the gap between a unit's result and its target, for each target and period in which they differ."""
+    """Yield how far a unit's result lies from its target, for each target and period.
+
+    Left out are results that point to no typing mistake: those that equal the target, a share of nothing, and a zero
+    where less is better.
+    """
     targets, formulas = _target_formulas(evidence.shared)
     if not targets:
         return
+    # The lines whose figures decide points for this unit, each with its period.
     counting = {(line.id, period) for line, period in live_lines(evidence)}
     numbers, _ = formulas.compute(evidence)
     # Each target has three values in a row: the result, the target's number, and what the result divides by.
@@ -86,6 +91,7 @@ def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
         is_spotless = result == 0 and target.direction < 0  # no cases, where fewer are better
         if result == goal or is_share_of_nothing or is_spotless:
             continue
+        # A ratio needs two numbers of the same sign. A tenth of the target is then as far off as ten times it.
         has_ratio = result * goal > 0
         distance = max(result / goal, goal / result) if has_ratio else abs(result - goal)
         yield Gap(evidence, target, period, exact_result, exact_goal, has_ratio, distance)

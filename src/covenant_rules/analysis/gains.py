@@ -130,20 +130,22 @@ class Gains:
 def compute_gains(bloc: Bloc, card: Scorecard) -> Gains:
     """Return what each measure could bring the unit of *card*, all other evidence unchanged."""
     if card.unrounded.exact is None or card.total.exact is None:
-        return Gains(card.unit, card.stage, None)
+        # While a missing figure leaves the total open, no gain can be told.
+        return Gains(card.unit, card.stage, printed=None)
     bench = bench_of(bloc, card.stage, card.unit)
     answers: list[Gain | Stopped] = []
     unproved: dict[str, tuple[Text, Unproved]] = {}
     for measure in bench.measures:
         why_unproved = _why_untried(bench, measure)
         measure_answers: list[Gain | Stopped] = []
-        if why_unproved is None:
+        if why_unproved is None:  # nothing forbids trying other values of it
             formulas = _formulas_of(bench, measure)
             if formulas is None:  # the total does not depend on this measure
                 continue
             lever = Lever(bench, measure)
             why_unproved = _prepare_search(lever, formulas)
             measure_answers = list(_answers(lever, is_proved=why_unproved is None))
+        # If a search that may miss gains found none, that is not "nothing to gain". The reason is told instead.
         if why_unproved is not None and not measure_answers:
             unproved[measure] = (title_of(bench, measure), why_unproved)
         answers += measure_answers
@@ -180,6 +182,7 @@ def title_of(bench: Bench, measure: str) -> Text:
 
 
 def _why_untried(bench: Bench, measure: str) -> Unproved | None:
+    """Return why no other value of *measure* may be tried for advice, or None if it may."""
     if not bench.is_known:
         return Unproved.MISSING
     if bench.is_fixed_input(measure):
@@ -192,12 +195,14 @@ def _why_untried(bench: Bench, measure: str) -> Unproved | None:
 
 
 def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
-    """Return the total, and then the values that a report's checks look at, as formulas of *measure* alone.
+    """Return the total as a formula of *measure*, with the unit's other figures filled in; None if it has no effect.
 
-    All else that is known is filled in. It is None if the total is known without the measure.
+    After the total come the formulas of the values that `load` checks and that depend on the measure, such as a rate
+    that must not pass 100 %.
     """
     calculation = bench.frame.calculation
     check_places = [place for place, _ in bench.frame.dependents(measure).checks]
+    # Compute everything as if the measure were missing. What stays None depends on it.
     numbers = bench.without([measure])
     total_place = bench.frame.roots[POINTS_ROOT]
     if numbers[total_place] is not None:
@@ -208,12 +213,13 @@ def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
 
 
 def _prepare_search(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
-    """Tell *lever* how thoroughly to search, and return why it may still miss a gain; None if it cannot.
+    """Tell *lever* how thoroughly to search one figure, and return why it may still miss a gain; None if it cannot.
 
-    *formulas* are the total and the checked values, with all else that is known filled in.
+    Bisection misses nothing if the figure has limits and a step, and all *formulas* move one way with it.
+    These are the total, and then the values that `load` checks, with the unit's other figures filled in.
     """
     if any(check.code == Effect.VETO for _, check in lever.dependents.checks):
-        return Unproved.VETO
+        return Unproved.VETO  # values that would bring a veto are skipped, whatever they earn
     total, *_checked = formulas
     reason = None
     if lever.dependents.aggregates:  # it counts in the bloc's mean, a rank or the like
@@ -221,7 +227,7 @@ def _prepare_search(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
     elif {symbol.name for symbol in symbols(total)} != {lever.measure}:
         return Unproved.MISSING  # some of its values would make an unreported figure count
     elif not lever.has_limits or lever.dependents.has_stepped_sums:
-        reason = Unproved.GRAIN
+        reason = Unproved.GRAIN  # its allowed values are endless, or have holes between them
     elif any(direction(formula, lever.measure) is Direction.UNKNOWN for formula in formulas):
         reason = Unproved.DIRECTION
     lever.moves_one_way = reason is None
@@ -236,10 +242,12 @@ def _prepare_search(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
 def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
     """Yield the nearest change that gains anything, and the nearest that gains a whole point.
 
-    If a wish cannot be met and the search *is_proved* to miss nothing, a `Stopped` says what prevents it.
+    These are the two wishes. If one cannot be met, and the search *is_proved* to miss nothing, a `Stopped` says what
+    prevents it, such as a cap.
     """
     bench = lever.bench
     exact_now, printed_now = bench.roots
+    # The fields that describe the figure, in both kinds of answer.
     figure = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
     wish_by_value: dict[Fraction, Wish] = {}  # a value that meets both wishes keeps the greater
     for wish in Wish:
@@ -248,8 +256,10 @@ def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
             greatest_gain = lever.most_points() - exact_now
             if is_proved and not wish.is_met(greatest_gain):
                 yield Stopped(*figure, greatest_gain, *_what_stops(lever), wish)
-            break
+            break  # the smaller wish comes first, so no later one can be met either
         wish_by_value[value] = wish
+
+    # Each value is scored. It is called the smallest change only if no value can have been skipped.
     for value, wish in wish_by_value.items():
         exact, printed = lever.roots_at(value)
         is_smallest = False
@@ -276,16 +286,21 @@ def first_plausible(lever: Lever, holds: Holds) -> Fraction | None:
 
 
 def _looks_like_fraction(lever: Lever, value: Fraction) -> bool:
-    """Say whether a per cent up to 1 would look mistyped beside the other units' figures, as 0.9 for 90 %."""
+    """Say whether `load` would suspect that *value* is a fraction typed for a per cent, as 0.9 for 90 %.
+
+    Advice must not lead to such a warning. The suspicion depends on the other units' figures, so the checks of `load`
+    are run on the changed figure.
+    """
     if lever.quantity.unit is not Unit.PERCENT or not 0 < value <= 1:
         return False
     evidence = lever.bench.evidence
     if value == 1:  # it may stand for 100 %, which is for the search for outliers to say
         changed = with_figures(evidence.bloc, evidence.report, {lever.measure: value})
+        # The warnings are only counted, so the callback gives them no place in a file.
         outliers_before = list(find_outliers(evidence.bloc, lambda *_: None))
         outliers_after = list(find_outliers(changed, lambda *_: None))
         return len(outliers_after) > len(outliers_before)
-    if 0 < lever.value < 1:  # the unit already reports such a value
+    if 0 < lever.value < 1:  # the unit already reports such a value, so the advice adds no doubt
         return False
     others = (report for report in evidence.every.reports.values() if report is not evidence.report)
     above_one = [
@@ -311,6 +326,7 @@ def _what_stops(lever: Lever) -> tuple[str, str]:
     """
     bench = lever.bench
     lines = _lines_by_measure(bench.frame.covenant)[lever.measure.partition("@")[0]]
+    # Which way is better is not known here, so both of the farthest harmless values are tried.
     for value in lever.ends_that_lose_nothing():
         moved = bench.moved(lever.measure, value)
         for content, criterion, line in lines:
@@ -323,9 +339,11 @@ def _what_stops(lever: Lever) -> tuple[str, str]:
 def _outermost_limit(
     bench: Bench, moved: Bench, content: Content, criterion: Criterion, line: Line
 ) -> tuple[str, str] | None:
-    """Follow the gain from *bench* to *moved* from a line up to the total, and return the last step that cuts it.
+    """Return the cap, rounding or other step that keeps a line's gain from reaching the total, or None.
 
-    The result is the step's kind and the id of its line or node. A cap further out binds before an inner one.
+    *bench* holds the unit's values as reported, and *moved* those after one figure changed. The gain is followed from
+    the line through its criterion and content to the total. The result is the kind of the last step that cuts it, and
+    the id of its line or node, since lifting an inner cap would not help while an outer one binds.
     """
     outermost = None
     for level, id_ in (("line", line.id), ("node", criterion.id), ("node", content.id), OVERALL):

@@ -93,6 +93,7 @@ def seek_goal(standings: Standings, unit: str, goal: Goal) -> GoalSearchResult:
     """Return how *unit* reaches *goal*, the reports of all other units unchanged."""
     policy = standings.bloc.awards
     result = standings[unit]
+    # If the goal is a class, any better class does too. For another goal, `good_enough` stays empty.
     classes = () if policy is None or goal.class_id is None else policy.classes  # the best first
     goal_index = [str(rule.id) for rule in classes].index(goal.class_id) if goal.class_id else 0
     good_enough = classes[: goal_index + 1]
@@ -102,13 +103,16 @@ def seek_goal(standings: Standings, unit: str, goal: Goal) -> GoalSearchResult:
     if goal.rank is not None and worst_rank is not None and worst_rank <= goal.rank:
         return evolve(seeking, reached=True)
     if result.card.total.exact is None or (goal.rank is not None and result.position.rank is None):
-        return evolve(seeking, open=True)
+        return evolve(
+            seeking, open=True
+        )  # without a known total or rank, there is no starting point
 
     bench = bench_of(standings.bloc, standings.stage, unit, with_ties=goal.rank is not None)
     seeker = _Seeker(unit, goal, standings, bench, _compared(standings.bloc), good_enough)
     if seeker.has_enough_points(result.card):
         is_granted = seeker.is_granted  # a quota or a condition may still deny a class
         return evolve(seeking, reached=is_granted, held_back=not is_granted)
+    # Changes of several figures together are looked for only if no single figure is enough.
     ways = seeker.single_ways()
     return evolve(seeking, ways=ways, combined=None if ways else seeker.combined_way())
 
@@ -142,6 +146,7 @@ class _Seeker:
             rivals = self._rivals[self.goal.rank - 1 :]
             return not rivals or self._is_level_or_ahead(card, rivals[0])
         if self.goal.class_id is not None:
+            # The awards say whether classes go by the rounded total or by the exact one.
             points = total if policy is None or policy.rounded else card.unrounded.exact
             return points is not None and any(rule.points.holds(points) for rule in self.classes)
         return self.goal.total is not None and total is not None and total >= self.goal.total
@@ -171,6 +176,7 @@ class _Seeker:
         """Return the place that *card* brings the unit; None where units have none yet."""
         if self.standings[self.unit].rank is None:
             return None
+        # The rivals are sorted best first. So find the first of them that the card is not behind (True, or 1).
         rivals_ahead = bisect_left(
             self._rivals, 1, key=lambda rival: self._is_level_or_ahead(card, rival)
         )
@@ -197,7 +203,8 @@ class _Seeker:
             value = first_plausible(lever, lambda roots: self.has_enough_points(self._card(roots)))
             way = None if value is None else self.after({lever.measure: value}).way()
             if way is None and self._is_compared(lever.measure):
-                # A better result lowers the points of others too, which the search above leaves as they are.
+                # Where units are compared, a better result may also lower the points of the others.
+                # The search above does not see that, so the best value is tried with the whole bloc scored anew.
                 value = _best_value(lever)
                 way = None if value is None else self.after({lever.measure: value}).way()
             if way is not None:
@@ -223,7 +230,10 @@ class _Seeker:
         return evolve(card, unrounded=unrounded, total=total, ties=tuple(ties) or card.ties)
 
     def after(self, values: Mapping[str, Fraction]) -> _Seeker:
-        """Return the search from the standings that further changes bring about."""
+        """Return a new search that starts from the standings as they would be if the unit reported *values*.
+
+        Scoring the whole bloc again is slow, so it is done only where the unit's new totals do not tell enough.
+        """
         stage = self.standings.stage
         bloc = with_figures(self.standings.bloc, self.standings.bloc.at(stage)[self.unit], values)
         bench = self.bench
@@ -256,13 +266,14 @@ class _Seeker:
 
         The search is greedy: it makes the move that gains most, until one more change is enough.
         """
+        # A move gives new values to one figure or to several. Advice changes at most `MOST_CHANGES` in all.
         moves = [move for move in self._moves() if len(self.made) + len(move) <= MOST_CHANGES]
         if not moves:
             return None
         after_best_move = self.after(max(moves, key=self._points_after))
         way = after_best_move.way()
         if way is not None or len(after_best_move.made) == MOST_CHANGES:
-            return way
+            return way  # the goal is reached, or no further change is allowed
         ways = after_best_move.single_ways()
         return ways[0] if ways else after_best_move.combined_way()
 
@@ -272,6 +283,7 @@ class _Seeker:
             value = _best_value(lever)
             if value is not None:
                 yield {lever.measure: value}
+        # A criterion such as a checklist gains only if several figures change. All of them must still be changeable.
         free = {lever.measure for lever in self.levers}
         if not free:
             return

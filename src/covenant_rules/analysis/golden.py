@@ -62,11 +62,12 @@ def golden_cases(bloc: Bloc) -> Iterator[tuple[Bloc, Mapping[str, Text]]]:
     rows_by_unit = [list(trial.rows()) for trial in trials]
     best = [rows.pop() for rows in rows_by_unit]
     worst = [rows.pop() for rows in rows_by_unit]
-    # A unit that has run out of turns repeats its best report.
+    # The n-th case holds the n-th row of every unit. A unit that has run out of rows repeats its best report.
     cases = [
         [row or best_row for row, best_row in zip(rows, best, strict=True)]
         for rows in zip_longest(*rows_by_unit)
     ]
+    # For ties, the first few units give their best report and the rest their worst. A large bloc gets only some sizes.
     count = len(trials)
     tie_sizes = range(1, count + 1) if count <= MAX_EVERY_TIE else (1, 2, 3, count // 2, count)
     cases += [best[:size] + worst[size:] for size in tie_sizes]
@@ -120,9 +121,14 @@ def _ends(limits: Interval) -> tuple[Fraction, Fraction]:
 
 
 def _turns_of(node: Node) -> Iterator[Turn]:
-    """Yield the turns of one node, without those of its arguments."""
+    """Yield the places at which one operator of a formula changes its behaviour, each as a value and its limit.
+
+    `rate >= 90` and `min(rate, 90)` both turn where `rate` meets 90. The operator's arguments are not looked into.
+    """
     match node:
-        case Symbol(quantity=Quantity(unit=Unit.YES_NO)):
+        case Symbol(
+            quantity=Quantity(unit=Unit.YES_NO)
+        ):  # "no" is on the limit, and "yes" above it
             yield Turn(node, ZERO)
         case Apply(Op.AT_LEAST | Op.MORE | Op.EQUAL | Op.MINIMUM | Op.MAXIMUM, args):
             yield from starmap(Turn, pairwise(args))
@@ -154,9 +160,9 @@ def _figures_beside(
         return (value > limit) - (value < limit)
 
     low_side, high_side = side_at(low), side_at(high)
-    if low_side == high_side:
+    if low_side == high_side:  # both ends are on one side, so no turn is looked for between them
         return
-    middle = low + (high - low) // (2 * grain) * grain
+    middle = low + (high - low) // (2 * grain) * grain  # rounded down to a reportable figure
     if middle == low:  # they are neighbours
         yield low, low_side
         yield high, high_side
@@ -196,6 +202,7 @@ class Trial:
             id_at_period(measure.id, period): measure.quantity for measure, period in declared
         }
         least = {name: quantity.range.low or Fraction(0) for name, quantity in measures.items()}
+        # Compiling for a complete report gives the formula, and the range of each of its symbols for this unit.
         report = Report(registration.unit, "final", least)
         compiled, symbol_ranges = compiled_for(bloc, registration, report, frozenset())
         formula = compiled.formula
@@ -213,19 +220,21 @@ class Trial:
         )
 
     def rows(self) -> Iterator[tuple[Report, Text]]:
-        """Yield reports beside each assigned turn, with what they are about; last the worst report and the best.
+        """Yield this unit's test reports, each with a description; the last two are its worst and its best.
 
-        One measure after the other is moved through its range and left at its best end. Then all go back, each to
-        its worst end. A turn is shown where it is first passed, and once more if only then doubles fail on it.
+        One measure after the other is moved through its range and left at its best end. Then all go back, each to its
+        worst end. Wherever that passes a limit assigned to this unit, the figures on and beside it make reports.
         """
-        first_passed_from: dict[Turn, Figures] = {}
-        shown_failing: set[Turn] = set()
+        first_passed_from: dict[Turn, Figures] = {}  # the figures amid which each was first met
+        shown_failing: set[Turn] = set()  # those with a report that floating point gets wrong
         extremes = []
         figures = self.least
         names = list(self.measures)
         for sign, extreme, order in ((1, "best", names), (-1, "worst", names[::-1])):
             for measure in order:
                 for turn, side, beside in self._passed_turns(figures, measure):
+                    # A limit is met again and again, but shown only the first time. A later report exactly on it
+                    # is added only if it is the first to catch a program that computes with doubles.
                     is_first_pass = first_passed_from.setdefault(turn, figures) is figures
                     may_show_failure = side == _ON_THE_LIMIT and turn not in shown_failing
                     if not (is_first_pass or may_show_failure):
@@ -253,13 +262,17 @@ class Trial:
         return max(allowed, key=lambda moved: sign * self.total(moved)[0], default=figures)
 
     def _passed_turns(self, figures: Figures, measure: str) -> Iterator[tuple[Turn, int, Figures]]:
-        """Move *measure* alone through its range, and yield each turn that it passes, a side, and the figures there."""
+        """Yield the reports on and beside each assigned limit that is passed when only *measure* changes in *figures*.
+
+        Each comes after its turn and its side: 1 above the limit, 0 on it, and -1 below.
+        """
+        # Fill in all other figures, so that each turn becomes a formula of this measure alone.
         nodes = tree.arrange(node for turn in self.assigned for node in turn)
         other_figures = {name: figures[name] for name in self.known - {measure}}
         filled_in: dict[Node, Node] = {}  # what each node becomes with the other figures in place
         tree.put_in(nodes, other_figures, filled_in)
         low, high = _ends(self.measures[measure].range)
-        grain = self.measures[measure].grain or CLOSE
+        grain = self.measures[measure].grain or CLOSE  # bisection needs a smallest step to end
         for turn in self.assigned:
             value_and_limit = (filled_in[turn.value], filled_in[turn.limit])
             if {symbol.name for symbol in tree.symbols(*value_and_limit)} != {measure}:

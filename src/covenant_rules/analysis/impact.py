@@ -111,7 +111,7 @@ def award_changes(comparison: Impact) -> Mapping[str, AwardsChange]:
     changes = {}
     for unit in comparison.units:
         if unit not in old_classes or unit not in new_classes:
-            continue
+            continue  # a unit that joined or left has nothing to compare
         old_awards, new_awards = old.of(unit), new.of(unit)
         old_class, new_class = old_classes[unit], new_classes[unit]
         if old_class != new_class or set(old_awards) != set(new_awards):
@@ -144,16 +144,20 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     stage = choose_stage(new, stage)
     old_standings = score(old, stage=matching_stage(old, new, stage))
     new_standings = score(new, stage=stage)
+
+    # Start from the old edition, prepared to take the changes. Should that move anybody, it is a step of its own.
     start = with_new_inputs(old, new)
-    if old_standings.stage != stage:  # so that a correction is told as a change of figures
+    if old_standings.stage != stage:
+        # The new edition's stage corrects an old one. Under one name, that is told as a change of figures.
         reports = [evolve(report, stage=stage) for report in old.at(old_standings.stage).values()]
         start = evolve(start, reports=reports)
     current = score(start, stage=stage)
     steps = list(_remainder(_moves(old_standings, current)))
 
+    # Carry the changes out in order, and score after each to see whom it moved. In a large bloc, several share a step.
     all_changes = changes(start, new)
     changes_per_step = _changes_per_step(len(all_changes), old, new)
-    unscored: CovenantChange = ()
+    unscored: CovenantChange = ()  # the differences since the last step
     for count, change in enumerate(all_changes, start=1):
         unscored += change
         if count % changes_per_step:
@@ -162,6 +166,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
         if standings is not None:  # else it takes the next change to make a valid covenant
             steps.append(Attribution(unscored, _moves(current, standings)))
             current, unscored = standings, ()
+    # A last step takes whatever is left, so that the steps always add up to the whole difference.
     steps += _remainder(_moves(current, new_standings), unscored)
     return Impact(old_standings, new_standings, tuple(steps))
 
@@ -187,7 +192,7 @@ def _moves(old: Standings, new: Standings) -> dict[str, Move]:
     moves = {}
     for unit in dict.fromkeys((*old_results, *new_results)):
         if unit not in old_results or unit not in new_results:
-            moves[unit] = Move(None, None, None)
+            moves[unit] = Move(low=None, high=None, places=None)  # it joined or left
             continue
         before, after = old_results[unit], new_results[unit]
         old_rank, new_rank = before.position.rank, after.position.rank

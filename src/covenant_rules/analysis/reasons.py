@@ -90,7 +90,7 @@ class Peers:
         """Return where *unit* lost its points."""
         card = self.cards[unit]
         covenant, total = card.filled, card.unrounded.exact
-        if total is None:
+        if total is None:  # while a figure is missing, the losses would not add up
             return Reasons(unit, card.stage, ())
         standard = sum((content.points for content in covenant.contents), Fraction(0))
         of_parts = [
@@ -106,26 +106,33 @@ class Peers:
         points = card.contents[content.id].points.exact
         if points is None:  # yet the total is known, so these points cannot change it
             return []
-        if not _counts_parts(content, card):
+        if not _counts_parts(content, card):  # it is exempt or stated, or a criterion is still open
             return [self._reason(content, content, card)]
         of_criteria = [self._reason(content, criterion, card) for criterion in content.criteria]
+        # What the criteria do not explain was taken by the content's own caps and scaling.
         lost = content.points - points - _total_lost(of_criteria)
         of_content = Reason(content.id, CONTENT, content.title, content.points, points, lost)
         return [*of_criteria, of_content]
 
     def _reason(self, content: Content, node: Content | Criterion, card: Scorecard) -> Reason:
-        """Return what one node, *content* or a criterion of it, cost against its standard and the best units."""
+        """Return how many points the unit lost in *node*: against its standard points, and against the best units.
+
+        The node is either *content* itself or one of its criteria.
+        """
         kind = CONTENT if node is content else CRITERION
         earned = _earned(node, kind, card)
         points = earned.points.exact or Fraction(0)
-        if node.id not in self._best:
+        if (
+            node.id not in self._best
+        ):  # the leaders are the same for all units, so they are found once
             points_by_unit = self._comparable_points(content, node, kind)
             most = max(points_by_unit.values(), default=points)
             leaders = tuple(unit for unit in points_by_unit if points_by_unit[unit] == most)
             self._best[node.id] = most, leaders
         most, leaders = self._best[node.id]
         if not earned.applies and points >= most:
-            # An exempt unit was not among those compared, but is behind nobody.
+            # An exempt unit is not among those compared. If it has as much as their best, it leads too,
+            # so that it is never a negative amount behind.
             leaders = (card.unit, *leaders) if points == most else (card.unit,)
             most = points
         lost = node.points - points

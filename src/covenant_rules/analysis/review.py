@@ -114,9 +114,11 @@ class UnitReview:
         )
 
     def moved(self, change: EntryChange, step: int, *others: EntryChange) -> Points:
-        """Return by how much the criteria, or else contents, of a change and any *others* moved in their step.
+        """Return how many points the unit gained or lost where *change* and any *others* count; None if unknown.
 
-        Changes that count for the same criterion share what moved there.
+        That is the sum over the criteria that read these entries, from the view number *step* to the next. If no
+        criterion tells it, as when a whole content's points are stated, the contents are summed instead.
+        Other changes in the same criterion are included, since its points cannot be split among them.
         """
         for kind in (CRITERION, CONTENT):
             rows = [row for row in self.rows if row.kind == kind]
@@ -258,10 +260,11 @@ def _inflation(
 ) -> Iterator[Inflation]:
     """Yield the inflation of the total, whose id is empty, and then of each criterion."""
     owners = {criterion.id: criterion.owner for criterion in covenant.criteria}
-    titles = {"": covenant.title}
+    titles = {"": covenant.title}  # by the id of each row to look at
     titles |= {criterion.id: criterion.title for criterion in covenant.criteria}
     for node, title in titles.items():
         kind = CRITERION if node else TOTAL
+        # Each unit's own score, less its points in the last view; None if either is lacking.
         by_unit = {
             unit.unit: difference(row.points[self_score_view], row.points[-1])
             for unit in units
@@ -280,6 +283,7 @@ def _unit_review(
 ) -> UnitReview:
     """Return the review of one unit from its card in each view, and the reports of the bloc there."""
     covenant = cards[0].filled  # with this unit's slots filled
+    # After a merger, the reports of the former units count for this one.
     reporters = (registration.unit, *registration.merged_from)
     # A view in which neither the unit nor its former units have reported says nothing about it.
     reported_cards = [
@@ -290,7 +294,7 @@ def _unit_review(
     for earlier, later in pairwise(reports_by_view):
         changes: list[EntryChange] = []
         for unit in reporters:
-            empty = Report(unit, "")
+            empty = Report(unit, stage="")  # against it, all rows show as added or removed
             changes += entry_changes(covenant, earlier.get(unit, empty), later.get(unit, empty))
         steps.append(tuple(changes))
     return UnitReview(
@@ -331,7 +335,7 @@ def _criterion_rows(
         if line.effect is Effect.VETO:
             continue
         amounts = [None if card is None else card.lines.get(line.id) for card in cards]
-        if line.effect is Effect.PENALTY:
+        if line.effect is Effect.PENALTY:  # a card holds what it takes, but a review shows a loss
             amounts = [None if amount is None else -amount for amount in amounts]
         yield NodeReview(LINE, line.id, line.title, tuple(amounts), criterion.owner)
 
@@ -391,7 +395,10 @@ class _Scope:
 
 
 def _scopes(covenant: Covenant) -> Mapping[tuple[str, str], _Scope]:
-    """Return, by the kind and id of every measure, line and node, where an entry about it counts."""
+    """Return which contents, criteria and lines each row of a report can affect, by what that row is about.
+
+    For `("measure", "late")` they are the lines that read `late`, and the criteria and contents around those.
+    """
     scopes: dict[tuple[str, str], _Scope] = defaultdict(_Scope)
     for content in covenant.contents:
         scopes[NODE, content.id].nodes[content.id] = None

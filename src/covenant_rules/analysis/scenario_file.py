@@ -103,6 +103,8 @@ def read_scenarios(
         problems.add("E826", ("covenant",), found=shape.covenant, wanted=bloc.covenant.id)
     if not shape.assume and shape.weights is None:  # nothing would vary
         problems.add("E847", ("assume",), key=True)
+
+    # Read each entry under `assume`, and then check the assumptions against the bloc.
     parsed = [
         _assumption(entry, ("assume", index), problems) for index, entry in enumerate(shape.assume)
     ]
@@ -114,7 +116,7 @@ def read_scenarios(
     draws = None
     if shape.draws is not None:
         for name, value in (("count", shape.draws.count), ("seed", shape.draws.seed)):
-            if value.denominator != 1 or value < 0:
+            if value.denominator != 1 or value < 0:  # both must be whole numbers, from 0 up
                 problems.add("E825", ("draws", name), name=name, value=value)
         draws = Draws(int(shape.draws.count), int(shape.draws.seed))
     if problems.found:
@@ -124,6 +126,7 @@ def read_scenarios(
 
 def _assumption(shape: AssumeShape, path: PathKey, problems: Problems) -> Assumption | None:
     """Return the assumption that one entry writes; or None, after adding to *problems* what is wrong with it."""
+    # An entry must have exactly one kind, the keys of that kind, and either `values` or `from`, `to` and `step`.
     kinds = [kind for kind in Assumed if getattr(shape, kind) is not None]
     span = [number for number in (shape.from_, shape.to, shape.step) if number is not None]
     has_only_list = shape.values is not None and not span

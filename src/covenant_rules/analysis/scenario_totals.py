@@ -70,11 +70,16 @@ class _Form:
 
     @classmethod
     def of(cls, roots: tuple[Node, ...], changing: frozenset[str]) -> _Form:
-        """Cut *roots* into their fixed parts and the rest."""
+        """Cut the formulas *roots* into the parts that no scenario changes, and the rest, so that only that is redone.
+
+        `a + b + c * ?0` becomes `#0 * ?0 + #1`, with the fixed parts `c` and `a + b`. Scenarios change the symbols of
+        assumptions, such as `?0`, and those named in *changing*.
+        """
         varying: dict[Node, Node] = {}  # each node that scenarios change, rebuilt over fixed parts
         fixed_parts: dict[Node, Symbol] = {}
 
         def stand_in(node: Node) -> Node:
+            """Return what *node* is in the rest; a fixed part gets its symbol when it is first met."""
             if node in varying:
                 return varying[node]
             if isinstance(node, Constant):
@@ -131,6 +136,7 @@ class _Unit:
         numbers = self.numbers.copy()  # with the fixed parts in place
         for place, number in form.assumed:
             numbers[place] = values[number]
+        # Figures and targets that the scenario changes are read from its evidence. An unknown one stays None.
         for name in form.changing:
             value = bloc_evidence.of(self.card.unit).symbol_value(*split_variable_name(name))
             if value is not None and value.exact is not None:
@@ -189,6 +195,7 @@ class ScenarioTotals:
             registration.unit: self._assumed_targets(registration)
             for registration in bloc.registrations
         }
+        # A unit with an assumed target needs its own copy of the slots that it filled like other units.
         if any(self._targets.values()):
             registrations = (
                 _unshared(registration) if self._targets[registration.unit] else registration
@@ -196,7 +203,8 @@ class ScenarioTotals:
             )
             self._bloc = evolve(bloc, registrations=tuple(registrations))
 
-        # The first scenario gives the fixed parts, and tells which units are ranked.
+        # One scenario is scored in full. That gives the parts of the formulas which are the same in all scenarios,
+        # and tells which units are ranked.
         first_scenario = self._assuming([assumption.values[0] for assumption in assumptions])
         evidence = evidence_of(first_scenario, stage)
         self.units = [
@@ -221,7 +229,11 @@ class ScenarioTotals:
         return settings_by_line(fill(self._bloc.covenant, registration), numbers) if numbers else {}
 
     def _form(self, evidence: UnitEvidence) -> _Form:
-        """Return the cut formulas of one unit; both the formulas and the cut are shared with units that are alike."""
+        """Return the formulas of one unit's totals, cut into what is fixed and what scenarios change.
+
+        Building and cutting them is slow, so both results are kept for other units. The formulas depend on the signed
+        covenant, the stated points and the assumed targets. The cut depends also on which inputs vary for the unit.
+        """
         targets = self._targets.get(evidence.registration.unit, {})
         stated = frozenset(evidence.report.stated)
         varying_inputs = frozenset(self._varying_inputs(evidence.registration))
@@ -242,7 +254,8 @@ class ScenarioTotals:
         """Return the formulas of `Totals`, with symbols for what is assumed of *covenant* and of a unit's *targets*."""
         assumed = dict(self._symbols)
         for (line, setting), number in targets.items():
-            target = Assumption(Assumed.TARGET, line, (), setting)
+            # The key only says which number is meant, so it needs no values.
+            target = Assumption(Assumed.TARGET, line, values=(), name=setting)
             assumed[target] = symbol_of(number, self._assumptions[number])
         formula = build_whole_formula(
             symbolic(covenant, assumed), stated, factors(covenant, self._symbols)
@@ -264,7 +277,10 @@ class ScenarioTotals:
                     yield BELOW_FLOOR  # another target may lie below the least that is allowed
 
     def _assuming(self, values: Sequence[Fraction]) -> Bloc:
-        """Return the bloc as it would be had units reported and registered what is assumed."""
+        """Return the bloc with one scenario's figures in its reports, and its targets in the registrations.
+
+        *values* has one value for each assumption. Those about the covenant are symbols in formulas, and not used here.
+        """
         bloc = self._bloc
         if not self._about_units:
             return bloc
@@ -280,7 +296,8 @@ class ScenarioTotals:
                 invalid = {key: why for key, why in report.invalid.items() if key != where}
                 figures = {**report.values, where: value}
                 reports[unit, stage] = evolve(report, values=figures, invalid=invalid)
-        # Floors and the figures of the bloc read targets from the registrations.
+        # An assumed target is a symbol in its line's formula already. But the check against the least allowed target,
+        # and the figures over the bloc, read it from the registration.
         for unit, assumption_numbers in self._targets.items():
             if assumption_numbers:
                 assumed = {key: values[number] for key, number in assumption_numbers.items()}

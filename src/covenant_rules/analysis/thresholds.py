@@ -48,9 +48,10 @@ def _is_inside(band: Band, value: Node, moved: Mapping[Fraction, Node]) -> Node:
 def first_bad_move(
     table: Table, quantity: Quantity, limit: Fraction, moves: Mapping[Fraction, Sequence[Fraction]]
 ) -> Fraction | None:
-    """Return a new place of *limit* at which it meets another limit, or leaves a value without exactly one row.
+    """Return a new value for the table's *limit* that would break the table, or None if all are safe.
 
-    *moves* holds the places of every limit that scenarios move.
+    A limit may not reach a neighbouring one, nor leave a figure in two rows or in none.
+    *moves* holds the new values of every limit that scenarios move, by its present value.
     """
     places = moves[limit]
     # It must stay between its neighbours, wherever those are moved.

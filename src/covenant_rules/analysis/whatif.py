@@ -229,6 +229,7 @@ def what_if(
     if errors:
         raise SpecError(errors)
     stage = choose_stage(bloc, stage)
+    # Every unit has a result in every scenario, so a larger bloc is allowed fewer scenarios.
     limit = min(MAX_SCENARIOS, MOST_RESULTS // max(1, len(bloc.registrations)))
     picks = _picks(assumptions, draws, limit)
     cards, standings = _score_scenarios(bloc, assumptions, stage, picks)
@@ -249,9 +250,10 @@ def _score_scenarios(
     interned: dict[object, Any] = {}
     totals_by_pick: dict[Pick, Sequence[Totals]] = {}
     places_by_pick: dict[Pick, Sequence[Place]] = {}
-    for pick in dict.fromkeys(picks):
+    for pick in dict.fromkeys(picks):  # random draws may repeat a scenario, which is scored once
         chosen = zip(assumptions, pick, strict=True)
         totals = scorer.of([assumption.values[index] for assumption, index in chosen])
+        # `setdefault(x, x)` gives the copy of x that was stored first.
         totals_by_pick[pick] = list(map(interned.setdefault, totals, totals))
         places = _places(first_cards, totals, blocs, bloc.covenant)
         places_by_pick[pick] = interned.setdefault(places, places)
@@ -312,6 +314,7 @@ def _places(
     places: dict[str, Place] = {}
     for members in blocs:
         member_totals = [totals[index] for index in members.values()]
+        # A unit's totals are all exact or all ranges, so a look at the first of each unit tells.
         has_ranges = Interval in map(type, map(itemgetter(0), member_totals))
         if has_ranges:  # ranks may be undecided, which takes the full ranking of cards
             scored = [_card(cards[index], totals[index]) for index in members.values()]
@@ -319,6 +322,7 @@ def _places(
                 unit, *place = astuple(position, recurse=False)
                 places[unit] = Place(*place)
         else:  # exact numbers are ranked as columns, without building any card
+            # Only the columns from `COMPARED` on decide ranks: the compared total, and then the tie-breakers.
             columns = list(zip(*member_totals, strict=True))[COMPARED:]
             places |= decided_places(list(members), columns, covenant.ranking)
     return tuple([places[card.unit] for card in cards])

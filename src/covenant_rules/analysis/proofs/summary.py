@@ -180,7 +180,7 @@ def reports_meant(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
     covenants = _signed_covenants(bloc)
     yield phrase("reports_meant")
     if any(covenant.jurors for covenant in covenants):
-        yield phrase("absent_jurors")  # the caveat about jurors who give no grade
+        yield phrase("absent_jurors")  # a report with an absent juror was not examined
     if bloc.covenant.periods:  # a report that exempts a whole period was not examined
         yield phrase("struck_periods")
     lines = [line for covenant in covenants for line in covenant.lines]
