@@ -80,11 +80,15 @@ class Chain:
         return self._columns[key]
 
     def _infer(self, condition: Condition, award: str, *, people: bool, holds: bool) -> Column:
-        """Compute the column of the test "*condition* may hold", or without *holds* of "it may fail"."""
+        """Return for each unit, or each person, whether *condition* may hold; without *holds*, whether it may fail.
+
+        "Not A may hold" is "A may fail", so a negation only flips *holds*, and the engine never has to negate.
+        *award* is the one being decided, since ranks may move up after a withdrawal from it.
+        """
         facts = self.evaluator.facts
         subjects = facts.subjects(people=people)
         if people and is_unit_level_condition(condition):
-            condition = OfUnit(condition)
+            condition = OfUnit(condition)  # a person's points or class are those of their unit
         match condition:
             case Not(inner):
                 return self.column(inner, award, people=people, holds=not holds)
@@ -94,10 +98,10 @@ class Chain:
                 return [by_unit[facts.units[who]] for who in subjects]
             case Marked("holds"):  # a condition that the policy defines under a name
                 definition = expand_named_conditions(facts.policy, condition)
-                return self.column(definition, "", people=people, holds=holds)
+                return self.column(definition, award="", people=people, holds=holds)
             case Marked("veto"):
                 definition = veto_condition(facts.policy, condition, people=people)
-                return self.column(definition, "", people=people, holds=holds)
+                return self.column(definition, award="", people=people, holds=holds)
             case AllOf(parts) | AnyOf(parts):
                 columns = [self.column(part, award, people=people, holds=holds) for part in parts]
                 # For "all of" to hold, every part must hold; for "any of" to fail, every part must fail.
@@ -120,6 +124,7 @@ def _band_column(
     To lie in 80 to 90 is to meet both `>= 80` and `<= 90`. To lie outside is to meet `< 80` or `> 90`.
     """
     bands = (band,) if holds else outside(band)
+    # Split each band into its one-sided limits, leaving out a side that is open.
     limits = [
         limit
         for part in bands
@@ -136,11 +141,11 @@ def _band_column(
 
 def _combine(columns: Sequence[Column], row_count: int, *, needs_all: bool) -> Column:
     """Combine *columns* in durable-rules, by "and" with *needs_all* and else by "or"."""
-    if not columns:
+    if not columns:  # "all of nothing" is true, and "any of nothing" is false
         return [PASSES if needs_all else FAILS] * row_count
     if len(columns) == 1:
         return columns[0]
-    if len(columns) > MAX_COLUMNS:
+    if len(columns) > MAX_COLUMNS:  # too many for the engine at once, so combine them in batches
         batches = [columns[n : n + MAX_COLUMNS] for n in range(0, len(columns), MAX_COLUMNS)]
         combined = [_combine(batch, row_count, needs_all=needs_all) for batch in batches]
         return _combine(combined, row_count, needs_all=needs_all)
@@ -169,16 +174,17 @@ def _test_limit(value: Interval, limit: Band) -> int:
         includes_end = limit.with_high
     if upper is None or lower is None:  # the range has no end on that side
         return PASSES
+    # Cross-multiplying gives the sign of `upper - lower`. `PASSES` is 0, so an excluded end takes 1 off to fail a tie.
     gap = upper.numerator * lower.denominator - lower.numerator * upper.denominator
     sign = (gap > 0) - (gap < 0)
     return sign if includes_end else sign - 1
 
 
 def _matching_facts(rules: Sequence[Sequence[Any]], facts: Sequence[Mapping[str, int]]) -> set[int]:
-    """Return the indexes of the *facts* that fire one of *rules*, each a list of tests.
+    """Return the indexes of the *facts* that pass all tests of at least one of *rules*, as durable-rules finds them.
 
-    The C module is driven without its host. An event opens the session, since one in which nothing fired
-    cannot be deleted; and whatever fires is fetched at once.
+    Its C module is called directly, since its Python host starts timers that never end. A session in which no rule
+    fired cannot be deleted, so an opening event with a rule of its own always fires first.
     """
     engine = import_module(MODULE)
     # Only our facts have `kind: 1`, so the opening event fires no rule but its own.
@@ -186,6 +192,7 @@ def _matching_facts(rules: Sequence[Sequence[Any]], facts: Sequence[Mapping[str,
         f"r{n}": {"$and": [{"kind": 1}, *tests]} for n, tests in enumerate(rules)
     }
     patterns["open"] = {"$open": 1}
+    # In the engine's format, a rule waits for all of some messages; here for one, which it calls `m`.
     ruleset = {name: {"all": [{"m": pattern}]} for name, pattern in patterns.items()}
     handle = engine.create_ruleset("awards", json.dumps(ruleset))
     # `sid` is the session. The opening event has the id 0, so the facts count from 1.

@@ -72,11 +72,17 @@ def _linked_members(links: Links, quota: Quota, membership: Interval) -> Iterato
 
 
 def divide(facts: Facts, quota: Quota) -> Division:
-    """Return who competes with whom for *quota*: by bloc, group or unit. A person without a group has their unit's."""
+    """Return who competes with whom for the places of *quota*: the units or people of one bloc, group or unit.
+
+    It also notes where that is unclear, so that those decisions can stay open: somebody is in two groups, or a linked
+    result has yet to say who is a member.
+    """
     # A quota whose size goes by the class of the unit gives each unit its own places.
     within = "unit" if quota.by_class else (quota.within or "")
     # A ballot is held by one body, whichever blocs its candidates come from.
     across_blocs = within == ALL or (quota.order is Order.VOTES and not within)
+
+    # For a quota by groups, find the groups that each is in, and those that each may still turn out to be in.
     groups: dict[str, list[str]] = {}
     undecided_groups = defaultdict[str, list[str]](list)
     if within == "group":
@@ -84,21 +90,26 @@ def divide(facts: Facts, quota: Quota) -> Division:
         groups = groups_of(facts.policy, quota, links)
         for who, name in _linked_members(links, quota, MAYBE):
             undecided_groups[who].append(name)
+
+    # Put every unit and person into a part.
     awaited: set[Part] = set()
     part_of = {}
     overlaps = {}
     for who, unit in facts.units.items():
         bloc = None if across_blocs else facts.results[unit].card.bloc
-        # Those without a group form the part "" together.
+        # A person without a group has their unit's. Those without any form the part "" together.
         names = [unit] if within == "unit" else (groups.get(who) or groups.get(unit) or [""])
         part_of[who] = Part(bloc, names[0])
         if len(names) > 1:
             overlaps[who] = [Part(bloc, name) for name in names]
+        # A unit's open membership matters for itself, and for its people who have no group of their own.
         goes_by_unit = who == unit or who not in groups
         if unit in undecided_groups and goes_by_unit:
             # Every part in which they may end up has to wait for the linked result.
             possible_parts = {Part(bloc, name) for name in (*names, *undecided_groups[unit])}
             if len(possible_parts) > 1 and unit not in facts.numbers.bystanders:
                 awaited |= possible_parts
+
     except_groups = frozenset(quota.except_groups)
+    # `within: all` joins the blocs, and so divides none of them.
     return Division("" if within == ALL else within, except_groups, part_of, overlaps, awaited)

@@ -34,7 +34,10 @@ def is_unit_level_condition(condition: Condition) -> bool:
 
 
 def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:
-    """Return whether a simple *condition* can hold of units, of people, or of both."""
+    """Return whether a single *condition* can hold of units, of people, or of both.
+
+    Only units have points and classes. For an award, a group or a ballot, it depends on whom that is for.
+    """
     year = policy.year
     match condition:
         case Measured() | Marked("class" | "struck"):  # `struck`: by a veto line of the covenant
@@ -64,7 +67,11 @@ def _subjects_in(policy: Policy, lists: Sequence[Iterable[str]]) -> frozenset[To
 
 
 def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
-    """Return *veto* so that no limit on a content or criterion strikes a unit that is exempt from it."""
+    """Return *veto* rewritten so that it does not strike a unit for a content or criterion from which it is exempt.
+
+    "Under 50 % in Party building" becomes "that, and not exempt from Party building". *negated* says that this piece
+    of the veto stands under an odd number of `not`s, where the exception must be turned round.
+    """
     match veto:
         case Not(inner):
             return Not(without_exempt_parts(policy, inner, negated=not negated))
@@ -73,7 +80,7 @@ def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = Fal
         case AllOf(parts) | AnyOf(parts):
             rewritten = (without_exempt_parts(policy, part, negated=negated) for part in parts)
             return type(veto)(tuple(rewritten))
-        case Marked("holds", names):
+        case Marked("holds", names):  # named conditions are replaced by their definitions
             named = tuple(AllOf(rule.when) for rule in policy.conditions if rule.id in names)
             return without_exempt_parts(policy, AnyOf(named), negated=negated)
         case Measured("points" | "percent", _, str(part)):
