@@ -434,7 +434,7 @@ def _no_further_than_needed(bench: Bench, improved: Bench, name: str) -> Bench:
             with_other_changes = with_other_changes.moved(other, value)
     lever = Lever(with_other_changes, name)
     nearest = lever.first(lambda roots: roots[POINTS_ROOT] >= improved.points)
-    if nearest is None or nearest == lever.value:  # no smaller change was found
+    if nearest is None or nearest == lever.value:  # no other value was found for it
         return improved
     nearer = with_other_changes.moved(name, nearest)
     return nearer if nearer.is_accepted else improved

@@ -424,9 +424,8 @@ def _assumable_numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str,
             for node in nodes:
                 for cap, _value in node.limits:
                     yield node.id, cap, _any_of(CAPS[cap].allowed)
-        case (
-            Assumed.WEIGHT
-        ):  # it must be positive; an interval includes its ends, so a millionth is the least
+        case Assumed.WEIGHT:
+            # It must be positive. An interval includes its ends, so a millionth stands for "above 0".
             above_zero = _any_of(Interval(Fraction(1, 10**6), None))
             yield from ((node.id, "", above_zero) for node in nodes)
         case Assumed.STANDARD:

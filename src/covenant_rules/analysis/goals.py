@@ -103,9 +103,8 @@ def seek_goal(standings: Standings, unit: str, goal: Goal) -> GoalSearchResult:
     if goal.rank is not None and worst_rank is not None and worst_rank <= goal.rank:
         return evolve(seeking, reached=True)
     if result.card.total.exact is None or (goal.rank is not None and result.position.rank is None):
-        return evolve(
-            seeking, open=True
-        )  # without a known total or rank, there is no starting point
+        # Without a known total or rank, the search has no starting point.
+        return evolve(seeking, open=True)
 
     bench = bench_of(standings.bloc, standings.stage, unit, with_ties=goal.rank is not None)
     seeker = _Seeker(unit, goal, standings, bench, _compared(standings.bloc), good_enough)

@@ -126,9 +126,8 @@ def _turns_of(node: Node) -> Iterator[Turn]:
     `rate >= 90` and `min(rate, 90)` both turn where `rate` meets 90. The operator's arguments are not looked into.
     """
     match node:
-        case Symbol(
-            quantity=Quantity(unit=Unit.YES_NO)
-        ):  # "no" is on the limit, and "yes" above it
+        case Symbol(quantity=Quantity(unit=Unit.YES_NO)):
+            # "No" is on the limit, and "yes" above it.
             yield Turn(node, ZERO)
         case Apply(Op.AT_LEAST | Op.MORE | Op.EQUAL | Op.MINIMUM | Op.MAXIMUM, args):
             yield from starmap(Turn, pairwise(args))

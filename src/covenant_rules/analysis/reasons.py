@@ -122,9 +122,8 @@ class Peers:
         kind = CONTENT if node is content else CRITERION
         earned = _earned(node, kind, card)
         points = earned.points.exact or Fraction(0)
-        if (
-            node.id not in self._best
-        ):  # the leaders are the same for all units, so they are found once
+        # The leaders are the same for all units, so they are found once.
+        if node.id not in self._best:
             points_by_unit = self._comparable_points(content, node, kind)
             most = max(points_by_unit.values(), default=points)
             leaders = tuple(unit for unit in points_by_unit if points_by_unit[unit] == most)

@@ -69,9 +69,8 @@ def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
             units = listed([titles[unit] for unit in answer.units])
             claim = phrase("for_units", sentence=claim, units=units)
         claims.append(claim)
-    yield from dict.fromkeys(
-        claims
-    )  # a limit proved with marks and without gives one sentence twice
+    # A limit that is proved both with marks and without gives the same sentence twice.
+    yield from dict.fromkeys(claims)
 
 
 def directions(answers: Sequence[Answer], undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
