@@ -137,8 +137,9 @@ def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]
     """
     notices = []
     for row, stated in _stated_bonuses(list(target_rows(old))).items():
-        has_bonus_in_points = row.amounts and not row.has_percent
-        if row.id not in edited or row.is_waiting or not has_bonus_in_points:
+        if row.id not in edited or row.is_waiting:  # it was not edited, or has no rule in force yet
+            continue
+        if not row.amounts or row.has_percent:  # it has no bonus, or one that follows the points by itself
             continue
         after = TargetRow(edited[row.id], row.target)
         only_points_changed = after.points != row.points and after.node["with"] == row.target.rule
