@@ -31,7 +31,10 @@ class SignInForm(AuthenticationForm):
         return str(self.cleaned_data["username"]).lower()
 
     def clean(self) -> dict[str, Any]:
-        """Refuse too many attempts before the password is looked at."""
+        """Refuse too many attempts before the password is looked at.
+
+        Attempts at one name are counted twice: from this IP address, and from all addresses together.
+        """
         name = self.cleaned_data.get("username")
         attempt = (name, self.request and self.request.META.get("REMOTE_ADDR"))
         if not (AT_ONE_ADDRESS.allows(attempt) and AT_ALL_ADDRESSES.allows(name)):

@@ -99,10 +99,10 @@ def proposed_target(node: Mapping[str, Any]) -> AssignedTarget | None:
     if parts is None:
         return None
     rule = {}
-    if parts["rule"] != UNSTATED:
+    if parts["rule"] != UNSTATED:  # else the import could not read the rule, and a person must state it
         try:
             rule = _read_rule(parts["rule"], node["points"])
-        except cr.CovenantError:
+        except cr.CovenantError:  # the sentence states no rule for a target, so this is another kind of proposal
             return None
     name, unit = name_and_unit(parts["title"])
     # Within the sentence, curly quotes were made straight. The criterion's title still has the original ones.
@@ -158,10 +158,11 @@ def check_answers(typed: Mapping[str, Any], target: AssignedTarget) -> None:
 
     `counted_in` is the unit of measure, and `adds_up` says whether several units' figures make a sum or a mean.
     """
-    needed = ["indicator", "better", "below"]
+    needed = ["indicator", "better", "below"]  # what is measured, whether more is better, and what a miss earns
     is_rate = bare_unit(typed["counted_in"]).casefold() in RATES
     gets_new_measure = not target.measure or typed["counted_in"] != target.unit
-    if gets_new_measure:  # an existing one may come from a file, and do without these
+    # A new measure needs its unit, and unless it is a rate, how it adds up. One from a file may do without both.
+    if gets_new_measure:
         needed += ["counted_in"] if is_rate else ["counted_in", "adds_up"]
     if typed["at_most"]:  # a cap needs a bonus to cap
         needed.append("each")
@@ -189,8 +190,10 @@ def write_assigned(
     gets_new_measure = not target.measure or "counted_in" in changed
     if not target.measure:  # it only now becomes an assigned target
         _replace_rule(covenant, node, unit, target.other_sentences)
-    elif gets_new_measure:
+    elif gets_new_measure:  # figures in the old unit of measure must not be read in the new one
         _replace_measure(covenant, node, unit)
+
+    # Describe the measure. An existing one keeps whatever was not edited.
     measure = covenant["measures"][node["indicator"]["figure"]]
     if gets_new_measure or "indicator" in changed:
         is_plain_rate = measure["unit"] == "percent" and unit == "%"  # its title needs no “(%)”
@@ -202,7 +205,10 @@ def write_assigned(
 
 
 def _edited_rule(stored: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a *stored* rule with what was *typed* for a miss and for the bonus."""
+    """Return a *stored* rule with what was *typed* for a miss and for the bonus.
+
+    Emptying the points for `each` step removes the whole bonus, with its step and its cap.
+    """
     rule = {**stored, "below": typed["below"]}
     bonus = {"each": typed["each"], **step_settings(typed), "most": typed["at_most"]}
     has_bonus = typed["each"] or rule.get("each") == LEFT_TO_UNITS
@@ -217,7 +223,11 @@ def _edited_rule(stored: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[st
 
 
 def fitting_levels(rules: Rules, covenant: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the registrations of *rules* with the levels that still fit their criteria in the edited *covenant*."""
+    """Return the units' registrations, with their levels fitted to the edited *covenant*.
+
+    *rules* are those before the edit. If an assigned target was edited but still scores the same measure, each unit
+    keeps its level, such as 200 ha. Otherwise the units lose their levels for it.
+    """
     registrations = rules.definition("registrations")
     for before, _siblings in outline(rules.definition("covenant")["contents"]):
         after = find_node(covenant, before["id"])
@@ -239,7 +249,7 @@ def _move_levels(registrations: dict[str, Any], old_criterion: Any, node: Mappin
     for entry in registrations.get("units", []):
         targets = entry.get("targets") or {}
         stored = [targets.pop(key) for key in (*line_ids, old_criterion.id) if key in targets]
-        if stored and is_assigned(node):
+        if stored and is_assigned(node):  # put back those settings that the edited rule still leaves to units
             settings: dict[str, Any] = {}
             for levels in reversed(stored):  # so a line's own level outweighs one under the id of the criterion
                 settings.update(levels)
@@ -262,6 +272,7 @@ def _replace_rule(covenant: dict[str, Any], node: dict[str, Any], unit: str, oth
     """
     applied = apply_target(covenant, node["id"], unit, f"{ALL_OR_NOTHING}\n{other_sentences}")
     scored = find_node(applied, node["id"])
+    # The library wrote the criterion anew in a copy. Carry over what does not belong to the old rule.
     for key in ("wording", "review"):
         put(scored, key, node.get(key))
     put(scored, "not_applicable", node.get("not_applicable") or scored.get("not_applicable"))

@@ -67,6 +67,7 @@ class AwardConditions:
             if is_untouched:
                 continue
             replace_condition(self.award, self.shown.get(name), self._condition(name, typed[name]))
+            # These two conditions read facts of the year, so the policy needs a place for those, even an empty one.
             if name == "clean_record":
                 policy.setdefault("facts", {}).setdefault("violations", [])
             if name == "registered":
@@ -133,7 +134,10 @@ def _possible_values(field: forms.Field, stored: Condition) -> list[Any]:
 
 
 def _normalised(value: Any, key: str = "") -> Any:
-    """Return a written condition in one spelling, so that `1..3` equals `<= 3`, and a name equals a list of it."""
+    """Return a written condition in one spelling, only to compare it with another.
+
+    So `1..3` equals `<= 3`, and a name equals a list of just that name. *key* is the key that *value* stands under.
+    """
     if isinstance(value, dict):
         return {name: _normalised(inner, name) for name, inner in value.items()}
     if isinstance(value, list):

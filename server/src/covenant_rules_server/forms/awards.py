@@ -51,7 +51,7 @@ class AwardForm(DraftForm):
         rules = self.draft.rules
         self.policy = rules.policy()
         self.others = {award["id"]: award for award in self.policy.get("awards") or [] if award.get("to") != "people"}
-        if self.others:
+        if self.others:  # awards are decided in order, so ask before which one the new one comes
             titles = {name: award["title"] for name, award in self.others.items()}
             self.fields["before"] = forms.ChoiceField(
                 label=_("Xét trước hình thức"), choices=choices_of(titles, _("Không, xét sau cùng")), required=False
@@ -95,6 +95,7 @@ class AwardForm(DraftForm):
         if not (places or percent):
             return {"at_most": "none"}
         amount = {"at_most": places} if places else {"percent": percent, "of": "ranked", "rounding": "down"}
+        # The best ranks get it, a tie for the last place is left to the meeting, and an unused place lapses.
         return {**amount, "order": "rank", "ties": "undecided", "unused": "lost"}
 
 
@@ -144,7 +145,10 @@ class EditAwardForm(DraftForm):
             self.fields["quota:ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), quota["ties"])
 
     def _add_ballot_fields(self) -> None:
-        """Add a section for each ballot of the award, or one for a new ballot if it has none."""
+        """Add a section for each ballot of the award, or one for a new ballot if it has none.
+
+        A ballot's section asks how many may vote and what share of votes passes, and may offer to remove the ballot.
+        """
         must_pass = list(values_under("passed", self.award))
         ordering_ballot = self.award["quota"].get("ballot")
         if not (must_pass or ordering_ballot):
@@ -152,14 +156,15 @@ class EditAwardForm(DraftForm):
             fields["members"].required = bool(self.data.get("passes"))  # only if a ballot is chosen
             self.add_section(_("Bình xét"), fields)
         for position, ballot in enumerate(self.policy.get("ballots") or []):
-            if ballot["id"] not in (*must_pass, ordering_ballot):
+            if ballot["id"] not in (*must_pass, ordering_ballot):  # it belongs to another award or an election
                 continue
             entry = f"ballot-{position}"
             if self.is_bound and not any(name.startswith(f"{entry}:") for name in self.data):
                 continue  # the post lacks its fields, since earlier releases showed fewer ballots
             self.entries[entry] = ballot
             fields = {f"{entry}:members": _members_field(ballot["members"])}
-            if ballot["denominator"] == "members":  # the choices are worded as shares of all members
+            # The choices are worded as shares of all members, so they would misdescribe a share of those present.
+            if ballot["denominator"] == "members":
                 fields[f"{entry}:passes"] = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
             is_condition = {"passed": ballot["id"]} in conditions_of(self.award)
             if is_condition and ballot["id"] != ordering_ballot:  # nothing else in the award needs it
@@ -180,7 +185,7 @@ class EditAwardForm(DraftForm):
         if typed.get("places"):  # an award without a limit gets one; people have no rank, so they go as listed
             order = "listed" if self.conditions.to_people else "rank"
             self.award["quota"] = {"at_most": typed["places"], "order": order, "ties": "undecided", "unused": "lost"}
-        if typed["has_conditions"]:
+        if typed["has_conditions"]:  # a post of an earlier release lacks them, and must not clear them
             self.conditions.write(typed, self.policy)
         if typed.get("passes"):  # an award without a ballot gets one
             _add_ballot(self.policy, self.award, typed)
@@ -226,7 +231,7 @@ def rename_decision(policy: dict[str, Any], decision: dict[str, Any], name: str)
         if ballot["id"] in own_ballots and made_from_name and not already_has_new_name:
             opening = made_from_name[1] or ""
             ballot["title"] = retitled(ballot["title"], f"{opening}{name}")
-    for share in policy.get("shares") or []:
+    for share in policy.get("shares") or []:  # the title of a share of this award alone is “NAME: …”
         title = vietnamese(share["title"])
         if as_list(share["of"]) == [decision["id"]] and title.startswith(f"{old_name}:"):
             share["title"] = retitled(share["title"], name + title.removeprefix(old_name))

@@ -69,7 +69,7 @@ class ClassesForm(DraftForm):
             rows.sort(key=lambda row: (row.least is not None, row.least), reverse=True)
             _write_bands(rows)
         entries = [row.entry for row in rows]
-        if self.has_changed():
+        if self.has_changed():  # an untouched save must add nothing to the policy
             self._set_fallbacks(entries)
         put(self.policy, "classes", entries)
         return self.with_policy(self.policy)
@@ -80,17 +80,17 @@ class ClassesForm(DraftForm):
         entry = row.entry
         typed = {name: self.cleaned_data[f"{name}-{position}"] for name in _row_fields(row)}
         changed = {name for name in typed if f"{name}-{position}" in self.changed_data}
-        if not typed["name"]:
+        if not typed["name"]:  # a spare row, or a class that the head removes by clearing its name
             if changed and not entry:  # a new row was filled in, but not named
                 raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
             return None
-        if "name" in changed:
+        if "name" in changed:  # a new class gets an id from its name (“loại” is class); a renamed one keeps its id
             taken = [other.entry["id"] for other in self.rows if other.entry]
             entry.setdefault("id", new_id(f"loai {typed['name']}", taken))
             entry["title"] = retitled(entry.get("title"), typed["name"])
         if "percent" in changed:
             _set_quota(entry, typed["percent"])
-        if "floor" in changed:
+        if "floor" in changed:  # the per cent of its points that each criterion must reach
             floors = entry.get("floors") or {}
             put(floors, "criteria", typed["floor"])
             put(entry, "floors", floors)
@@ -167,6 +167,7 @@ def _write_bands(rows: list[ClassRow]) -> None:
     if not rows:
         return
     best = rows[0]
+    # For every total to fall into just one class, the limits must differ, and only the lowest class may lack one.
     has_equal_limits = len({row.least for row in rows}) < len(rows)
     if best.least is None or rows[-1].least is not None or has_equal_limits:
         raise forms.ValidationError(_("Cần từ hai loại, mỗi loại một mức điểm; riêng loại thấp nhất để trống ô điểm."))

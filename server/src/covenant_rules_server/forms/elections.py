@@ -33,6 +33,7 @@ class ElectionForm(DraftForm):
     members = ValueField(COUNT, label=_("Số thành viên có quyền bỏ phiếu"), required=True)
 
     def __init__(self, data: Any, files: Any, draft: Draft, name: str = "") -> None:
+        """Find the election *name* and its ballot; without a name, start a new one."""
         self.policy = draft.rules.policy()
         self.elections = self.policy.setdefault("elections", [])
         self.ballots = self.policy.setdefault("ballots", [])

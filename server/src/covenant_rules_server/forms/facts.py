@@ -65,6 +65,7 @@ class BallotsForm(forms.Form):
     """
 
     def __init__(self, data: Any, rules: Rules) -> None:
+        """Add the fields of every ballot, filled in with the counts that are saved."""
         super().__init__(data, label_suffix="")
         self.ballots = rules.bloc.awards.ballots if rules.bloc.awards else ()
         self.units = len(rules.bloc.registrations)
@@ -81,7 +82,10 @@ class BallotsForm(forms.Form):
                 self._add(candidate, ballot, spoken(title), (count.get("votes") or {}).get(candidate))
 
     def groups(self) -> Iterator[BallotFields]:
-        """Yield the fields of each ballot."""
+        """Yield the fields of each ballot, sorted into the parts of its page: turnout, votes, and a note.
+
+        A ballot without counted votes may only state who passed; their names are shown too.
+        """
         for ballot in self.ballots:
             stated = self.stated[ballot.id].stated if ballot.id in self.stated else ()
             note = self[f"@source:{ballot.id}"]
@@ -109,9 +113,11 @@ class BallotsForm(forms.Form):
         """Return the section `ballots` with the counts that were edited. A ballot that is left blank is removed."""
         section = dict(self.counts)
         for ballot, sent in self._edited_ballots():
+            # By the names of the fields without their ballot: `@present:flag` becomes `@present`.
             typed = {field.name.rpartition(":")[0]: self.cleaned_data[field.name] for field in sent}
             count = self._edited_count(section.pop(ballot.id, None) or {}, typed)
-            if count.keys() - {"illustrative"}:  # that key only marks a count as made up
+            is_blank = count.keys() <= {"illustrative"}  # that key only marks a count as made up
+            if not is_blank:
                 section[ballot.id] = count
         return section
 
@@ -244,11 +250,13 @@ class FactForm(forms.Form):
         """Refuse a violation, a proposal or a decision that would decide nothing."""
         typed = self.cleaned_data
         is_proposal = self.prefix == "proposed" and not self.errors
+        # An award for people needs a person, and one for units a unit. The column `unit` holds either.
         if is_proposal and typed["unit"] not in proposable(self.rules)[typed["award"]]:
             self.add_error("unit", _("Danh hiệu cá nhân thì chọn một người; danh hiệu tập thể thì chọn một đơn vị."))
+        # A meeting's decision is about either an award or a class.
         if self.prefix == "decided" and not self.errors and bool(typed["award"]) == bool(typed["class"]):
             self.add_error("award", _("Chọn một danh hiệu hoặc một mức xếp loại, không chọn cả hai."))
-        if self.is_unused:
+        if self.is_unused:  # it is a violation, and no class or award has a condition about violations
             raise forms.ValidationError(
                 _(
                     "Chưa có quy định nào xét vi phạm. "
@@ -285,7 +293,10 @@ class FactForm(forms.Form):
 
 
 def _subject_field(rules: Rules, name: str) -> forms.ChoiceField:
-    """Return the field that picks the unit or person whom a row of the section *name* is about."""
+    """Return the field that picks the unit or person whom a row of the section *name* is about.
+
+    Its label says whether the list has units, persons or both.
+    """
     titles = candidates(rules)
     units = {registration.unit for registration in rules.bloc.registrations}
     offered = set(titles)

@@ -79,9 +79,10 @@ class ValueField(forms.CharField):
         digits = thousands + rest
         try:
             number = cr.read_value(digits + unit, quantity, title=self.unit_hint)
-        except cr.CovenantError:
+        except cr.CovenantError:  # 1200 does not fit the quantity, so leave the text to the usual reading
             return ""
-        if number != digits:  # in another scale than the field's, as `1.200 tỷ` for đồng, decimals are likely
+        # The library converted a unit, as in `1.200 tỷ` (billion) for a field in đồng. There 1.2 is the likelier sense.
+        if number != digits:
             return ""
         if quantity.decimals == GROUP:  # three decimals would be valid too, so say how it was read
             message = _("“{}” được đọc là {}. Nếu đó là số thập phân, hãy viết bằng dấu phẩy.")
@@ -108,7 +109,7 @@ class StepField(ValueField):
 
     def to_python(self, value: Any) -> str:
         """Return the value; a stored one, which may name its unit, stays as it is."""
-        if value and value == self.prepare_value(self.initial):
+        if value and value == self.prepare_value(self.initial):  # the field was not touched
             return str(self.initial)
         if _has_percent_sign(value):
             return TargetField(PERCENT).to_python(value)

@@ -104,7 +104,9 @@ class FiguresForm(RowsForm):
         for key, question in questions.items():
             name = f"{prefix}{key}"
             if f"value:{name}" not in data and f"note:{name}" not in data:
-                continue
+                continue  # the page did not send this row, which therefore stays as it is
+
+            # Skip a row that comes back unchanged, in the spelling that was shown or in the stored one.
             stored = answers.shown(stage, key)
             shown = saved_value(question, stored.value)
             value = _posted_value(data, name, key, question, shown)
@@ -112,11 +114,13 @@ class FiguresForm(RowsForm):
             is_value_untouched = _is_same(value, shown) or value in (stored.value, shown_value(question, stored.value))
             if is_value_untouched and _is_same(note, stored.note):
                 continue
+
+            # Choose the field that checks the value.
             parsed = Key.parse(key)
             if is_value_untouched:  # only the note changed, so the stored value passes without being read again
                 value = stored.value
                 fields[f"value:{key}"] = forms.CharField(required=False)
-            elif parsed.mark == Mark.SLOT and parsed.part == "target":
+            elif parsed.mark == Mark.SLOT and parsed.part == "target":  # its unit is in other cells of the post
                 fields[f"value:{key}"] = _target_field(question, data, answers, stage)
             else:
                 fields[f"value:{key}"] = _value_field(question)
@@ -192,15 +196,16 @@ def _explain_file_warnings(warnings: Sequence[cr.Diagnostic]) -> str:
 def with_row_reasons(
     data: Mapping[str, Any], questions: Mapping[str, Question], answers: Answers, stage: str, undecided: Container[str]
 ) -> dict[str, Any]:
-    """Return the posted *data* with each slot's reason copied into the notes of its changed and *undecided* cells.
+    """Return the posted *data* with each slot's reason copied into the notes of the cells that it explains.
 
-    The row of a slot has one field `reason:SLOT` for all its cells, but a note is stored for each cell.
+    The row of a slot has one field `reason:SLOT` for all its cells, but a note is stored for each cell. The reason
+    goes to the cells that were changed, and to the *undecided* ones: disputed, or corrected after a decision.
     """
     with_notes = dict(data.items())
     slots = {question.slot for question in questions.values() if data.get(f"reason:{question.slot}", "").strip()}
-    for slot in filter(None, slots):
+    for slot in filter(None, slots):  # an ordinary question has an empty slot
         cells = {key: question for key, question in questions.items() if question.slot == slot}
-        changed = FiguresForm(data, cells, answers, stage).typed
+        changed = FiguresForm(data, cells, answers, stage).typed  # that form keeps only the cells that differ
         keys = [key for key in cells if key in changed or key in undecided]
         if not keys:  # a reason alone confirms the target
             keys = [slot_key(slot, "target")]

@@ -43,7 +43,10 @@ class Kept:
 
 
 def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
-    """Put the criteria with targets of *rules* into the *imported* covenant, in the place of their namesakes."""
+    """Put the criteria with targets of *rules* into the *imported* covenant, in the place of their namesakes.
+
+    Each keeps its old rule, and takes its id, title, points and wording from the table. *imported* is changed in place.
+    """
     old = rules.definition("covenant")
     old_nodes = {node["id"]: node for node, _siblings in outline(old["contents"])}
     new_nodes = {node["id"]: node for node, _siblings in outline(imported["contents"])}
@@ -56,18 +59,22 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
         unsure=paired_by_order,
     )
 
+
+    # The old rules need their old measures, in place of those that the import made up for the same rows.
     measures = imported.setdefault("measures", {})
     _drop_replaced_measures(measures, table, kept)
     carrier = _MeasureCarrier(old.get("measures") or {}, measures)
     _carry_measures_of_slots(rules, kept, carrier)
+
     for old_id, new_id in kept.new_ids.items():
-        old_node = _with_measures(old_nodes[old_id], carrier.carry)
+        old_node = _with_measures(old_nodes[old_id], carrier.carry)  # also copies its measures into *imported*
         node = new_nodes[new_id]
         if "like" in old_node:  # it copies another criterion, whose id may have changed too
             old_node["like"] = pairs.get(old_node["like"], old_node["like"])
         has_new_words = "wording" in node and _words(node) != _words(old_node)
         if has_new_words or Fraction(node["points"]) != rules.bloc.covenant.nodes[old_id].points:
             old_node.pop("review", None)  # it vouched for other words or points
+        # The old rule stays, so the head must be told if the table now has other words or another unit for it.
         is_slot_without_rule = "registered" in old_node and "with" not in (old_node["registered"] or {})
         may_contradict_rule = has_new_words and not is_slot_without_rule
         if may_contradict_rule or _has_new_unit(target_in_force(old, old_nodes[old_id]), proposed_target(node)):
@@ -128,8 +135,9 @@ def _measures_of(criteria: Any) -> Iterator[str]:
 def _descriptions(covenant: cr.Covenant, *, of_table: bool) -> dict[str, list[tuple[str, ...]]]:
     """Return, by id, the descriptions by which `pair_by_title` may recognise a criterion, the fullest first.
 
-    Slots of one title also go by their order, as in `("Own target", "2")`, since what fills them has a name of its
-    own. A table does not show which rows are slots, so there every criterion gets that description.
+    They are its title with its content and headings, its title with its headings, and its title alone.
+    Several slots often have one title, so a slot is also known by its turn: `("Own target", "2")` is the second of
+    that title. A covenant that is *of_table* does not show which rows are slots, so there every criterion gets that.
     """
     descriptions = {}
     seen: Counter[str] = Counter()
@@ -168,7 +176,7 @@ class _MeasureCarrier:
         """Copy a measure with those that it is computed from, and return its new id. Any other text stays."""
         if name not in self.old:
             return name
-        if name not in self.new_ids:
+        if name not in self.new_ids:  # it was not copied yet
             # It keeps its id if that is free. Else `rate-3` becomes the first of `rate-1`, `rate-2`… that neither has.
             stem = name.rpartition("-")[0] or name
             numbered = (f"{stem}-{number}" for number in count(1))

@@ -57,6 +57,7 @@ class LinkingForm(DraftForm):
         # A linked bloc's new publication may have dropped a unit, or changed whether one is ranked.
         registrations = parts.get("registrations", rules.definition("registrations"))
         parts["registrations"] = follow_blocs(rules, registrations, self.links, self.records)
+        # A part with the same values is not written again, so that it keeps its text and comments.
         changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
         records = {name: record for name, record in self.records.items() if name in used}
         return evolve(self.draft, rules=load_rules(rules.texts | changed, records))
@@ -72,7 +73,10 @@ class LinksForm(LinkingForm):
     template = "links.html"
 
     def add_fields(self) -> None:
-        """Add the lists and boxes."""
+        """Add a list for each source, to exchange it for another publication, and a box to end each use of one.
+
+        Under a list, a hint says if its source has been published again.
+        """
         rules = self.draft.rules
         self.offered = {number: publication_title(published) for number, published in self.publications.items()}
         newer = newer_publications(self.year, rules, self.publications)
@@ -90,11 +94,11 @@ class LinksForm(LinkingForm):
         """Exchange the chosen sources, and end the marked links."""
         for field in self.changed_data:
             section, _colon, name = field.partition(":")
-            if section == "source":
+            if section == "source":  # another publication was chosen for it
                 self.use_publication(name, self.publications[self.cleaned_data[field]])
-            elif section == "earlier":
+            elif section == "earlier":  # it no longer counts as a past year
                 self.links[section] = [source for source in as_list(self.links[section]) if source != name]
-            else:
+            else:  # a figure or a group is no longer taken
                 del self.links[section][name]
         return self.with_links() if self.has_changed() else self.draft
 

@@ -36,13 +36,15 @@ class MemberBlocsForm(LinkingForm):
         rules = self.draft.rules
         self.members = as_list(self.links.get("units"))
         self.offered = self._year_end_publications()
+        # A present member gets a box even if none of its publications is on offer now.
         labels = {name: spoken(rules.source_labels[name]) for name in self.members}
         labels |= {name: publication_title(publication) for name, publication in self.offered.items()}
         for name, label in labels.items():
             self.fields[f"bloc:{name}"] = forms.BooleanField(label=label, required=False, initial=name in self.members)
-        if not labels:
+        if not labels:  # no bloc that the head may read has published its year-end
             self.intro = _("Chưa có khối nào bạn xem được đã công bố kết quả tổng kết của năm này.")
         elif not any(map(self._is_from_all_members, (self.links.get("figures") or {}).values())):
+            # No figure comes from all members yet. Ask whether to compare points or per cents, and in which measure.
             measures = {name: measure.title for name, measure in rules.bloc.covenant.measures.items()}
             self.fields["take"] = forms.ChoiceField(label=_("So sánh theo"), choices=BASES)
             self.fields["into"] = forms.ChoiceField(
@@ -79,7 +81,7 @@ class MemberBlocsForm(LinkingForm):
         # The units that rank first in their blocs form a group.
         self.links.setdefault("groups", {}).setdefault(LEADERS, {"from": chosen, "take": "rank", "is": "1"})
         for name in chosen:
-            if name in self.offered:
+            if name in self.offered:  # else it is a member already, and keeps the publication that it has
                 self.use_publication(name, self.offered[name])
         registrations = self._register(chosen)
         return self.with_links(registrations=registrations, awards=self.draft.rules.policy_with_group(LEADERS))
@@ -98,13 +100,15 @@ class MemberBlocsForm(LinkingForm):
         for name in set(self.members) - set(chosen):  # a bloc that leaves takes such entries with it
             for unit in self._match(name):
                 entries.pop(unit, None)
+
+        # Go through the units of all blocs. The first to have an id keeps it, and each later one is renamed.
         taken_ids: set[str] = set()
         for name in chosen:
             standings = recorded_standings(self.records[name].encode())
             match = self._match(name)
             already_renamed = {unit for units in match.values() for unit in as_list(units)}
             for result in standings:
-                if result.unit in already_renamed:
+                if result.unit in already_renamed:  # by an earlier save
                     continue
                 # A bloc that is new here may use the id of a registered unit with another name.
                 entry = entries.get(result.unit)

@@ -54,7 +54,10 @@ class MergerForm(RegistrationForm):
         self.add_section(_("Các đơn vị cũ"), fields, layout="pairs")
 
     def _add_measures(self) -> None:
-        """Add a list for each numeric measure that units report themselves: no juror's mark, and no computed one."""
+        """Ask for each measure how the former units' figures make the successor's: as a sum, a mean and so on.
+
+        Only numbers that units report themselves are asked about, so no juror's mark and no computed measure.
+        """
         self.covenant = self.draft.rules.definition("covenant")
         declared = {**(self.covenant.get("measures") or {}), **(self.registrations.get("measures") or {})}
         self.measures = {
@@ -92,10 +95,14 @@ class MergerForm(RegistrationForm):
         for unit in self.others:  # refuse a share that was typed beside an unticked unit
             if unit not in formers and typed[f"share:{unit}"] and f"share:{unit}" in self.changed_data:
                 raise forms.ValidationError({f"share:{unit}": _("Đánh dấu đơn vị này, hoặc xóa ô này.")})
+
+        # The successor's entry lists its predecessors, with their names, since their own entries go.
         put(entry, "merged_from", formers)
         put(entry, "former_names", {unit: both_languages(titles[unit]) for unit in formers})
         put(entry, "shares", {unit: typed[f"share:{unit}"] for unit in formers if typed[f"share:{unit}"]})
         units = [other for unit, other in self.entries.items() if unit not in formers]
+
+        # An unticked predecessor needs an entry again, unless a part of it still belongs to another successor.
         placed = {unit for other in units for unit in (other["unit"], *(other.get("merged_from") or []))}
         released = [unit for unit in self.registration.merged_from if unit not in placed]
         units += [{"unit": unit, "title": both_languages(titles[unit])} for unit in released]

@@ -50,10 +50,12 @@ class NewLinkForm(LinkingForm):
         """Offer the results of the source, and the figures and groups of this year."""
         rules = self.draft.rules
         self.intro = publication_title(self.publication)
+        # If the year already draws on that round, the source keeps its name.
         self.name = source_rounds(self.year, rules).get(self.publication.round_id) or self._new_name()
         self.results = _results_of(self.source)
         groups = {f"groups:{name}": group_title(name) for name in rules.facts().get("groups") or {}}
         measures = {f"figures:{name}": spoken(measure.title) for name, measure in rules.bloc.covenant.measures.items()}
+        # Where the result can go, under two headings: a new or existing group of units, or a figure.
         targets: dict[Any, Any] = {
             "": "",
             _("Nhóm"): {NEW_GROUP: _("Nhóm mới, dùng làm điều kiện khen thưởng"), **groups},
@@ -77,13 +79,14 @@ class NewLinkForm(LinkingForm):
         put(self.use_publication(self.name, self.publication), "match", self._typed_matches())
         if typed["earlier"]:  # its classes and awards count as those of past years
             self.links["earlier"] = list(dict.fromkeys([*as_list(self.links.get("earlier")), self.name]))
-        if not typed["take"]:
+        if not typed["take"]:  # only the past years or the matches were edited
             return self.with_links()
+
         section, _colon, target = typed["into"].partition(":")
         if not target:  # a new group, named after the result that is taken
             target = new_id(self.results[typed["take"]], self.draft.rules.facts().get("groups") or ())
         self.links.setdefault(section, {})[target] = self._link(is_group=section == "groups")
-        if section == "groups":
+        if section == "groups":  # the awards must declare the group, so that their conditions can name it
             return self.with_links(awards=self.draft.rules.policy_with_group(target))
         return self.with_links()
 
@@ -102,7 +105,7 @@ class NewLinkForm(LinkingForm):
         typed = self.cleaned_data
         take, _colon, subject = typed["take"].partition(":")
         link: dict[str, Any] = {"from": self.name, "take": take}
-        if take == "first":
+        if take == "first":  # the file has no such kind, and writes it as “its rank is 1”
             link |= {"take": "rank", "is": "1"}
         elif is_group and take not in ("class", "award"):  # a group needs a yes or no, and the others are numbers
             raise forms.ValidationError({"into": _("Nhóm chỉ lập được từ hạng nhất, xếp loại hoặc khen thưởng.")})
@@ -111,21 +114,26 @@ class NewLinkForm(LinkingForm):
         if typed["rounds"] and not is_group:
             link["rounding"] = "half_up"
         if take == "figure" and is_year_end(self.publication):
-            link["stages"] = [SELF, FINAL]  # half a year is not compared with a whole one
+            # It counts here only at the year's end, since half a year is not compared with a whole one.
+            link["stages"] = [SELF, FINAL]
         return link
 
     def _add_matches(self) -> None:
-        """Set `matches` to the units there that stand for each unit here, and ask wherever that is not its namesake.
+        """Work out which units of the source stand for each unit here, and ask the head where that is not obvious.
 
-        A new source is matched by names. Ids say nothing here: Tân Thạnh and Tân Thành get the same.
+        The result goes into `self.matches`. It is obvious if just one unit there has the same name. A new source is
+        matched by names and not by ids, since Tân Thạnh and Tân Thành get the same id.
         """
         their_titles = {registration.unit: registration.title for registration in self.source.registrations}
+        # A name that two units there share identifies neither.
         times = Counter(name_key(title.vi) for title in their_titles.values())
         by_name = {name_key(title.vi): [unit] for unit, title in their_titles.items() if times[name_key(title.vi)] == 1}
+
         stored = (self.links["sources"].get(self.name) or {}).get("match") or {}
         # An id there that the stored match gives to one unit here no longer stands for the unit with the same id.
         claimed_ids = {as_list(names)[0] for names in stored.values() if len(as_list(names)) == 1}
         free_ids = their_titles.keys() - claimed_ids
+
         choices: dict[str, Any] = {"": _("Không có"), ALL_UNITS: _("Tất cả")}
         choices |= {unit: spoken(title) for unit, title in their_titles.items()}
         self.matches: dict[str, list[str]] = {}
@@ -137,7 +145,7 @@ class NewLinkForm(LinkingForm):
             if self.name in self.records:  # a source that is already in use keeps its matches
                 matched = as_list(stored.get(unit, unit if unit in free_ids else None))
             self.matches[unit] = matched
-            if not matched or matched != namesake:
+            if not matched or matched != namesake:  # it has no partner, or one of another name: ask
                 # The list picks one unit, so a match with several can only be kept.
                 keep_choice = {UNCHANGED: _("Giữ nguyên")} if len(matched) > 1 else {}
                 fields[f"match:{unit}"] = forms.ChoiceField(
@@ -149,7 +157,10 @@ class NewLinkForm(LinkingForm):
         self.add_section(_("Các đơn vị không trùng tên ứng với đơn vị nào ở đó"), fields)
 
     def _typed_matches(self) -> dict[str, list[str]]:
-        """Return the source's `match` as chosen. A unit is left out if it alone is matched to its own id there."""
+        """Return the source's `match`: for each unit here, the units there that the head chose or left as they were.
+
+        A unit that is matched to its own id needs no entry, unless another unit is matched to that id too.
+        """
         matches = dict(self.matches)
         for unit in matches:
             chosen = self.cleaned_data.get(f"match:{unit}", UNCHANGED)
@@ -163,7 +174,7 @@ def _results_of(source: cr.Bloc) -> dict[str, str]:
     """Return the choices of the field `take`: the title of each result of a source, by `KIND:ID`."""
     covenant = source.covenant
     results = {"": "", "points:": _("Tổng điểm"), "rank:": _("Hạng"), "first:": _("Xếp hạng nhất")}
-    if covenant.scale:
+    if covenant.scale:  # a per cent needs the total of the standard points
         results["percent:"] = _("Phần trăm của tổng điểm chuẩn")
     if policy := source.awards:
         results |= {f"class:{rule.id}": spoken(rule.title) for rule in policy.classes}

@@ -61,7 +61,7 @@ class NewYearForm(forms.Form):
         identity: dict[str, Any] = {"edition": edition, "title": title}
         if re.fullmatch("(19|20)[0-9]{2}", edition):  # a calendar year, so its dates are known
             identity["year"] = _months(int(edition), 1, 12)
-        elif rhythm:
+        elif rhythm:  # months and quarters need dates, which only a year of four digits gives
             raise forms.ValidationError({"edition": _("Chấm theo tháng, quý thì ghi năm bằng bốn chữ số.")})
         if rhythm:
             identity["periods"] = _periods(int(edition), rhythm)
@@ -98,7 +98,7 @@ class TableYearForm(TableFields, NewYearForm):
             rules = rules.replace(covenant=rules.definition("covenant") | movement)
         # Only an imported table took the identity. A YAML file or workbook gets the periods here, if it has none.
         if rhythm and not rules.bloc.covenant.periods:
-            if rules.bloc.covenant.themed:
+            if rules.bloc.covenant.themed:  # the calendar's periods would not fit a movement's own dates
                 message = _("Phong trào có thời gian riêng; muốn chia kỳ, hãy ghi các kỳ trong tệp giao ước.")
                 raise forms.ValidationError({"rhythm": message})
             rules = rules.replace(covenant=rules.definition("covenant") | self.identity(rhythm))

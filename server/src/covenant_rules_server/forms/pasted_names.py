@@ -35,6 +35,7 @@ def read_names(text: str) -> list[str]:
     ['Xã A', 'Xã B']
     """
     rows = _read_rows(text)
+    # Find the first header, which says in which column the names are.
     column = None
     for position, row in enumerate(rows):
         column = _name_column(row)
@@ -42,6 +43,8 @@ def read_names(text: str) -> list[str]:
             # In a list of one column, what stands above a header may be the names of another list.
             rows = rows[position:] if len(row) > 1 else rows
             break
+
+    # Take the names from all rows but headers. One cell may list several, with semicolons between them.
     cells = [_name_in(row, column) for row in rows if _name_column(row) is None]
     names = [LIST_MARK.sub("", part.strip()).rstrip(",. ") for cell in cells for part in cell.split(";")]
     names = [name for name in names if name and not _is_filler(name)]
@@ -110,7 +113,7 @@ def _name_in(row: list[str], column: int | None) -> str:
             raise forms.ValidationError(
                 _("Dòng “{}” để trống cột tên: ghi tên, hoặc bỏ dòng ấy.").format(" | ".join(texts))
             )
-    if len(texts) > 1:
+    if len(texts) > 1:  # nothing says which of them is the name, and it is not guessed
         message = _("Dòng “{}” có nhiều cột. Xin chỉ dán cột tên, hoặc dán kèm dòng tiêu đề có ô “Tên đơn vị”.")
         raise forms.ValidationError(message.format(" | ".join(texts)))
     return "".join(texts)

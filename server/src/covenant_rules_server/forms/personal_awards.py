@@ -49,7 +49,7 @@ class PersonalAwardForm(DraftForm):
         facts = policy.setdefault("facts", {})
         facts.setdefault("people", [])
         facts.setdefault("proposed", {})
-        if typed["non_leaders"]:
+        if typed["non_leaders"]:  # at least this per cent of those who get it should hold no leading post
             share = {
                 "id": f"ty-le-{name}",
                 "title": f"{typed['name']}: tỷ lệ người không giữ chức vụ",
@@ -64,7 +64,7 @@ class PersonalAwardForm(DraftForm):
         """Return how many people may get it, in all or in each unit. They are taken in the order of the proposals."""
         typed = self.cleaned_data
         if not typed["places"]:
-            if typed["per_unit"]:
+            if typed["per_unit"]:  # “for each unit” was ticked without a number
                 raise forms.ValidationError({"places": _("Ghi số người của từng đơn vị.")})
             return {"at_most": "none"}
         quota = {"at_most": typed["places"], "order": "listed", "ties": "undecided", "unused": "lost"}

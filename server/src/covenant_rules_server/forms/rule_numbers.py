@@ -32,10 +32,10 @@ def number_fields(line: dict[str, Any]) -> dict[str, forms.Field]:
         f"with:{name}": (label(f"with.{name}"), settings.get(name)) for name in SETTINGS
     }
     numbers["line:at_most"] = (label("at_most"), line.get("at_most"))
-    for band in _table(line, "table"):
+    for band in _table(line, "table"):  # the limits of its bands, such as the 90 of `>= 90`
         if not re.search(r"\d[-/]\d", band):  # the digits of a date, such as `2026-06-30`, are no limits
             numbers |= {f"limit:{limit}": (_("Mốc {}").format(written(limit)), limit) for limit in NUMBER.findall(band)}
-    for table in TABLES:
+    for table in TABLES:  # the points of each band or level
         for row, points in _table(line, table).items():
             name = row.replace(">=", "≥").replace("<=", "≤").replace("..", " … ")
             numbers[f"{table}:{row}"] = (_("Điểm: {}").format(readable_id(name)), points)

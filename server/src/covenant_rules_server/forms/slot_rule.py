@@ -31,7 +31,7 @@ def rule_fields(rule: Mapping[str, str] | None, *, is_slot: bool = False) -> dic
     initial = _initial_values(rule, is_slot=is_slot)
     choices = {name: dict(options) for name, options in RULE_CHOICES.items()}
     choices["counted"][IN_PER_CENT] = _("Điểm phần trăm nếu là tỷ lệ; phần trăm của chỉ tiêu nếu không")
-    if rule is None:
+    if rule is None:  # offer “not stated yet”, so that an untouched save adds no rule
         choices["below"] = {"": _("Chưa quy định"), **choices["below"]}
     fields: dict[str, forms.Field] = {
         name: keeping_choice(RULE_LABELS[name], options, initial[name]) for name, options in choices.items()
@@ -91,21 +91,23 @@ def write_rule(node: dict[str, Any], typed: Mapping[str, Any], changed: Containe
     if has_bonus and "below" not in rule and not had_rule and node.get("wording"):
         raise forms.ValidationError({"below": _("Đã có điểm thưởng thì chọn cả cách tính khi chưa đạt chỉ tiêu.")})
 
-    if has_bonus:
+    if has_bonus:  # write its step: all settings for a new bonus, else only the changed ones
         for name, value in step_settings(typed).items():
-            may_change_sign = name == "per" and value and "counted" in changed  # between `2` and `2%`
+            # The choice “in per cent” is stored in `per`, as `2%` for `2`, so changing it rewrites `per` too.
+            may_change_sign = name == "per" and value and "counted" in changed
             if name in changed or may_change_sign or not had_bonus:
                 put(rule, name, value)
-    else:
+    else:  # without a bonus, its step and its cap mean nothing
         for name in (*STEP_SETTINGS, "most"):
             rule.pop(name, None)
-    if rule or had_rule:
+    if rule or had_rule:  # a slot that had no rule gets no empty one
         slot["with"] = rule
 
     limits = node.get("limits") or {}
     put(limits, "bonus", typed["at_most"])
     put(node, "limits", limits)
-    if has_bonus and "bonus" not in limits:  # a bonus without a cap leaves the slot's points unbounded
+    # `bounded` demands that what a unit registers earns limited points, which a bonus without a cap would not.
+    if has_bonus and "bonus" not in limits:
         slot.pop("bounded", None)
 
 

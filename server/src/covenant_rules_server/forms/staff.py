@@ -44,6 +44,7 @@ class StaffForm(RegistrationForm):
             self.links.setdefault("sources", {})[STAFF] = {"path": "."}
             self.links.setdefault("figures", {})["failing"] = dict(FAILING)
         source = next(iter(rules.own_sources), STAFF)
+        # The staff of each superior, as a part of `self.links` that `edit` changes in place.
         self.match = self.links["sources"][source].setdefault("match", {})
         staff = as_list(self.match.get(superior.unit))
         self.others = [other.unit for other in rules.bloc.registrations if other.unit != superior.unit]

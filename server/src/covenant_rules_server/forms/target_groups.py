@@ -81,6 +81,7 @@ class Group:
 def target_rows(covenant: Mapping[str, Any]) -> Iterator[TargetRow]:
     """Yield the criteria to which a shared rule can be given."""
     for node, _siblings in outline(covenant["contents"]):
+        # Skip headings, ready criteria, slots and copies, and any criterion without points for a target to earn.
         if not node.keys().isdisjoint(OTHER_KINDS) or node["points"] == "0":
             continue
         if target := proposed_target(node):
@@ -143,7 +144,7 @@ def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]
             continue
         after = TargetRow(edited[row.id], row.target)
         only_points_changed = after.points != row.points and after.node["with"] == row.target.rule
-        if not only_points_changed:
+        if not only_points_changed:  # there is nothing to follow, or the edit itself gave it another rule
             continue
         percents = {name: amount for name, amount in stated.items() if amount.endswith("%")}
         is_unclear = stated.keys() != row.amounts.keys()  # nothing shows whether points or a per cent were meant
@@ -153,7 +154,7 @@ def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]
                 "Nếu thưởng theo phần trăm điểm chuẩn, hãy ghi lại mức ấy ở “Quy tắc chung của các chỉ tiêu”."
             )
             notices.append(message.format(after.title))
-        elif percents:  # they are a guess, so they are stored in points again
+        elif percents:  # the library only guessed these per cents, so the new amounts are stored in points again
             rescaled = {name: _in_points(percent, after.points) for name, percent in percents.items()}
             after.node["with"] = after.node["with"] | rescaled
             message = _("{}: điểm thưởng được tính lại theo điểm chuẩn mới, với tỷ lệ của quy tắc chung.")

@@ -190,7 +190,7 @@ def _profile_field(rules: Rules, stored: str | None) -> dict[str, forms.Field]:
     """Return the field `profile` by its name, or nothing if the covenant has no slots or no profile fits them."""
     covenant = rules.bloc.covenant
     slots = sum(bool(criterion.slot) for criterion in covenant.criteria)
-    if not slots:
+    if not slots:  # a profile only fills slots
         return {}
     titles = {}
     for sector in cr.Registry.discover().sectors.values():

@@ -85,8 +85,9 @@ class TableFields(forms.Form):
         parts = {part: self.cleaned_data[part].read() for part in PARTS if self.cleaned_data.get(part)}
         name = self.cleaned_data["covenant"].name if "covenant" in parts else ""
         suffix = PurePath(name).suffix.lower()
-        if not name or suffix in (".yaml", ".yml"):
+        if not name or suffix in (".yaml", ".yml"):  # no covenant was sent, or one that needs no conversion
             return parts, []
+        # An Excel file is the library's own workbook if it loads as one. Any other file is an office's scoring table.
         if suffix == ".xlsx" and (workbook := _load_workbook(parts["covenant"])) is not None:
             self.workbook_warnings = workbook.warnings
             del parts["covenant"]
@@ -141,7 +142,7 @@ class UploadForm(TableFields, DraftForm):
             return self._with_table(parts, open_rows)
         edited = self.with_parts(**parts)
         self.warnings += self.cell_warnings(edited.rules)
-        if "registrations" in parts:
+        if "registrations" in parts:  # the file replaces the units, but must not wipe targets that it does not state
             edited = self._with_targets_kept(parts, edited)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
 
@@ -156,7 +157,11 @@ class UploadForm(TableFields, DraftForm):
         return self.with_parts(**parts | {"registrations": kept.definition("registrations")})
 
     def _with_table(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
-        """Return the draft with an imported table. Targets and unstated settings follow their criteria to new ids."""
+        """Return the draft with an imported scoring table as its covenant, and keep what no table can state.
+
+        That is the rules of criteria with targets, the units' targets for them, and the settings of contents. The
+        table's row numbers are the new ids, so all of these must move. `notices` tells the head what was kept or lost.
+        """
         kept = keep_criteria(self.draft.rules, parts["covenant"])
         old = self.draft.rules.definition("covenant")
         nodes = {node["id"]: node for node, _siblings in outline(parts["covenant"]["contents"])}
@@ -165,7 +170,9 @@ class UploadForm(TableFields, DraftForm):
         # Registered targets move at once only where the title shows the new id, and not just the order of namesakes.
         certain_ids = {old_id: new_id for old_id, new_id in kept.new_ids.items() if old_id not in kept.unsure}
         edited = self.with_covenant(moved=certain_ids, **parts)
-        if kept.unsure or "registrations" in parts:  # a copied row has no target yet, so its original keeps them
+        # Put back the targets that are still missing: those of namesakes, and any that an uploaded file leaves out.
+        # Of two namesakes, a copied row has no target yet, so its original keeps them.
+        if kept.unsure or "registrations" in parts:
             edited = self._with_targets_kept(edited.rules.texts, edited)
         self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]
         return self._with_open_rows(edited, open_rows, kept)
@@ -198,6 +205,7 @@ def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
         if row.role in ("heading", "criterion", "entered"):  # a row that became a node of the covenant
             owner = _pop_node(unmatched, row.title, is_heading=row.role == "heading")
         if row.questions:
+            # A row of totals belongs to no criterion, not even to the one above it.
             criterion = owner["id"] if owner and row.role != "total" else ""
             if row.role in ("note", "unused", "detail") and len(row.marks) == 1:  # a remark on just one criterion
                 (criterion,) = row.marks
@@ -234,7 +242,7 @@ def _workbook_parts(workbook: cr.Bloc) -> dict[str, str]:
     of_covenant = {name for line in workbook.covenant.lines for name in line.measures}
     of_units = {name for registration in workbook.registrations for name in indicators(registration)} - of_covenant
     moved = {name: measures.pop(name) for name in list(measures) if name in of_units}
-    if not moved:
+    if not moved:  # nothing has to be written again
         return texts
     definition["registrations"]["measures"] = (definition["registrations"].get("measures") or {}) | moved
     rules = load_rules({part: definition[part] for part in ("covenant", "registrations")}, {})
