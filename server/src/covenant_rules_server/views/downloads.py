@@ -55,7 +55,7 @@ def papers(request: Request) -> HttpResponseBase:
     files = _papers(request, snapshot, outdated, paper_warnings) if snapshot.rules.titles else {}
     offered = _offered_titles(request, snapshot, files)
     name = request.GET.get("name")
-    if name is None:
+    if name is None:  # show the list
         warnings = warnings_for(access, snapshot)
         if access.oversees:
             warnings = [*outdated_warnings(outdated), *warnings]
@@ -83,7 +83,7 @@ def _offered_titles(request: Request, snapshot: Snapshot, files: Mapping[str, by
         for unit in readable_units
         for number in PERSONAL_FORMS
     }
-    if not request.round.year.rates_persons:
+    if not request.round.year.rates_persons:  # where persons are rated, only overseers get the covenant
         titles[COVENANT] = TITLES[COVENANT]
     if access.oversees:
         titles = {name: titles.get(name) or TITLES.get(name, name) for name in files}
@@ -104,7 +104,7 @@ def export(request: Request) -> HttpResponseBase:
         raise BadRequest
     with_sources = request.access.is_head  # a source may rate persons, so nobody else gets its record
     packed = export_round(request.round, moment, with_sources=with_sources, bom=bom == "1")
-    if packed is None:
+    if packed is None:  # the year had not begun at that moment
         raise Http404
     return FileResponse(packed, as_attachment=True, filename="year.zip")
 
@@ -118,9 +118,12 @@ def _papers(
     """
     round_ = snapshot.round
     standings = results.standings(snapshot)
+    # A mid-year round has no awards or elections, but these papers must still name the bloc's head and deputy.
     if request.GET.get("name") in NAMING_OFFICERS:
         standings = results.with_officers(snapshot, standings)
     office = round_.year.office or None
+
+    # Last year's results, to compare with; None if the reader may not see their figures.
     previous: cr.Standings | list[cr.Standings | None] | None = None
     try:
         previous = year_before(request.user, round_)

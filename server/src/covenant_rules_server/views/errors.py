@@ -49,6 +49,7 @@ def error_response(request: HttpRequest, status: HTTPStatus, message: str, back:
         fields = [(name, text) for name, texts in request.POST.lists() for text in texts if "password" not in name]
     referrer = back or request.headers.get("Referer", "")
     context = {
+        # The link back is offered only if it leads to this server.
         "back": referrer if url_has_allowed_host_and_scheme(referrer, request.headers.get("Host")) else "",
         "message": message,
         "typed": [(name, text) for name, text in fields if text and name not in HIDDEN_FIELDS],

@@ -36,6 +36,7 @@ def votes(request: Request) -> HttpResponse:
                 return redirect("home", request.round.pk)
     snapshot = Snapshot.of(request.round)
     rules = snapshot.rules_with_facts
+    # After a refusal, show the typed counts over those that are saved now, which somebody else may have changed.
     form = sent.carried_over(rules) if sent else BallotsForm(None, rules)
     return render(request, "votes.html", {"form": form, "version": snapshot.version})
 
@@ -47,16 +48,19 @@ def facts(request: Request) -> HttpResponse:
     if name not in TABLES:
         raise Http404
     removed = request.POST.get("remove")  # the position of the row whose button was pressed
-    typed = None if removed else posted(request)
+    typed = None if removed else posted(request)  # removing a row must not check the empty fields for a new one
     if request.method == "POST":
         seen = seen_version(request)
         sent = FactForm(typed, Snapshot.of(request.round).rules_as_seen(seen), name)
+        # Facts are stored with the classes and awards, so a year without those takes none.
         if sent.rules.bloc.awards and (removed or sent.is_valid()):
             with shown_as_message(request):
                 section = sent.without_row(removed) if removed else sent.with_new_row()
                 record_facts(actor(request), request.round, seen, name, section, below=sent.below())
                 messages.success(request, _("Đã lưu."))
                 return redirect(request.get_full_path())
+
+    # Show the page as it is now, also after a refused post.
     snapshot = Snapshot.of(request.round)
     rules = snapshot.rules_with_facts
     stored = rules.facts()

@@ -74,6 +74,7 @@ class FormRow:
         Under “Forest”, the question “Forest (ha)” becomes “Result (ha)”.
         """
         rest = self.question.title.removeprefix(self.criterion).strip()
+        # Shorten it only if it begins with the criterion's title, and adds at most something in brackets.
         if not self.criterion or rest == self.question.title or not re.fullmatch(r"(\(.*\))?", rest):
             return ""
         return f"{_('Kết quả')} {rest}"
@@ -163,9 +164,11 @@ def form_sections(
     files = _files_by_key(snapshot, unit)
     answers = snapshot.answers(unit)
     counted = answers.at(FINAL)
+    # The rows that need attention: missing, refused, disputed, or changed after the appraisal.
     due = {*missing, *problems, *rights.progress.undecided, *rights.progress.changed}
 
     def row_of(question: Question) -> FormRow:
+        """Return a question's row. Its field holds what was just typed, or else what is stored for the reader."""
         key = question.key
         stored = answers.shown(rights.stage, key) if rights.stage else Answer()  # a mere reader has no stage
         return FormRow(
@@ -187,7 +190,9 @@ def form_sections(
         questions = (row for row in section.questions if row.key in problems or not rights.is_elsewhere(row.key))
         rows = [row for row in map(row_of, questions) if row.is_used or not row.question.spare]
         collapsed = []
-        if section.seldom:  # its empty fields go behind a link, or are dropped if the reader cannot edit them
+        # A section of special cases, such as exemptions, shows only the fields in use. The empty ones go behind a
+        # link, or are dropped if the reader cannot edit them.
+        if section.seldom:
             collapsed = [row for row in rows if row.editable and row.question.is_asked and not row.is_used]
             rows = [row for row in rows if row.is_used or not row.question.is_asked]
         rows = list(_with_slots(rows))
@@ -221,6 +226,7 @@ def _with_slots(rows: list[FormRow]) -> Iterator[FormRow]:
             yield from cells
             continue
         indicator = _indicator_of(cells)
+        # The slot has one field for a reason. After a refused save, it shows the note of the first unsaved cell.
         reason = next((cell.answer.note for cell in cells if cell.unsaved), "")
         for cell in cells:
             # Where the slot has an indicator, a reader is spared the empty cells for describing another one.
@@ -231,6 +237,7 @@ def _with_slots(rows: list[FormRow]) -> Iterator[FormRow]:
 
 def _indicator_of(cells: list[FormRow]) -> str:
     """Return the description of the indicator that the *cells* of a slot choose, or that the slot already has."""
+    # Whoever can edit a cell sees what its field holds; anybody else sees the value that counts.
     values = {cell.question.cell: cell.answer.value if cell.editable else cell.counted for cell in cells}
     if ready := ready_indicators().get(values.get("use", "")):
         return ready.description

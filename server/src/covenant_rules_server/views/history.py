@@ -44,7 +44,7 @@ def _log(
     page = Paginator(entries, ACTS_PER_PAGE).get_page(request.GET.get("page"))
     rounds = {round_.pk: round_ for round_ in year.rounds.all()} if year else {}
     periods = {round_.period: str(round_) for round_ in rounds.values() if round_.period}
-    for entry in page:
+    for entry in page:  # each is a dict from the database, whose ids are replaced by words for the template
         # The key of a figure names its subject and perhaps a period. Its mark tells a special row, such as a waiver.
         subject, period = split_period(entry["key"])
         mark = Key.parse(subject).mark

@@ -34,7 +34,11 @@ def warnings_for(access: Access, snapshot: Snapshot) -> list[str]:
 
 
 def form_warnings(access: Access, snapshot: Snapshot, unit: str) -> list[str]:
-    """Return the warnings about the figures of a unit, for those who can correct them and for nobody else."""
+    """Return the warnings about the figures of a unit, for those who can correct them and for nobody else.
+
+    In this order: points that it stated but that do not count, linked results that cannot be used, the warnings about
+    its own form, and figures that lie far from those of the other units which the reader may see.
+    """
     if not access.is_insider(unit):
         return []
     rules = snapshot.rules

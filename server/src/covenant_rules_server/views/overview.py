@@ -81,20 +81,25 @@ def home(request: Request) -> HttpResponse:
     round_ = request.round
     snapshot = access.view_of(round_)
     progress = {unit: state for unit, state in progress_of_all(snapshot).items() if access.lists(unit)}
+
+    # Registering targets earns no points. Only overseers see the standings, and a review of progress has no ranks.
     has_points = round_.kind != Round.Kind.TARGETS
     has_results = has_points and access.oversees and bool(results.positions(snapshot))
     positions = results.positions(snapshot) if has_results and results.shows_ranks(snapshot) else {}
-    publication = publication_in_force(round_)
-    is_outdated = publication and age_of(publication)
-    # Empty unless the same figures now score differently than when they were published. Then the page shows what
-    # was published.
-    published = results.rescored_summary(snapshot.whole, publication) if publication and not is_outdated else {}
-    debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
 
+    publication = publication_in_force(round_)
+    is_outdated = publication and age_of(publication)  # it was replaced, or what it rests on has changed
+    # After an upgrade of the software or a plugin, the same figures may score differently than when they were
+    # published. Then this holds the published results, which the page shows in place of today's. Else it is empty.
+    published = results.rescored_summary(snapshot.whole, publication) if publication and not is_outdated else {}
+
+    # List the units whose approval the head must confirm, if any; else those that the filter chooses. Best rank first.
+    debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
     units = list(debts) or _units_with_status(progress, request.GET.get("status", ""))
     ranks = _ranks(positions, published)
     after_all_ranks = len(positions) + 1
     units.sort(key=lambda unit: (ranks.get(unit, after_all_ranks), unit not in access.units))  # then one's own first
+    # All units that await that confirmation must fit on one page.
     page = Paginator(units, max(UNITS_PER_PAGE, len(debts)), orphans=5).get_page(request.GET.get("page"))
     rows = [_row(request, snapshot, unit, progress[unit], positions.get(unit)) for unit in page]
     counts = Counter(state.status for state in progress.values())
@@ -153,6 +158,7 @@ def _closing_context(request: Request, snapshot: Snapshot, *, is_ready: bool, is
     if access.is_head:  # linked results that have been replaced or withdrawn since
         labels = snapshot.rules.source_labels
         context["outdated"] = [spoken(labels[name]) for name in outdated_sources(request.round.year, snapshot.rules)]
+    # The meeting may vote before the last unit is approved, so counted ballots are enough to show the winners.
     if access.oversees and (is_ready or has_counted_ballots(snapshot)):
         context["winners"] = winners_of(snapshot)
     if access.is_head and is_ready:
@@ -170,14 +176,14 @@ def approve(request: Request) -> HttpResponse:
     """Approve the chosen units, or all that are appraised; ask first about those for which others still owe work."""
     snapshot = Snapshot.of(request.round)
     units = set(request.POST.getlist("unit"))
-    if "appraised" in request.POST:
+    if "appraised" in request.POST:  # the button “approve all appraised”
         units |= {unit for unit, state in progress_of_all(snapshot).items() if state.status == Status.APPRAISED}
     to_ask = [unit for unit, debts in _debts(request, snapshot, units).items() if must_ask(request, debts)]
     with shown_as_message(request):
         for problem in workflow.approve(actor(request), request.round, units.difference(to_ask), seen_version(request)):
             messages.error(request, problem)
     page = reverse("home", args=[request.round.pk])
-    if to_ask:
+    if to_ask:  # the others are approved; the page now lists these with what is owed, for a second press
         return redirect(f"{page}?{urlencode({QUESTION: to_ask[:MAX_QUESTIONS]}, doseq=True)}")
     return redirect(page)
 
@@ -217,7 +223,7 @@ def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress, po
         return row
     card = results.scorecard(snapshot, unit)
     row = evolve(row, card=card, awaited=awaited_figures(snapshot, unit))
-    if card.is_classified:
+    if card.is_classified:  # else it has no total to show
         row = evolve(row, self_score=points(results.scorecard(snapshot, unit, SELF).total))
         # There is a final score once the appraiser has signed, or decided any figure that goes into this result.
         if progress.is_appraised or any(answers.decided for answers in results.group_of(snapshot, unit)):

@@ -70,7 +70,9 @@ def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -
     invitation = request.POST if "role" in request.POST else None
     invitation_form = InvitationForm(invitation, units if year else None, rates_persons=rates_persons)
     token_form = TokenForm(request.POST if "program" in request.POST else None)
-    persons = Member.objects.exclude(password="").order_by("name")
+    persons = Member.objects.exclude(password="").order_by("name")  # not the shared links, which have no password
+
+    # A new link or token can be shown only once, so such a post renders the page itself and does not redirect.
     secrets: Secrets = []
     if invitation_form.is_valid():
         secrets = _invite(request, year, units, invitation_form.cleaned_data["role"])
@@ -146,7 +148,7 @@ def _end_access(request: Request, year: Year | None) -> None:
     acting = actor(request)
     if "membership" in request.POST:
         _dismiss(request, get_object_or_404(Membership, year=year, pk=posted_id(request, "membership")))
-    elif "close" in request.POST and year is None:
+    elif "close" in request.POST and year is None:  # only the administrators' page closes a whole account
         accounts.close_account(
             acting, get_object_or_404(Member.objects.exclude(password=""), pk=posted_id(request, "close"))
         )

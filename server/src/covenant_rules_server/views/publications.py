@@ -69,6 +69,7 @@ def listing(request: HttpRequest) -> HttpResponse:
     publications = _publications().defer("summary").order_by("-pk")
     visible = [published for published in publications if access[published.round.year_id].reads_summary(published)]
     page = Paginator(visible, PER_PAGE).get_page(request.GET.get("page"))
+    # Each with whether the reader may open its details, and whether it is replaced or outdated.
     rows = [
         (published, access[published.round.year_id].reads_details(published), age_of(published)) for published in page
     ]
@@ -124,6 +125,7 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     """Explain the published points, class and awards of one unit, which reads its own whatever its peers may see."""
     publication = get_object_or_404(_publications(), pk=number)
     access = Access.of(request.user, publication.round.year)
+    # The account gives figures away, so it is for those who may read all details, and for the unit's own people.
     if not (access.reads_details(publication) or (access.is_insider(unit) and access.reads_summary(publication))):
         raise PermissionDenied
     result = next((row for row in results.summary_of(publication) if row["unit"] == unit), None)
@@ -147,6 +149,7 @@ def _own_sentences(standings: cr.Standings, published: dict[str, Any], *, names_
     person's own form, which names nobody else.
     """
     unit = published["unit"]
+    # The reasons are not stored, but worked out again from the record by today's software.
     today = next(row for row in results.summarise(standings) if row["unit"] == unit)
     if any(today[key] != published.get(key) for key in ("class_title", "awards")):
         return []  # A later correction decides otherwise, so today's reasons would contradict the publication.

@@ -88,7 +88,7 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **subject: obje
             is_in_force = editions.propose(actor(request), year, form.edited)
             messages.warning(request, explain(form.warnings, located=form.locates_errors))
             messages.warning(request, "\n".join(form.notices))
-            if not is_in_force:
+            if not is_in_force:  # it waits as a proposal, so lead on to the review of its effects
                 messages.success(request, _("Đã lưu bản sửa; chưa áp dụng."))
                 return redirect("changes", request.round.pk)
             messages.success(request, _("Đã lưu."))
@@ -124,9 +124,10 @@ def changes(request: Request) -> HttpResponse:
     if "discard" in request.POST:
         editions.discard(actor(request), year)
     draft = editions.draft_of(year)
-    if not draft.proposal:
+    if not draft.proposal:  # nothing waits for a review
         return redirect("setup", request.round.pk)
     current = Snapshot.of(request.round).rules_with_facts
+    # It asks about each unit or measure with stored figures or signatures that the proposal drops or changes.
     form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
     context: dict[str, Any] = {
         "form": form,
@@ -147,6 +148,7 @@ def changes(request: Request) -> HttpResponse:
             if request.method == "POST":
                 messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
             context["review"] = review
+            # Warn if no recorded violation would be left, and list the units' targets that would change.
             kept_violations = review.facts.get("violations") or draft.rules.facts().get("violations")
             context["drops_violations"] = current.facts().get("violations") and not kept_violations
             context["levels"] = list(level_changes(current, review.draft.rules, review.renames))

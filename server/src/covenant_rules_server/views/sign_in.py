@@ -58,6 +58,7 @@ def join(request: HttpRequest, key: str) -> HttpResponse:
     # Signing in again would renew the CSRF token, and spoil a form that is still open in another tab.
     if request.user != link.member:
         login(request, link.member)
+    # Many people share the link's account, so the log names the typed person, with the link's unit or role.
     request.session[PERSON] = f"{form.cleaned_data['person'][:80]}, {title}"
     Actor(link.member, request.session[PERSON]).log(link.year, Event.Kind.SIGN_IN, unit=link.unit)
     return redirect("home", due_round(link.year).pk)
@@ -78,7 +79,7 @@ def invitation(request: HttpRequest, key: str) -> HttpResponse:
         return render(request, "invitation.html", {"invitation": invited, "role": _role_title(invited), "form": form})
     member = form.save(commit=False) if form else Member.objects.get(name=request.user.get_username())
     accounts.accept(invited, member)
-    if form:
+    if form:  # the account is new, or has a new password
         login(request, member)
     return redirect("home", due_round(invited.year).pk) if invited.year else redirect("years")
 

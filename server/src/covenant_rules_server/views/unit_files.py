@@ -50,6 +50,7 @@ def excel_form(request: Request, unit: str) -> HttpResponseBase:
     with TemporaryDirectory() as folder:
         path = Path(folder, "form.xlsx")
         prefill = stage if stage in bloc.stages else None  # None while that stage has no figures
+        # At mid-year the form asks the questions of the half-year, whoever fills it in.
         form_stage = HALF_YEAR if request.round.kind == Round.Kind.MIDYEAR else stage
         cr.write_form(bloc, path, unit=unit, stage=form_stage, language=language(), prefill=prefill)
         return FileResponse(BytesIO(path.read_bytes()), as_attachment=True, filename=f"{unit}.xlsx")
@@ -98,7 +99,7 @@ def _new_answers(
         key = _own_key(uploaded_key, questions) if stage == SELF else uploaded_key
         stored = stored_answers.get(key, Answer())
         if answer.value == stored.value and answer.note in ("", stored.note):
-            continue
+            continue  # nothing new; a blank note in the file does not erase the stored one
         if key in questions and not rights.refusal(questions[key]):
             answers[key] = Answer(answer.value, answer.note or reason or stored.note)
         else:

@@ -52,7 +52,7 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
     if request.method != "POST":
         return render_form(request, snapshot, unit, {}, {})
     stage = request.access.stage_for(unit)
-    if step and stage != STAGE_OF_STEP[step]:
+    if step and stage != STAGE_OF_STEP[step]:  # only the unit submits, and only its appraiser signs the appraisal
         raise PermissionDenied
     form, outcome = _save(request, seen_snapshot(request, snapshot), unit, stage)
     for warning in form.warnings():
@@ -63,13 +63,17 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
     if problems := form.problems() | outcome.problems:  # the other rows are saved; show the refused ones as typed
         unsaved = {key: answer for key, answer in form.typed.items() if key in problems}
         return render_form(request, request.access.view_of(request.round), unit, unsaved, problems)
-    if outcome.saved or not step:
+    if outcome.saved or not step:  # a step has its own message, so “nothing changed” is not said beside it
         report_saved(request, outcome.saved)
     return _finish_post(request, unit, step)
 
 
 def _finish_post(request: Request, unit: str, step: str) -> HttpResponse:
-    """Take any *step* on a saved form and redirect to it, or redirect to the page that must be seen before the step."""
+    """Take the *step*, if there is one, now that the form is saved, and redirect back to the form.
+
+    Two things postpone a step: the unit must first review its answers, or the appraiser must first be told whose work
+    signing would shut out.
+    """
     if step == Step.SUBMIT and _needs_review(request, unit):
         return redirect("review", request.round.pk, unit)
     page = reverse("unit", args=[request.round.pk, unit])
@@ -160,7 +164,7 @@ def render_form(
     rights = FormRights.of(snapshot, unit, access.stage_for(unit))
     progress = rights.progress
     context: dict[str, Any] = {"hides_points": not access.reads_points(snapshot, unit, progress)}
-    if request.round.kind != Round.Kind.TARGETS and not context["hides_points"]:
+    if request.round.kind != Round.Kind.TARGETS and not context["hides_points"]:  # registered targets earn none
         context |= _points_context(snapshot, unit, rights.stage or FINAL)
     missing = missing_keys(snapshot, unit)
     sections = form_sections(snapshot, unit, rights, unsaved, problems, missing, with_drafts=access.is_insider(unit))

@@ -117,6 +117,7 @@ def new_year(request: Request) -> HttpResponse:
         return render(request, "new_year.html", context | {"button": _("Tiếp tục") if starter else _("Đọc bảng điểm")})
     typed = form.cleaned_data
     settings = {name: typed[name] for name in ("title", "edition", "rates_persons") if typed.get(name)}
+    # A province only ranks what its blocs published at the year's end, so it needs no other round.
     year = year_services.set_up_year(actor(request), form.draft, year_end_only=starter == PROVINCE, **settings)
     if isinstance(form, TableYearForm):
         messages.warning(request, explain(form.cell_warnings(form.draft.rules), located=True))
@@ -151,7 +152,7 @@ def next_year(request: Request) -> HttpResponse:
     if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR, *linked}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
         messages.warning(request, message.format(", ".join(sorted(unlinked))))
-    # Units that were not ranked stay so.
+    # Units that were not ranked stay so, which the head may not want in the new year.
     registrations = Snapshot.of(successor.final_round()).rules.bloc.registrations
     if unranked := [spoken(registration.title) for registration in registrations if registration.unranked_because]:
         messages.warning(
