@@ -34,7 +34,11 @@ _BEFORE_FIGURE = r"(?:\b(?:đạt|có|từ|trên|dưới|đến|quá) |[<>≥≤
 
 
 def adjustment_lines(writer: Writer, clauses: Sequence[Clause]) -> Iterator[WrittenLine]:
-    """Yield a line for each bonus or penalty; those of which only one counts share a line."""
+    """Yield the lines for bonuses and penalties, in their order.
+
+    Usually each counts by itself. Where only one of several may count, their clauses have the same `choice`, and
+    they share one line.
+    """
     for choice, grouped in groupby(clauses, lambda clause: clause.choice):
         group = list(grouped)
         if choice is None:  # they all count
@@ -53,7 +57,10 @@ def adjustment_lines(writer: Writer, clauses: Sequence[Clause]) -> Iterator[Writ
 
 
 def _is_one_list(clauses: Sequence[Clause]) -> bool:
-    """Say whether the clauses are plain amounts under the same row, so that they can be levels of one question."""
+    """Say whether the clauses are plain amounts under the same row, so that they can be levels of one question.
+
+    A level has fixed points. So an amount that a person enters, one with a cap, and a veto cannot be levels.
+    """
     if any(clause.is_entered or clause.at_most or clause.is_veto for clause in clauses):
         return False
     return len({clause.list_of for clause in clauses}) == 1
@@ -70,17 +77,23 @@ def _runs(clauses: Sequence[Clause]) -> list[list[Clause]]:
 
 
 def _continues(before: Clause, clause: Clause) -> bool:
-    """Say whether two clauses are about the same figure."""
+    """Say whether two neighbouring bonuses or penalties are about the same figure, and so belong in one line.
+
+    If they became two lines, a unit that is 5 days late could lose points both for “over 1 day” and “over 3 days”.
+    """
+    # One line either adds or takes, and its amounts are fixed: entered points and vetoes need lines of their own.
     if before.sign != clause.sign or before.is_entered or clause.is_entered or before.is_veto:
         return False
-    if before.lead != clause.lead:
+    if before.lead != clause.lead:  # under different headings, they are about different things
         return False
+    # “Giải nhất cộng 3 điểm, giải nhì cộng 2 điểm” (first prize adds 3, second prize 2).
     if _are_ranks(before, clause):
         return True
     # “Nợ dưới 1 tỷ trừ 1 điểm; trên 1 tỷ trừ 2 điểm” (debts below 1 billion: less 1; above: less 2).
     are_money_ranges = _is_money_range(before) and _is_money_range(clause)
     if are_money_ranges and _subject(clause) in ("", _subject(before)):
         return True
+    # The other cases go on from a range of a figure. “Mỗi vụ trừ 1 điểm” (less 1 for each case) is complete as it is.
     if before.threshold is None or _says_for_each(before):
         return False
     # “Vượt trên 10% cộng 1 điểm; cứ tăng 5% cộng 0,5 điểm” (over 10 % above adds 1, and every further 5 % adds 0.5).
@@ -91,7 +104,8 @@ def _continues(before: Clause, clause: Clause) -> bool:
             before.threshold.unit == "%" and band.high is None and not band.with_low
         )
         return is_rising and is_above_a_per_cent
-    # What is left is two different ranges, in the same unit of measure.
+    # What is left is two different ranges, in the same unit of measure: “dưới 3 ngày …; từ 3 ngày …” (under 3 days;
+    # from 3 days).
     if clause.threshold is None or clause.threshold.band == before.threshold.band:
         return False
     if clause.origin.title:  # rows of their own may count different things
@@ -142,20 +156,26 @@ def _run_lines(writer: Writer, run: Sequence[Clause]) -> Iterator[WrittenLine]:
     # Only standard points can be a formula, be rounded, or be lost for the whole criterion.
     if first.share or first.round_to or first.is_for_all:
         raise NotUnderstoodError(first.origin, "clause", first.text)
-    if len(run) == 1:
+    if len(run) == 1:  # “Nộp chậm trừ 1 điểm” (late: less 1 point)
         if first.points or first.is_veto:
             yield _written(_single_line(writer, first), run)
     elif _says_for_each(run[-1]):
+        # “Vượt trên 10% cộng 1 điểm; cứ tăng 5% cộng 0,5 điểm” (over 10 % above adds 1, every further 5 % adds 0.5).
         yield _written(_stepped_line(writer, run), run)
     else:
+        # “Giải nhất cộng 3 điểm, giải nhì cộng 2 điểm” (first prize adds 3, second prize 2).
         yield _written(_levels_line(writer, run), run)
 
 
 def _stepped_line(writer: Writer, run: Sequence[Clause]) -> dict[str, Any]:
-    """Return the line for an amount above a threshold, and more for each further step: the two clauses of *run*."""
+    """Return the line for an amount above a threshold, and more for each further step: the two clauses of *run*.
+
+    “Vượt trên 10% cộng 1 điểm; cứ tăng 5% cộng 0,5 điểm” (over 10 % above adds 1, and every further 5 % adds 0.5)
+    gives `over: 10, first: 1, step: 5, each: 0.5`.
+    """
     first, *between, step = run
     assert step.rate is not None
-    if between or first.threshold is None:
+    if between or first.threshold is None:  # `core.stepped` has exactly one threshold
         raise NotUnderstoodError(step.origin, "clause", step.text)
     title = first.origin.title or first.text
     measure = writer.declare(first.origin.name, title, percent_quantity())
@@ -174,6 +194,8 @@ def _levels_line(writer: Writer, run: Sequence[Clause]) -> dict[str, Any]:
     first = run[0]
     if _may_add_up(run):
         writer.note(first.origin, "one_level")
+    # The question is the table's row above the levels, else their heading, else the “Nợ thuế” (tax debts) of
+    # “Nợ thuế: dưới 1 tỷ …” (below 1 billion).
     before_colon = first.condition.rpartition(":")[0] if _is_money_range(first) else ""
     heading = first.list_of or Origin(title=first.lead or before_colon)
     return writer.choice(str(first.sign), run, heading.name, heading.title)
@@ -184,12 +206,12 @@ def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
     effect = str(clause.sign)
     name = clause.origin.name
     title = clause.origin.title or clause.text
-    if clause.is_veto:
+    if clause.is_veto:  # a single case bars the unit from awards
         source = {"count": writer.count(name, title)}
         return {"veto": "core.if_any", "with": {"lose": 1}, "from": source}
     if clause.is_entered:
         return writer.entered(effect, clause.points, name, title)
-    if clause.rate:
+    if clause.rate:  # “Mỗi vụ trừ 1 điểm” (less 1 point for each case)
         return rate_line(writer, effect, clause)
     # “Có sáng kiến cộng 1 điểm” (an initiative adds 1 point) asks yes or no. In the criterion's own row, the question
     # is the condition without its amount.
@@ -203,7 +225,11 @@ def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
 
 
 def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
-    """Return the line for so many points for each case, or for each step from nothing."""
+    """Return the line for an amount that is given again and again, and add the measure that it asks for.
+
+    That is for each case, as in “Mỗi vụ trừ 1 điểm” (less 1 point for each case), or for each step of a figure,
+    counted from 0. *effect* is "award", "bonus" or "penalty".
+    """
     rate = clause.rate
     assert rate is not None
     if rate.is_step and clause.threshold and not rate.is_implied:
@@ -223,6 +249,7 @@ def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
         writer.note(clause.origin, "counted_beyond", clause.condition)
     if not clause.points:  # "không gửi: 0 điểm, tối đa 1 điểm" (not sent: 0 points, at most 1)
         raise NotUnderstoodError(clause.origin, "clause", clause.text)
+    # The question must accept enough cases to reach the cap.
     cases_at_cap = (clause.at_most or Fraction()) / clause.points
     measure = writer.count(clause.origin.name, count_title(clause, writer.title), cases_at_cap)
     cap = {"at_most": clause.at_most} if clause.at_most else {}
@@ -241,8 +268,9 @@ def _steps_from_zero(writer: Writer, effect: str, clause: Clause, rate: Rate) ->
     if rate.unit == "%":
         measure = writer.declare(clause.origin.name, title, percent_quantity())
     else:
+        # The question's upper limit leaves room for a hundred steps and more.
         measure = writer.count(clause.origin.name, title, at_least=100 * rate.step)
-    return step_line(effect, "core.exceed_points", clause, 0, measure)
+    return step_line(effect, "core.exceed_points", clause, target=0, measure=measure)
 
 
 def _written(line: dict[str, Any], clauses: Sequence[Clause]) -> WrittenLine:

@@ -30,11 +30,17 @@ def percent_quantity(high: Fraction = FULL_PERCENT) -> Quantity:
 
 
 def part_lines(writer: Writer, part: Part, *, by_hand: bool) -> list[WrittenLine]:
-    """Return the lines of a part that has no formula; *by_hand*, a person chooses among its levels."""
+    """Return the lines that give the points of a *part*: one amount, or several levels of which one applies.
+
+    Where the levels are ranges of one figure, units report that figure. Otherwise, and always with *by_hand*, a person
+    chooses the level. A part with a formula is not handled here.
+    """
     if any(clause.round_to for clause in part):  # only a formula has something to round
         raise NotUnderstoodError(part[0].origin, "clause", part[0].text)
     if len(part) == 1:
         return [WrittenLine(_single_line(writer, part[0]), tuple(part))]
+    # A level with “0 điểm toàn tiêu chí” (0 for the whole criterion) also cancels the other parts. That takes a
+    # penalty on the chosen level, so no figure is asked for then.
     forfeits = forfeits_other_parts(writer, part)
     scale = None if by_hand or forfeits else _scale_or_note(writer, part)
     title = part_title(writer, part)
@@ -43,12 +49,13 @@ def part_lines(writer: Writer, part: Part, *, by_hand: bool) -> list[WrittenLine
         measure = writer.declare(writer.id, with_unit(title, scale), scale.quantity)
         return [WrittenLine(banded_line(scale, measure), tuple(part))]
     # “Tốt: 5 điểm; khá: 3 điểm” (good: 5; fair: 3) asks for the level.
-    if not _are_surely_levels(part):
+    if not _are_surely_levels(part):  # they might also be meant to add up
         writer.note(part[0].origin, "one_level")
     line = writer.choice("award", part, writer.id, title)
     lines = [WrittenLine(line, tuple(part))]
     if forfeits:
         lines.append(_forfeit_line(writer, part, line))
+        # The penalty takes all that the other parts can earn, which may be more than they did earn.
         writer.limits["floor"] = ZERO
     return lines
 
@@ -80,7 +87,11 @@ def _are_surely_levels(part: Part) -> bool:
 
 
 def part_title(writer: Writer, part: Part) -> str:
-    """Return what a part is about: the criterion, its lead, or the words of its first level."""
+    """Return the title of the question for a part, which should say what the part is about.
+
+    A part that is worth all the points has the criterion's title. One of several parts is named by the heading above
+    it, or else by the words of its first level.
+    """
     if highest_clause_points(part) == writer.points:
         return writer.title
     first = part[0]
@@ -99,18 +110,23 @@ def with_unit(title: str, scale: Scale) -> str:
     """
     _, first_clause = scale.bands[0]
     threshold = first_clause.threshold
-    if threshold is None or scale.quantity.unit is Unit.PERCENT:
+    if threshold is None or scale.quantity.unit is Unit.PERCENT:  # a per cent is its own unit
         return title
+    # In the words of a threshold, “…” stands where the figure stood.
     _, _, after_figure = threshold.words.partition("…")
     unit = " ".join(after_figure.split()[:4])
     return f"{title} ({unit})" if unit and unit not in title else title
 
 
 def banded_line(scale: Scale, measure: str) -> dict[str, Any]:
-    """Return the line that gives the fixed points of each band. A band with a formula has none."""
+    """Return the line that gives the fixed points of each band, such as `{">= 90": 5, "< 90": 3}`.
+
+    A band whose points come from a formula (`share`) gets 0 here, since another line pays for it.
+    """
     table = {
         band_text(band): ZERO if clause.share else clause.points for band, clause in scale.bands
     }
+    # Values in no band get the points of the clause for “còn lại” (all other cases), or else nothing.
     if not scale.is_complete:
         rest = scale.rest
         table["otherwise"] = ZERO if rest is None or rest.share else rest.points
@@ -139,7 +155,7 @@ def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
     # “Chất lượng hồ sơ: 5 điểm” (quality of the files) is a matter of degree.
     if not clause.condition or (search_pattern(words.DEGREE, clause.condition) and not is_fact):
         return writer.entered("award", clause.points, clause.origin.name, title)
-    if not is_fact:
+    if not is_fact:  # the words could be either, so a person is told that yes or no was assumed
         writer.note(clause.origin, "all_or_nothing")
     measure = writer.declare(clause.origin.name, title, {"unit": "yes_no"})
     settings = {"yes": clause.points, "no": 0}

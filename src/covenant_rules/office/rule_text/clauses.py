@@ -62,7 +62,7 @@ _PUNCTUATION = " .,:;=→>-–"
 
 def read_amount(match: re.Match[str], standard: Fraction) -> Fraction | None:
     """Return the points that a match of `AMOUNT` names, or None where they are not certain."""
-    if match["points"]:
+    if match["points"]:  # “2 điểm” (2 points)
         return read_number(match["points"])
     # The other amounts are the standard points, “đủ điểm” (full points), or a part, “50% số điểm” (50 % of them).
     if not standard:
@@ -73,12 +73,13 @@ def read_amount(match: re.Match[str], standard: Fraction) -> Fraction | None:
     is_bare = search_pattern(_BARE_POINTS, match.string[match.end("part") :])
     if is_bare and not part.endswith("%") and standard != 1:
         return None  # `1/2 điểm` is half a point to some, and half the standard to others
-    if part.endswith("nửa"):
+    if part.endswith("nửa"):  # “một nửa số điểm” (half the points)
         return standard / 2
     share = read_number(part.rstrip(" %"))
     if share is None:
         return None
     points = standard * share / (100 if part.endswith("%") else 1)
+    # An amount such as a third of 5 points has no exact decimal, and the words do not say how to round it.
     has_at_most_six_decimals = (points * 10**6).denominator == 1
     return points if has_at_most_six_decimals else None
 
@@ -93,11 +94,14 @@ def read_cap(piece: str, origin: Origin, standard: Fraction) -> tuple[Cap | None
         points = None if match["cases"] else read_amount(match, standard)
         if points is None:
             continue
+        # “trừ” (subtract) makes it a cap on penalties, and “cộng” (add) one on bonuses. With both or neither, it has
+        # no sign.
         takes = search_pattern(r"\btrừ\b|-\d", match[0])
         adds = search_pattern(r"\b(?:cộng|thưởng)\b|\+\d", match[0])
         sign: Sign | None = None
         if bool(takes) != bool(adds):
             sign = "penalty" if takes else "bonus"
+        # It may name the section that it limits, “của mục II” (of section II), or say “tổng” (total).
         section = match["section"] or match["section_after"] or ""
         is_total = bool(search_pattern(r"\btổng\b", match[0]) or (takes and adds))
         return Cap(piece, origin, points, sign, section, is_total), blank(piece, match)
@@ -118,6 +122,7 @@ def read_clause(piece: str, origin: Origin, standard: Fraction) -> Clause | None
         if rider:
             rest = blank(rest, rider)
     rest = re.sub(r"\([ ,]*\)", "", rest).rstrip(" ,.")
+    # What remains is a formula or a fixed amount. If its condition still speaks of points, something was not read.
     clause = _share_clause(rest, origin, standard) or _amount_clause(rest, origin, standard)
     if clause is None or not _is_condition(clause.condition):
         return None
@@ -139,15 +144,17 @@ def with_cap(clause: Clause, cap: Cap) -> Clause | None:
     An amount below its cap can only be one for each case: “Nộp chậm trừ 1 điểm, tối đa 3 điểm” (late: subtract 1
     point, at most 3).
     """
+    # A clause has one cap at most, and a cap on penalties cannot limit points that are given, nor the reverse.
     has_other_sign = cap.sign and cap.sign != (clause.sign or "bonus")
     if clause.at_most is not None or has_other_sign:
         return None
     if clause.share:  # a formula's cap may only repeat the most that it gives
         return clause if cap.points == clause.points else None
-    if cap.points < clause.points:
+    if cap.points < clause.points:  # the amount alone would already break the cap
         return None
-    if cap.points == clause.points and not clause.rate:
+    if cap.points == clause.points and not clause.rate:  # the cap only repeats the amount
         return clause
+    # Only an amount that is repeated needs a cap, so “for each” is now certain.
     rate = evolve(clause.rate or Rate(), is_implied=False)
     if clause.rate and clause.rate.is_implied and rate.is_step:
         clause = evolve(clause, threshold=None)  # the figure of “vượt 1%” (1 % above) is the step
@@ -159,6 +166,7 @@ def read_rate(condition: str) -> Rate | None:
     # “cứ vượt 5%” (for every 5 % above).
     step = search_pattern(_STEP, condition)
     if step:
+        # A size that cannot be read becomes 0, which marks the step as not understood.
         size = read_number(step["step"], may_group=not step["percent"]) or Fraction()
         unit = "%" if step["percent"] else ""
         return Rate(size, unit, _direction(condition))
@@ -195,7 +203,8 @@ def _share_clause(text: str, origin: Origin, standard: Fraction) -> Clause | Non
     if not search_pattern(words.TIMES, text):
         return None
     starts = list(re.finditer(_FORMULA_START, text, re.IGNORECASE))
-    # The start of the piece is tried last: a condition must not be taken for a name.
+    # Try each place where the formula could begin, such as after a colon. The very start of the text is tried last,
+    # or a condition before the formula would be taken for a part of its first name.
     for start in sorted(starts, key=lambda match: not match.end()):
         if formula := read_formula(text[start.end() :], standard):
             return _with_share(text[: start.start()], formula, origin)
@@ -215,7 +224,7 @@ def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | No
     # “Đúng hạn được điểm tối đa (5 điểm)” (on time earns full points, 5) states one amount twice.
     if outcomes[1:] and outcomes[0]["full"] and _repeats_standard(outcomes[1], standard):
         text = blank(text, outcomes.pop(1))
-    if len(outcomes) != 1:
+    if len(outcomes) != 1:  # with several amounts, it is not known which condition each has
         return None
     (outcome,) = outcomes
     points = _points(outcome, standard)
@@ -223,12 +232,13 @@ def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | No
         return None
     condition = _tidy(text[: outcome.start()])
     clause = Clause(
-        "",
-        origin,
-        condition,
-        points,
-        _sign(outcome),
+        text="",  # `read_clause` fills it in
+        origin=origin,
+        condition=condition,
+        points=points,
+        sign=_sign(outcome),
         rate=read_rate(condition),
+        # No verb goes with the amount, as in “Có sổ: 2 điểm” (has a register: 2 points).
         is_label=not (outcome["take"] or outcome["add"] or outcome["give"] or outcome["zero"]),
     )
     tail = text[outcome.end() :]
@@ -236,9 +246,11 @@ def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | No
     if points == standard and tail.startswith(" chuẩn"):
         clause = evolve(clause, is_label=True)
         tail = tail.removeprefix(" chuẩn")
+    # The words after the amount, such as “/lần” (each time), must be understood too.
     complete = _with_riders(clause, tail)
     if complete is None or (complete.rate and not complete.rate.step):
         return None  # a step is 0 also where its number could not be read
+    # The 5 % of “cứ vượt 5%” (for every 5 % above) is the size of a step, and must not pass for a threshold.
     return evolve(complete, threshold=read_threshold(without_steps(complete.condition)))
 
 
@@ -268,14 +280,18 @@ def _sign(outcome: re.Match[str]) -> Sign | None:
 
 
 def _with_riders(clause: Clause, tail: str) -> Clause | None:
-    """Return *clause* with the *tail* that follows its amount, or None where some of that is no rider."""
+    """Return *clause* completed by the *tail*, the words after its amount; None if some of them are not understood.
+
+    Each kind of ending that is known is read and cut off the tail in turn, until nothing that matters is left.
+    """
+    # A cap on the number of cases is set aside first. It can be applied only once it is known what is counted.
     case_cap = search_pattern(words.CAP, tail)
     if case_cap:
         tail = blank(tail, case_cap).rstrip(" ,()")
     # “Nộp chậm trừ 1 điểm/lần” (late: subtract 1 point each time).
     if unit := search_pattern(_UNIT, tail):
         name = unit["unit"].strip(_PUNCTUATION)
-        if search_pattern(words.ABOUT_POINTS, name):
+        if search_pattern(words.ABOUT_POINTS, name):  # more of the rule, and no thing to count
             return None
         clause = _with_rate_per(clause, name, unit["step"] or "1")
         tail = tail[unit.end() :]
@@ -287,10 +303,11 @@ def _with_riders(clause: Clause, tail: str) -> Clause | None:
         clause = capped
     # “Không nộp: 0 điểm toàn tiêu chí” (not sent: 0 points for the whole criterion).
     if for_all := search_pattern(rf"^ {words.FOR_ALL}", tail):
-        if clause.points:
+        if clause.points:  # only a zero is understood for the whole criterion
             return None
         clause = evolve(clause, is_for_all=True)
         tail = tail[for_all.end() :]
+    # “… của tiêu chí này” (of this criterion) adds nothing.
     tail = re.sub(rf"(?i)^{words.THIS_ROW}", "", tail)
     # “Trừ 1 điểm nếu nộp chậm” (subtract 1 point if late).
     if after := search_pattern(_CONDITION_AFTER, tail):
@@ -314,7 +331,10 @@ def _with_rate_per(clause: Clause, unit: str, step: str) -> Clause:
 
 
 def _with_case_cap(clause: Clause, cap: re.Match[str]) -> Clause | None:
-    """Turn “tối đa 3 lần” (at most 3 times) into a cap of three times the amount, if the clause counts such cases."""
+    """Turn “tối đa 3 lần” (at most 3 times) into a cap of three times the amount.
+
+    Return None unless the clause counts such cases: “at most 3 days” is no cap on an amount for each file.
+    """
     count = read_number(cap["cases"] or "")
     if not (count and clause.rate) or clause.rate.is_step:
         return None
@@ -339,10 +359,14 @@ def _may_change_amount(remark: str) -> bool:
 
 
 def _is_condition(text: str) -> bool:
-    """Say whether *text* says nothing about the points of the criterion."""
+    """Say whether *text* can be the condition of a clause, because it says nothing about the criterion's points.
+
+    Otherwise a part of the rule would be lost in it unread. Harmless mentions of points are removed before the test.
+    """
     # Words that end with “không” (not), “hoặc” (or) or “từ” (from) run on into the amount.
     if search_pattern(r"\b(?:không|chưa|hoặc|từ|đến)$", text) and search_pattern(r"\s", text):
         return False
+    # In “nộp chậm bị trừ mỗi lần” (if late, subtract each time), the verb belongs to the amount.
     if search_pattern(_STRAY_VERB, text):
         return False
     # In “Chỉ số đạt từ 80 điểm trở lên: 5 điểm” (an index of 80 points or more), a score elsewhere is the figure.

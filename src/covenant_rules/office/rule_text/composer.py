@@ -104,8 +104,13 @@ class _Composer:
     clauses: list[Clause] = field(factory=list)
 
     def write(self) -> None:
-        """Sort the clauses into awards and adjustments, prove the awards, and write the lines and limits."""
+        """Give the writer the criterion's lines and limits, or refuse words that do not fit its standard points.
+
+        Clauses without a sign are awards: “Có kế hoạch: 2 điểm” (has a plan: 2 points). Together they must make up
+        the standard points. Bonuses and penalties come on top of those.
+        """
         writer = self.writer
+        # The parser saw each clause alone. First correct what only the whole rule shows.
         clauses = [self._without_false_rate(clause) for clause in _clauses_among(self.statements)]
         self.clauses = self._with_zeros_as_losses(self._take_exemptions(clauses))
         awards = [clause for clause in self.clauses if clause.sign is None]
@@ -114,6 +119,7 @@ class _Composer:
         # Without standard points, an amount must say whether it is added or taken.
         if awards and not writer.points:
             raise NotUnderstoodError(awards[0].origin, "clause", awards[0].text)
+        # A title such as “Dự họp (5 điểm)” (meetings) repeats the standard points, and must not count towards them.
         titles = [clause for clause in awards if only_states_standard_points(clause, writer.points)]
         awards = [clause for clause in awards if clause not in titles]
         # In “Có kế hoạch cộng 2 điểm; có báo cáo cộng 3 điểm” (add 2 for a plan, 3 for a report) under a standard
@@ -121,7 +127,9 @@ class _Composer:
         if bonuses and writer.points and not self._are_on_top(bonuses, awards, penalties):
             awards = [clause for clause in self.clauses if clause in awards or clause in bonuses]
             bonuses = []
+        # Split the awards into fixed parts, and amounts for each case, that add up to the standard points.
         parts, rates = self._prove(awards, titles)
+        # Without a cap on all bonuses, the words do not say how far the standard points may be passed.
         if writer.points and not self._cap("bonus"):
             self._check_bonuses_on_top(bonuses)
         adjustments = [
@@ -141,7 +149,10 @@ class _Composer:
             self.writer.note(clause.origin, "on_top", self.writer.points)
 
     def _without_false_rate(self, clause: Clause) -> Clause:
-        """Drop the rate of an award where “mỗi” (each) or “01” only belongs to the condition."""
+        """Return an award without its “for each” (`rate`), where “mỗi” (each) or “01” only belongs to the condition.
+
+        The parser suspects an amount for each case wherever it sees those words, which would pay the points many times.
+        """
         rate = clause.rate
         # A sign, a unit after the amount or a cap shows that the rate is meant.
         if rate is None or clause.sign or rate.unit or clause.at_most:
@@ -161,6 +172,7 @@ class _Composer:
         what earns the points, unless it says that the unit is not concerned.
         """
         kept = []
+        # An exemption gives full points, and its condition says that the work did not arise.
         for clause in clauses:
             is_full = clause.points == self.writer.points and not (clause.sign or clause.share)
             is_goal = clause is clauses[0] and not search_pattern(
@@ -173,7 +185,10 @@ class _Composer:
         return kept
 
     def _with_zeros_as_losses(self, clauses: list[Clause]) -> list[Clause]:
-        """Among penalties alone, read “không gửi: 0 điểm” (not sent: 0 points) as a penalty of all points."""
+        """Among penalties alone, read “không gửi: 0 điểm” (not sent: 0 points) as a penalty of all points.
+
+        In such a rule a unit starts with the standard points, so it can only come to 0 by losing them all.
+        """
         points = self.writer.points
         others = [clause for clause in clauses if clause.sign != "penalty"]
         has_penalty = len(others) < len(clauses)
@@ -192,16 +207,22 @@ class _Composer:
     def _are_on_top(
         self, bonuses: Sequence[Clause], awards: Sequence[Clause], penalties: Sequence[Clause]
     ) -> bool:
-        """Say whether the standard points are reached without the amounts that are added."""
+        """Say whether the amounts that the words add are real bonuses, on top of the standard points.
+
+        Offices also write “cộng” (add) for the amounts that make up the standard points themselves. So they are real
+        bonuses only where something shows that the standard points are reached without them.
+        """
         points = self.writer.points
         # “Chấp hành tốt (+5đ)” (good compliance, +5) under a standard of 5 is that standard.
         has_only_plus_signs = not awards and all(clause.is_label for clause in bonuses)
         if has_only_plus_signs and prove_parts(bonuses, points) is not None:
             return False
+        # Beside “Mỗi mô hình được 2 điểm” (2 for each model), added amounts are further ways to earn the standard.
         if any(clause.rate for clause in awards):
             return False
-        if awards:
+        if awards:  # they are on top if the other amounts make up the standard alone
             return prove_parts(awards, points) is not None
+        # “Cứ vượt 1% cộng 0,5 điểm, tối đa 2 điểm” (0.5 for each 1 % above, at most 2) cannot make up a standard of 5.
         if all(_is_small_surplus(clause, points) for clause in bonuses):
             return True
         # No clause gives the standard points. A cap of the bonuses' own, or other adjustments, set them apart.
@@ -215,7 +236,11 @@ class _Composer:
     def _prove(
         self, awards: Sequence[Clause], titles: Sequence[Clause]
     ) -> tuple[list[Part], list[Clause]]:
-        """Return the parts, and the clauses with points for each case, that make up the standard points."""
+        """Show how the *awards* make up the standard points, or refuse the rule.
+
+        Return the parts with fixed amounts, each a list of its levels, and the clauses that give points for each case.
+        *titles* are clauses that only repeat the standard points.
+        """
         points = self.writer.points
         rates = [clause for clause in awards if clause.rate and not clause.rate.is_implied]
         fixed = [clause for clause in awards if clause not in rates]
@@ -231,14 +256,18 @@ class _Composer:
         )
         if rates and fixed and is_in_passing and sum(clause.points for clause in awards) == points:
             return [[clause] for clause in awards], []
-        if rates:
+        if rates:  # “Có kế hoạch: 2 điểm; mỗi mô hình được 1 điểm” (a plan: 2; each model: 1)
             return self._prove_with_rates(fixed, rates), rates
-        if not fixed:
+        if not fixed:  # the words have no award, as in a rule of penalties alone
             return [], []
         return self._prove_fixed(fixed, titles), []
 
     def _prove_fixed(self, fixed: Sequence[Clause], titles: Sequence[Clause]) -> list[Part]:
-        """Return the parts of fixed amounts. If they do not add up alone, the title may be their best level."""
+        """Split *fixed* amounts into parts that add up to the standard points, or refuse the rule.
+
+        Offices often name only the lesser levels, and let the criterion's title stand for the best one. *titles* are
+        the clauses of a title that states its points, such as “Dự họp (5 điểm)” (meetings).
+        """
         points = self.writer.points
         parts = prove_parts(fixed, points) or prove_parts([*titles, *fixed], points)
         if parts is not None:
@@ -250,6 +279,7 @@ class _Composer:
                 fixed[0], condition=self.writer.title, points=points, threshold=None
             )
             return [[best_level, *fixed]]
+        # Nothing fits. The message says what the amounts most likely add up to.
         reached = sum(map(highest_clause_points, likely_parts(fixed)), ZERO)
         raise NotUnderstoodError(fixed[0].origin, "sum_in_words", points, reached)
 
@@ -258,6 +288,7 @@ class _Composer:
         points = self.writer.points
         # “Không tham gia: 0 điểm” (no participation: 0) beside points for each case only says what no case gives.
         fixed = fixed if any(clause.points for clause in fixed) else []
+        # An amount for each case can give up to its cap, or without one, all the points.
         most_from_rates = sum((clause.at_most or points for clause in rates), ZERO)
         parts = prove_parts(fixed, points - most_from_rates) if fixed else None
         if parts is not None:
@@ -270,6 +301,7 @@ class _Composer:
             raise NotUnderstoodError(
                 rates[0].origin, "sum_in_words", points, reached + most_from_rates
             )
+        # Tell a person that the points for each case are taken to stop at what the fixed amounts leave.
         if fixed and not any(clause.rate and clause.rate.is_step for clause in rates):
             self.writer.note(rates[0].origin, "remainder", points - reached)
         return parts
@@ -280,15 +312,17 @@ class _Composer:
         """Give the writer the lines that earn the standard points, and then the bonuses and penalties."""
         writer = self.writer
         adjustments = [self._within_part(clause, parts) for clause in adjustments]
+        # Bonuses and penalties are written first, because the penalties decide whether a part starts from full points.
         effects = self._adjustment_lines(parts, rates, adjustments)
         # “Đạt 80%: 3 điểm; cứ tăng 5% được 1 điểm” (3 points at 80 %, and 1 for every further 5 %).
         if len(rates) == 1 and len(parts) == 1 and rates[0].rate and rates[0].rate.is_step:
             awards = rising_lines(writer, parts[0], rates[0])
         else:
+            # Each part has lines of its own, and the points for each case fill what the parts leave.
             awards = [line for part in parts for line in self._part_lines(part, parts, effects)]
             room = writer.points - sum(map(highest_clause_points, parts))
             awards += self._rate_lines(rates, room)
-        if writer.points and not awards:
+        if writer.points and not awards:  # the words never say how the standard points are earned
             awards = [self._base_line(effects)]
         writer.lines = [*awards, *effects]
 
@@ -305,6 +339,7 @@ class _Composer:
         )
         if steps and has_at_most_one_award:
             step_lines = target_lines(self.writer, parts[0][0] if parts else None, steps)
+        # If a target was found, the steps are done. Otherwise they are written like any other bonus or penalty.
         if step_lines:
             adjustments = [clause for clause in adjustments if clause not in steps]
             self._check_missed_target(parts, steps, [*adjustments, *self.printed])
@@ -320,6 +355,8 @@ class _Composer:
         if any(clause.sign == "penalty" for clause in others):
             # The penalty may be for missing the target, or for something else.
             raise NotUnderstoodError(steps[-1].origin, "clause", steps[-1].text)
+        # After “Đạt 90%: 5 điểm” (5 points at 90 %), a miss is taken to give 0. If the words name only the bonus, a
+        # person enters the standard points.
         if parts:
             self.writer.note(steps[0].origin, "missed_target")
         else:
@@ -333,14 +370,17 @@ class _Composer:
             return None
         if penalty.opens:  # a sentence of its own
             return self._part_in_line(penalty, parts)
+        # In “Có sổ: 2 điểm, mỗi lỗi trừ 1 điểm” (a register: 2, less 1 for each error), it is for the award before it.
         earlier = self.clauses[: self.clauses.index(penalty)]
         nearest_first = (part for clause in reversed(earlier) for part in parts if clause in part)
         return next(nearest_first, None)
 
     def _part_in_line(self, penalty: Clause, parts: Sequence[Part]) -> Part | None:
-        """Return the only part that ends in a penalty's line of text, if it is worth as much as the penalty takes.
+        """Return the part that a penalty belongs to because both stand in one line of text; None if that is unsure.
 
-        A penalty after the last part may be meant for all. So some earlier part must have one in its line too.
+        Exactly one part must end in that line, and be worth at least what the penalty takes. A penalty after the last
+        part may also be meant for the whole criterion. So the text must show the habit: some part before the last
+        has a penalty in its line.
         """
         owners = [part for part in parts if _share_a_line(part[-1], penalty)]
         penalties = [clause for clause in self.clauses if clause.sign == "penalty"]
@@ -358,9 +398,10 @@ class _Composer:
         if len(parts) <= 1 or clause.sign != "penalty":
             return clause
         part = self._part_of(clause, parts)
-        if part is None:
+        if part is None:  # tell a person that it is taken from the whole criterion
             self.writer.note(clause.origin, "from_whole")
         elif clause.rate and clause.at_most is None:
+            # A penalty for each case would otherwise go on into the points of the other parts.
             capped = evolve(clause, at_most=highest_clause_points(part))
             # `_part_of` must still find it among the clauses.
             self.clauses[self.clauses.index(clause)] = capped
@@ -383,8 +424,10 @@ class _Composer:
                 writer.note(first.origin, "requirement", first.text)
             own_points = {"points": first.points} if first.points != writer.points else {}
             return [WrittenLine({"award": "core.full", **own_points}, tuple(part))]
+        # Fixed amounts: “Tốt: 5 điểm; khá: 3 điểm” (good: 5; fair: 3).
         if not any(clause.share for clause in part):
             return part_lines(writer, part, by_hand=self.by_hand)
+        # A formula, “Điểm = b/a x 5”, whose letters other sentences may explain.
         definitions = {
             statement.name: statement.text
             for statement in self.statements
@@ -409,6 +452,7 @@ class _Composer:
                 origin = evolve(origin, name=self.writer.id)
             clause = evolve(rates[0], at_most=room, origin=origin)
             return [WrittenLine(rate_line(self.writer, "award", clause), (clause,))]
+        # Several kinds of cases share the room, so their sum is capped.
         members = [rate_line(self.writer, "award", clause) for clause in rates]
         return [WrittenLine({"sum": members, "at_most": room}, tuple(rates))]
 
@@ -432,9 +476,14 @@ class _Composer:
         return WrittenLine({"award": "core.full"})
 
     def _write_caps(self) -> None:
-        """Turn each cap on several clauses into a limit of the criterion's bonuses or penalties."""
+        """Turn each cap on several clauses into a limit of the criterion's bonuses or penalties.
+
+        “Tổng điểm trừ tối đa 3 điểm” (penalties total at most 3 points) becomes `limits: {penalty: 3}`. A cap is
+        refused if it is not clear what it limits.
+        """
         writer = self.writer
-        # A clause that says `add` may have become an award, so its line must have that sign too.
+        # Which of "bonus" and "penalty" the criterion has. The clauses alone do not tell, since one that says “cộng”
+        # (add) may have become an award; so the sign must also be a key of the written line.
         written_signs = {
             clause.sign
             for line in writer.lines
@@ -446,6 +495,7 @@ class _Composer:
             # A cap without a sign limits both kinds only if it says “tổng” (total).
             if len(limited) == 1 or (limited and cap.is_total):
                 writer.limits |= dict.fromkeys(sorted(map(str, limited)), cap.points)
+                # Unless the words show that it is for all clauses together, tell a person that this was assumed.
                 if not (cap.is_total or cap.section or cap.origin.is_title):
                     writer.note(cap.origin, "shared_cap", cap.points)
             elif cap.points != writer.points:  # one that repeats the standard needs no limit
@@ -454,9 +504,11 @@ class _Composer:
     def _note_added_up(self, penalties: Sequence[Clause]) -> None:
         """Note one-off penalties, or bonuses of one sentence, that add up although they might be levels."""
         writer = self.writer
+        # “Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm” (a slight fault: less 2; a grave one: less 5) takes 7 for both.
         once = [line for line in writer.lines if line.body.get("penalty") in _RULES_THAT_TAKE_ONCE]
         if sum(line.clauses[0] in penalties for line in once) > 1:
             writer.note(penalties[0].origin, "added_up")
+        # So too with bonuses for yes or no, if one follows another clause in the same sentence.
         bonuses = [
             line.clauses[0] for line in writer.lines if line.body.get("bonus") == "core.yes_no"
         ]
@@ -497,6 +549,7 @@ def _falls_from_title(levels: Sequence[Clause], points: Fraction) -> bool:
         return all(
             search_pattern(r"để xảy ra|vi phạm|\bbị\b", clause.condition) for clause in levels
         )
+    # “Nộp chậm: 3 điểm; không nộp: 0 điểm” (late: 3; not sent: 0) are shortfalls, and levels of a single part.
     are_lesser = all(search_pattern(words.LESSER, clause.condition) for clause in levels)
     are_fixed_awards = not any(clause.share or clause.sign for clause in levels)
     return (

@@ -66,12 +66,12 @@ class _Term:
         if number:
             self._take_number(number, divides=divides)
         elif named := re.fullmatch(standard, words, re.IGNORECASE):
-            if divides:
+            if divides:  # points can only be multiplied
                 raise _NoFormulaError
             self.factor *= self.standard
-            self.of_level = bool(named[1])
+            self.of_level = bool(named[1])  # “điểm tương ứng” (the points of the band)
             self.has_points = True
-        elif search_pattern(_NOT_A_NAME, words):
+        elif search_pattern(_NOT_A_NAME, words):  # a number, or a word such as “nếu” (if), is in it
             raise _NoFormulaError
         else:
             (self.denominators if divides else self.numerators).append(words)
@@ -113,10 +113,11 @@ def read_formula(text: str, standard: Fraction) -> Share | None:
         term.denominators != first.denominators or term.target != first.target for term in terms
     ):
         return None
+    # That denominator must be a named figure, and no target such as `/85%`.
     if len(terms) > 1 and (not first.denominators or first.target):
         return None
     parts = tuple((term.numerators[0], term.factor) for term in terms)
-    if len(dict(parts)) < len(parts):
+    if len(dict(parts)) < len(parts):  # a numerator stands twice
         return None
     return Share(parts, "".join(first.denominators), first.target or HUNDRED, first.of_level)
 
@@ -137,7 +138,10 @@ def _summands(symbols: list[str]) -> list[list[str]]:
 
 
 def _read_term(symbols: list[str], standard: Fraction) -> _Term:
-    """Read a product that is one share times points: one name over another, or a rate or letter alone."""
+    """Read a product that is one share times points, such as `["(", "b", "/", "a", ")", "x", "5"]`.
+
+    Factors and operators must alternate. Brackets are skipped, since the product is read from left to right.
+    """
     term = _Term(standard)
     divides = False
     expects_factor = True
@@ -155,6 +159,7 @@ def _read_term(symbols: list[str], standard: Fraction) -> _Term:
             expects_factor = False
         else:
             raise _NoFormulaError
+    # A share is one name over another, or stands alone as a letter or as “tỷ lệ …” (the rate of …).
     is_share = len(term.numerators) == 1 and (
         len(term.denominators) == 1
         or (not term.denominators and search_pattern(rf"{SHARE_WORD}|^[a-z]$", term.numerators[0]))

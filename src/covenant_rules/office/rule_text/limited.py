@@ -44,7 +44,8 @@ def compose_limited(
             writer.limits[sign] = most
             writer.note(clauses[0].origin, "rate", most)
         return
-    # Otherwise the clauses are amounts that are added until they make up standard points of *most*.
+    # Otherwise the amounts must add up to the maximum. That check exists for standard points, so they are written
+    # into a stand-in criterion worth *most* points, whose lines are then turned into bonuses or penalties.
     as_standard = Writer(writer.id, writer.title, most, writer.taken)
     compose_lines(as_standard, _with_sign(kept, "bonus"))
     writer.lines = [
@@ -58,7 +59,11 @@ def compose_limited(
 def _beyond_heading(
     writer: Writer, statements: Sequence[Statement], sign: Sign, most: Fraction
 ) -> list[Statement]:
-    """Return the statements that do not just repeat the maximum. Refuse another sign or cap, and note exemptions."""
+    """Return the statements that say more than the heading, such as “Điểm thưởng (tối đa 5 điểm)” (bonus, at most 5).
+
+    One that only repeats the heading's maximum is dropped. One that contradicts it, by the other sign or another cap,
+    refuses the rule. An exemption is only noted for a person, since there are no standard points to be exempt from.
+    """
     kept: list[Statement] = []
     for statement in statements:
         match statement:
@@ -92,6 +97,7 @@ def _as_adjustment(line: Body, sign: Sign, most: Fraction) -> dict[str, Any]:
         elif key != "award":
             written[key] = value
         elif value in _RULES_NEEDING_POINTS:
+            # This rule pays out its criterion's points, which are 0 here, so the line must state its own.
             written |= {sign: value, "points": most}
         else:
             written[sign] = value

@@ -43,6 +43,8 @@ def measures_used_by(criterion: dict[str, Any], measures: Mapping[str, Any]) -> 
 def drop_unused_measures(covenant: dict[str, Any], candidates: set[str]) -> None:
     """Remove those *candidates* from a covenant's measures that no part of it names any more."""
     measures = covenant["measures"]
+    # A measure is still needed if another is computed from it, or if a criterion, unit, award, link or tie-breaker
+    # names it.
     sources = [measure.get("from") for measure in measures.values() if isinstance(measure, Mapping)]
     parts = [covenant.get(key) for key in ("contents", "units", "awards", "links")]
     tie_breakers = (covenant.get("ranking") or {}).get("tie_breakers")

@@ -23,7 +23,8 @@ def name_of(clause: Clause) -> str:
     ['Được công nhận', 'không đạt']
     """
     condition = clause.condition
-    # Only the last piece of a joined condition stands in the clause's own text.
+    # Find the words that follow the condition in the clause's text. A condition may have been joined from several
+    # pieces, of which only the last stands in that text.
     _, _, last_piece = condition.rpartition("; ")
     if not last_piece:
         rest = f" {clause.text}"

@@ -79,20 +79,26 @@ class Parser:
         """Add the statements of one passage; only its first line can be a title."""
         for number, line in enumerate(lines_of(text, has_title=origin.is_title)):
             self._line += 1
-            if len(line) > MAX_LINE:
+            if len(line) > MAX_LINE:  # the patterns would take too long
                 self.statements.append(Unread(line, origin))
             else:
+                # Later lines count as indented under the first.
                 self._read_line(line, origin, depth + (number > 0))
             origin = evolve(origin, is_title=False)
 
     def _read_line(self, line: str, origin: Origin, outer_depth: int) -> None:
-        """Add the statements of a line. Its last sentence may instead be a lead for the lines below."""
+        """Add the statements of a line, and keep track of the heading under which the next lines stand.
+
+        The line's last sentence may itself be such a heading (a lead). *outer_depth* is the indentation to assume if
+        the line has no bullet.
+        """
+        # First close the headings that this line no longer stands under.
         numbering = "digit" if line.lstrip("(")[:1].isdigit() else "letter"
         depth, is_numbered, line = split_bullet(line)
         if is_numbered and numbering == self._lead_numbering:
             self._lead = ""  # `b)` ends what `a)` began
         depth = depth or outer_depth
-        line = re.sub(_REMARK_LABEL, "", line)
+        line = re.sub(_REMARK_LABEL, "", line)  # such as “Ghi chú:” (note)
         if self._explained_depth is not None and depth <= max(self._explained_depth, 1):
             self._explained_depth = None  # the line no longer stands under the explanation
 
@@ -112,9 +118,10 @@ class Parser:
         # “Minh chứng:” (evidence) heads explanations, not clauses.
         if search_pattern(words.EXPLANATION, line):
             self._explained_depth = depth
-        elif not origin.is_title:
+        elif not origin.is_title:  # the criterion's own title is no heading of some clauses
             self._lead = lead.rstrip(": ")
             self._lead_numbering = numbering if is_numbered else ""
+            # No rule uses a figure in a heading, unless it says “for each”, so it is listed for a person.
             if has_figure(lead) and not read_rate(lead):
                 self.statements.append(Requirement(lead, origin))
 
@@ -127,26 +134,32 @@ class Parser:
         return not search_pattern(words.ABOUT_POINTS, re.sub(_ANNOUNCES, "", text))
 
     def _read_sentence(self, pieces: list[str], origin: Origin, depth: int) -> None:
-        """Add the statements of a sentence. Pieces that name no points join the condition of the next clause."""
+        """Add the statements of a sentence, given as its *pieces*, which have one amount of points at most.
+
+        A piece without points waits, and joins the condition of the next clause: “Có kế hoạch; có báo cáo: 2 điểm”
+        (has a plan; has a report: 2 points) is one clause.
+        """
         waiting: list[str] = []
         lead = self._lead
         is_first_clause = True
         for bulleted in pieces:
             _, _, piece = split_bullet(bulleted)
+            # “Không đánh giá tiêu chí này” (this criterion is not scored).
             if exemption := self._exemption(piece, origin):
                 self.statements.append(exemption)
                 continue
+            # The brackets of “Có họp: 2 điểm (ít nhất 4 lần)” (meets: 2 points, at least 4 times) are only listed.
             piece, aside = _split_aside(piece)
             if aside:
                 self.statements.append(Requirement(aside, origin))
-            if _defines_share(piece):
+            if _defines_share(piece):  # “a = số hồ sơ” (a is the number of files)
                 self.statements += _definitions(piece, origin)
                 continue
             clause = read_clause(piece, origin, self.standard)
             if clause is None:
                 if _names_no_points(piece):
                     waiting.append(piece)
-                else:
+                else:  # such as a cap: “Tổng điểm trừ tối đa 3 điểm” (penalties total at most 3)
                     self.statements += self._statements_about_points(piece, origin)
                 continue
             # In a title, the words before a bonus or penalty only name the criterion.
@@ -159,7 +172,7 @@ class Parser:
             if is_first_clause and search_pattern(rf"^(?:{words.EACH})[^:\d]*: ", clause.condition):
                 lead = clause.condition.partition(":")[0]
             is_first_clause = False
-        if waiting:
+        if waiting:  # no clause followed that could take these words as its condition
             self.statements += self._statements_without_points("; ".join(waiting), origin)
 
     def _add_clause(self, clause: Clause) -> None:
@@ -173,7 +186,7 @@ class Parser:
 
     def _exemption(self, piece: str, origin: Origin) -> Exemption | None:
         """Return the exemption that a piece states, with what an exempt unit gets if the words say so."""
-        if has_figure(piece):
+        if has_figure(piece):  # an exemption has no place for a number, which would be lost
             return None
         # “Không tính vào tổng điểm tối đa” (does not count towards the maximum total).
         if search_pattern(words.SCALE_SHRINKS, piece):
@@ -211,12 +224,14 @@ class Parser:
             # “Không trừ điểm trường hợp bất khả kháng” (no penalty under force majeure) only says which cases count.
             yield Requirement(piece, origin)
         elif not (origin.is_title and self._is_only_a_title(piece)):
+            # Anything else may change the points in a way that we cannot read, and so blocks the rule.
             yield Unread(piece, origin)
 
     def _apply_cap(self, cap: Cap, rest: str) -> Iterator[Statement]:
         """Put a cap on the clause before it, or else yield it as one for several; *rest* is the words around it."""
         repeats_standard = cap.points == self.standard and not cap.sign
-        # “Tốt: tối đa 5 điểm” (good: at most 5 points) is a range of points.
+        # With a condition beside it, as in “Tốt: tối đa 5 điểm” (good: at most 5 points), it is no cap but a range of
+        # points for one level, which we cannot read.
         if rest and not cap.origin.is_title and not search_pattern(words.BY_PEOPLE, rest):
             yield Unread(cap.text, cap.origin)
             return
@@ -224,10 +239,11 @@ class Parser:
         if rest and repeats_standard:
             yield from self._statements_without_points(rest, cap.origin)
             return
+        # “Mỗi vụ trừ 1 điểm. Tối đa 3 điểm” (less 1 for each case; at most 3) limits the clause before it.
         capped = self._last_clause_under(cap)
         if capped is not None:
             self.statements[-1] = capped
-        elif not repeats_standard:
+        elif not repeats_standard:  # one that repeats the standard points limits nothing
             yield cap
 
     def _last_clause_under(self, cap: Cap) -> Clause | None:
@@ -235,10 +251,13 @@ class Parser:
         last = self.statements[-1] if self.statements else None
         if not isinstance(last, Clause) or last.origin.row != cap.origin.row:
             return None
+        # Only a bonus, a penalty or an amount for each case has a cap. If another clause counts cases, the cap may be
+        # for that one too.
         per_case = [other for other in self.statements if isinstance(other, Clause) and other.rate]
         can_be_capped = last.sign or last.rate
         if not can_be_capped or per_case not in ([], [last]):
             return None
+        # So it may if it names a section, or says “tổng” (total) while no clause counts cases to be totalled.
         is_for_several = cap.section or (cap.is_total and not per_case)
         return None if is_for_several else with_cap(last, cap)
 
@@ -250,24 +269,30 @@ class Parser:
     def _is_only_a_title(self, piece: str) -> bool:
         """Say whether a title speaks of points without stating a rule, as “Điểm trừ khác” (other penalties) does."""
         rest = re.sub(_ANNOUNCES, "", piece)
-        # A cap in points may only repeat the standard.
+        # “Dự họp (tối đa 5 điểm)” (meetings, at most 5 points) is only a title if that cap repeats the standard.
         if any(not cap["cases"] for cap in re.finditer(words.CAP, piece, re.IGNORECASE)):
             return self._names_only_the_scale(rest)
-        # A title may be about a coefficient, a conversion or a formula.
+        # “hệ số” (coefficient), “quy đổi” (conversion) and “công thức” (formula) usually signal a rule, but in a title
+        # they may be just its subject.
         rest = re.sub(r"(?i)hệ số|quy đổi|công thức(?!:)", "", rest)
         if not search_pattern(words.ABOUT_POINTS, rest):
             # Beside standard points, “trừ điểm” (lose points) is a rule that lacks its amount.
             return not search_pattern(r"(?:trừ|cộng) điểm", piece) or not self.standard
-        names_range = search_pattern(r"\b0 ?(?:[-–]|đến) ?\d", piece)  # “0-5 điểm”
+        # It still speaks of points. That is harmless only as the range from 0 to the standard: “0-5 điểm”.
+        names_range = search_pattern(r"\b0 ?(?:[-–]|đến) ?\d", piece)
         return bool(names_range) and self._names_only_the_scale(piece)
 
     def _statements_without_points(self, text: str, origin: Origin) -> Iterator[Statement]:
-        """Yield what words say that name no points; a mere description yields nothing."""
+        """Yield the statements in words that give no amount of points; a mere description yields nothing.
+
+        Such words may still matter. A `Requirement` is then listed for a person to check, and `Unread` blocks the rule.
+        """
         if search_pattern(words.MET_OR_NOT, text) and self.standard:
             # “Đạt/không đạt” (met/not met) is two levels: all points, and none.
             for level, points in zip(text.split("/"), (self.standard, Fraction()), strict=True):
                 yield Clause(text, origin, level.strip(), points, opens=bool(points))
         elif origin.is_title:
+            # A title is listed for a person only if it has a number of points other than the standard.
             if figures_about_points(text) - {self.standard}:
                 yield Requirement(text, origin)
         elif definitions := list(_definitions(text, origin)):

@@ -94,7 +94,8 @@ def _scores_any_excess(line: Mapping[str, Any]) -> bool:
         # Rising steps of an award would pass the standard points.
         return "award" not in line or settings.get("better") == "lower"
     if _rule_of(line) == "core.proportional":
-        return bool(settings["exceed"] == "stop")
+        return bool(settings["exceed"] == "stop")  # its points stop growing at the target
+    # A table needs a band without an upper limit, such as `>= 100`.
     return any(band.high is None for band in bands_of(line))
 
 

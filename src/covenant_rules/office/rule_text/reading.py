@@ -127,17 +127,20 @@ class _Printer:
         criterion = self.criterion
         limits = criterion.get("limits") or {}
         lines = written_lines(criterion)
+        # The sentences can only state a rule that the criterion itself holds, with lines that add up, and known limits.
         has_rule_elsewhere = any(criterion.get(key) for key in ("like", "use", "registered"))
         if has_rule_elsewhere:
             raise NoSentenceError
         if criterion.get("combine") not in (None, "sum") or limits.keys() - set(LIMITS):
             raise NoSentenceError
         rows = [row for line in lines for row in self.rows(line)]
+        # A target's question comes first. Questions are numbered only where there are several.
         if criterion.get("indicator"):
             number = "(1) " if len(self.questions) > 1 else ""
             rows.insert(0, f"{number}{sentence_of(criterion, self.measures, self.language)}.")
         if not rows:
             raise NoSentenceError
+        # The last row has the limits, and what a unit gets to which the criterion does not apply.
         closing = [
             self.say(f"limit_{key}", points=self.points(limits[key]))
             for key in LIMITS
@@ -155,13 +158,16 @@ class _Printer:
         if group is None:
             yield f"{self.line(line)}."
             return
-        if line.keys() - {group, "at_most", "note"}:
+        if line.keys() - {group, "at_most", "note"}:  # a group's heading can only state its cap
             raise NoSentenceError
         yield f"{self.with_riders(self.say(group), line)}:"
         yield from (f"- {self.line(member)}." for member in line[group])
 
     def line(self, line: Body) -> str:
-        """Return the sentence of a single line: its question, numbered if there are several, and then its rule."""
+        """Return the sentence of a single line: its question, numbered if there are several, and then its rule.
+
+        One is “(2) Hỏi “Số vụ”: mỗi trường hợp trừ 1 điểm” (question 2, ask for the cases: for each take 1 point).
+        """
         effect = next((key for key in (*EFFECTS, "veto") if key in line), None)
         # A key that no sentence states, and that retyping would not carry over, would be lost.
         if effect is None or line.keys() - _LINE_KEYS - set(CARRIED_KEYS):
@@ -196,7 +202,7 @@ class _Printer:
         if line.get("round_to") is not None:
             step = show_number(number_of(line["round_to"]), self.language)
             text = self.say("with_round_to", rest=text, number=step)
-        if line.get("only_if") not in (None, "full"):
+        if line.get("only_if") not in (None, "full"):  # no other condition has words
             raise NoSentenceError
         return self.say("with_only_if", rest=text) if line.get("only_if") else text
 
@@ -216,6 +222,7 @@ class _Printer:
         counts_parts = settings.get("steps_of") == "part"
         if counts_parts:
             settings["steps_of"] = "whole"
+        # A rule may have several sentences, each for certain settings, such as one for `better: lower`.
         for form in FORMS:
             if form.rule == rule and all(settings.get(k) == v for k, v in form.fixed.items()):
                 text = self.filled(form, effect, settings, measure)
@@ -225,6 +232,7 @@ class _Printer:
     def entered(self, effect: str, settings: Body) -> str:
         """Return the words for points that a person enters, with their maximum and an unusual step."""
         text = self.say(f"entered_{effect}")
+        # A bonus or penalty without a maximum stores a stand-in for one, which is not shown.
         if effect == "award" or number_of(settings["points"]) != NO_MAXIMUM:
             text = self.say("with_most", rest=text, points=self.points(settings["points"]))
         step = number_of(settings.get("step"))
@@ -243,6 +251,8 @@ class _Printer:
         if line[effect] != "core.proportional" or not isinstance(weights, Mapping):
             raise NoSentenceError
         most = max(map(number_of, weights.values()))
+        # The sentence shows only the weights and what an empty denominator earns. Reading it back works out the other
+        # settings from those, so any other value of them would be lost.
         is_as_imported = (
             number_of(settings["points"]) == most
             and number_of(settings.get("target")) == _PERCENT * most
@@ -268,16 +278,20 @@ class _Printer:
         return self.say(effect, points=self.points(value))
 
     def filled(self, form: Form, effect: str, settings: Body, measure: Body) -> str:
-        """Return the sentence of *form* with a setting in each gap: an amount, bare points, a table or a figure."""
+        """Return the fixed sentence of a rule, with the line's settings printed in its gaps.
+
+        With `each: 2`, a penalty's “mỗi trường hợp {each}” becomes “mỗi trường hợp trừ 2 điểm” (for each case take 2).
+        """
+        # A sentence that speaks of cases, say, would misstate a measure that is no count.
         if form.unit and measure.get("unit") not in (None, form.unit):
             raise NoSentenceError
         percent_sign = "%" if measure.get("unit") == "percent" else ""
         gaps = {}
         for gap in gaps_of(form.key):
             value = settings.get(SETTING_OF_GAP.get(gap, gap))
-            if gap in AMOUNT_GAPS:
+            if gap in AMOUNT_GAPS:  # with a verb: “trừ 2 điểm” (take 2 points)
                 gaps[gap] = self.amount(effect, value)
-            elif gap in POINTS_GAPS:
+            elif gap in POINTS_GAPS:  # without one: “2 điểm”
                 gaps[gap] = self.points(value)
             elif gap in ("levels", "table"):
                 gaps[gap] = self.table(effect, value, measure, percent_sign)
@@ -303,7 +317,7 @@ class _Printer:
             )
             return "; ".join(rows)
         names = measure.get("names") or ()
-        if table.keys() != set(names):
+        if table.keys() != set(names):  # the sentence has one list for both answers and points
             raise NoSentenceError
         return "; ".join(
             self.say(

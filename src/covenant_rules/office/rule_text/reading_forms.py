@@ -144,7 +144,7 @@ def _verb(effect: str, language: Language) -> str:
 
 
 def number_of(value: object) -> Fraction:
-    """Return a number of a definition.
+    """Return the exact number in a setting of a covenant, such as `2`, `"0.5"` or `"1/3"`.
 
     Raises:
         NoSentenceError: it is something else, such as a date.

@@ -73,7 +73,10 @@ class Question:
         return self.unit if self.unit in (*_CHOICES, "points") else "figure"
 
     def fits(self, measure: Body) -> bool:
-        """Say whether a measure that exists gives such answers."""
+        """Say whether an existing measure can answer this question, so that it is kept with its reported figures.
+
+        It must have the same levels, or else a suitable unit and an upper limit that is high enough.
+        """
         unit = measure.get("unit")
         if self.unit == "level":
             return sorted(map(quotable_title, measure.get("names") or ())) == sorted(self.names)
@@ -82,20 +85,24 @@ class Question:
             return False
         try:
             high = number_of(measure.get("high", self.reach))
-        except NoSentenceError:
+        except NoSentenceError:  # its limit is no plain number
             return False
         # The upper limit of entered points is their maximum, so it must be the same.
         return self.reach == high if self.unit == "points" else self.reach <= high
 
     def new_quantity(self) -> Body:
-        """Return the unit and limits of a new measure for it; a figure gets ample room above its reach."""
+        """Return the unit and limits of a new measure that answers this question.
+
+        The sentence states no upper limit, so one is chosen well above `reach`, the highest value that the rule names.
+        """
         if self.unit in _CHOICES:
             return {"unit": self.unit, "names": list(self.names) or None}
         if self.unit in ("count", "day"):
             return {"unit": self.unit, "low": 0, "high": 10 * MAX_CASES}
         if self.unit == "points":
-            high = self.reach
+            high = self.reach  # nobody may enter more than the maximum
         elif self.unit == "percent":
+            # A rule that names more than 100 % shows that the per cent can pass 100, as one of a plan does.
             high = (
                 FULL_PERCENT
                 if self.reach <= FULL_PERCENT
@@ -138,22 +145,30 @@ def read_line(
     rule, riders = split_riders(text, language)
     reader = _LineReader(standard, quotations, language, riders)
     line, question = reader.read(rule)
+    # These endings can follow any rule: a cap, a rounding, and “only with the full standard points”.
     for key in ("at_most", "round_to"):
         if key in riders:
             line[key] = typed_number(riders.pop(key), language)
     if riders.pop("only_if", None) is not None:
         line["only_if"] = "full"
-    if riders:  # the reader has taken out those that its rule can have
+    # The reader has removed the endings that are special to its rule, so any that is left does not fit that rule.
+    if riders:
         raise NoSentenceError
-    if line.get("points") == standard:
+    if line.get("points") == standard:  # a line has the criterion's points by default
         del line["points"]
-    if reader.shares:  # each numerator is a question, and the sentence's own is the denominator
+    # Last, name the measures. In a formula like `(b/a) × 1 + (c/a) × 0,5`, each numerator is a question of its own,
+    # and the sentence's question is the denominator. Any figure will do for them, so they ask for no unit.
+    if reader.shares:
         weights = {
-            measure_for(Question("", title=title)): points
+            measure_for(Question(unit="", title=title)): points
             for title, points in reader.shares.items()
         }
-        line["from"]["actual"]["ratio"] |= {"of": {"sum": weights}, "to": measure_for(Question(""))}
+        line["from"]["actual"]["ratio"] |= {
+            "of": {"sum": weights},
+            "to": measure_for(Question(unit="")),
+        }
     elif question is not None:
+        # `["count"]` becomes `{"count": MEASURE}`.
         line["from"] = dict.fromkeys(line["from"], measure_for(question))
     return line
 
@@ -180,17 +195,17 @@ class _LineReader:
 
     def read(self, text: str) -> tuple[dict[str, Any], Question | None]:
         """Return the line of a sentence without riders, and its question; None if it has none, or several."""
-        if gaps := self._match("full", text):
+        if gaps := self._match("full", text):  # points that every unit starts with
             return {"award": "core.full", "points": self._number(gaps["points"])}, None
         if self._match("veto", text) is not None:
             veto = {"veto": "core.if_any", "with": {"lose": 1}, "from": ["count"]}
             return veto, Question("count")
-        for effect in EFFECTS:
+        for effect in EFFECTS:  # points that a person enters
             if self._match(f"entered_{effect}", text) is not None:
                 return self._entered(effect)
-        if gaps := self._match("shares", text):
+        if gaps := self._match("shares", text):  # a formula like `(b/a) × 1 + (c/a) × 0,5`
             return self._shares(gaps), None
-        for form in FORMS:
+        for form in FORMS:  # such as “mỗi trường hợp trừ 2 điểm” (for each case take 2 points)
             if gaps := self._match(form.key, text):
                 return self._of_form(form, gaps)
         raise NoSentenceError
@@ -242,6 +257,7 @@ class _LineReader:
             if share is None:
                 raise NoSentenceError
             self.shares[self._quoted(share["name"])] = self._number(share["points"])
+        # The ratio is 100 × (1·b + 0.5·c) / a, so the target and all other amounts are points times 100.
         most = max(self.shares.values())
         ratio = {"if_zero": FULL_PERCENT * self._amount(gaps["worth"])}
         return {
@@ -253,10 +269,13 @@ class _LineReader:
 
     def _of_form(self, form: Form, gaps: dict[str, str]) -> tuple[dict[str, Any], Question]:
         """Return the line and question of a sentence whose gaps are the settings of one rule."""
+        # Reading the gaps also collects the line's effect, and the figures that the sentence names.
         settings = {SETTING_OF_GAP.get(gap, gap): self._setting(gap, gaps[gap]) for gap in gaps}
         settings |= form.fixed
+        # An ending of the sentence may say that a part of a step counts too.
         if "steps_of" in settings and self.riders.pop("parts", None) is not None:
             settings["steps_of"] = "part"
+        # `points` is a key of the line itself, and does not stand under `with`.
         own_points = {"points": settings.pop("points")} if "points" in settings else {}
         line = {
             self._effect(): form.rule,
@@ -266,6 +285,7 @@ class _LineReader:
         }
         if form.unit:  # the rule fixes what is asked, such as a count or a level
             return line, Question(form.unit, names=tuple(settings.get("levels", ())))
+        # Any other question must accept the highest figure that the sentence names, with all its decimals.
         reach = max(self.figures, default=Fraction(0))
         # These rules give nothing unless their start is passed.
         if form.key in ("stepped", "higher"):
@@ -312,6 +332,7 @@ class _LineReader:
                 # A band `above 100` needs answers that pass 100.
                 if low is not None and with_low is False:
                     self.figures.append(low + Fraction(1, 100))
+                # A flag is None where the band has no such limit; only False excludes a limit.
                 band = Band(low, high, with_low is not False, with_high is not False)
                 return band.written(unambiguous_text), self._amount(gaps["amount"])
         raise NoSentenceError

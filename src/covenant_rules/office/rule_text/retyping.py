@@ -92,7 +92,9 @@ def _sentences(text: str, quotations: list[str]) -> Iterator[_Sentence]:
 
     # A keyboard has only straight quotation marks.
     for row in re.sub(r'“[^“”]*”|"[^"\n]*"', set_aside, text).splitlines():
+        # With the quotations set aside, a full stop and a space always end a sentence.
         for part in re.split(r"(?<=\.) ", " ".join(row.split())):
+            # It may begin with the dash of a group's member, and with its question's number: “- (2) ”.
             opening = re.match(r"(- ?)?(?:\((\d{1,3})\) ?)?", part)
             assert opening is not None
             if words := part[opening.end() :].strip(" .:"):
@@ -129,7 +131,11 @@ class _Retyper:
     old_lines: list[Body] = field(factory=list)
 
     def read(self, sentences: list[_Sentence]) -> None:
-        """Write the lines, limits and measures that the sentences state."""
+        """Write the lines, limits and measures that the sentences state.
+
+        Fixed sentences are read one by one. Those in the office's own words are collected and read together at the
+        end, since they may depend on each other.
+        """
         self.old_lines = list(single_lines(self.criterion))
         lines: list[dict[str, Any]] = []
         open_group: list[Body] | None = None  # the members of the last group, which is in *lines*
@@ -139,10 +145,12 @@ class _Retyper:
                 if len(sentence.text) > _MAX_SENTENCE:
                     raise NoSentenceError  # noqa: TRY301  (the same message as for any other)
                 if group := self._group(sentence.text):
+                    # A heading such as “Cộng điểm các ý sau” (these add up) opens a list for the lines under it.
                     lines.append(group)
                     open_group = next(iter(group.values()))
                 elif not _is_of_reading(sentence.text, self.language):
-                    # A short form in English is completed from the Vietnamese reading.
+                    # It states no line, so it is a limit, an exemption, or the office's own words. English is tried
+                    # too: what is typed in English may have been added to a Vietnamese reading.
                     languages: tuple[Language, ...] = (self.language, "en")
                     if not any(
                         self._take_limit_or_exemption(sentence.text, language)
@@ -155,7 +163,7 @@ class _Retyper:
                     open_group += self._lines(sentence)
                 else:
                     lines += self._lines(sentence)
-                    open_group = None
+                    open_group = None  # a line without a dash ends the group
             except NoSentenceError:
                 raise NotUnderstoodError(
                     Origin(), "clause", self._unquoted(sentence.text)
@@ -212,14 +220,16 @@ class _Retyper:
         else:
             measure = new_measure(target.name)
             name = writer.declare("", measure["title"], measure)
-        if target.merge:
+        if target.merge:  # the sentence says whether the figures are summed or averaged
             writer.measures[name] = {**writer.measures[name], "merge": target.merge}
+        # Later sentences that ask the same question will use this measure too.
         self.measure_ids[number, quotable_title(measure["title"]), "figure"] = name
         indicator = {"figure": name, "better": target.better}
         writer.indicator = {"indicator": indicator, "with": target.settings}
 
     def _lines(self, sentence: _Sentence) -> list[dict[str, Any]]:
         """Return the line of a sentence. If its rule is no fixed one, the grammar reads that, and may give several."""
+        # Split “Hỏi “Số vụ”: RULE” (ask for the cases). A sentence that quotes no question asks the criterion's title.
         title = quotable_title(self.writer.title)
         rule = sentence.text
         if gaps := match("ask", rule, self.language):
@@ -238,12 +248,13 @@ class _Retyper:
         return [self._with_carried_keys(line)]
 
     def _worded(self, text: str, title: str | None = None) -> list[dict[str, Any]]:
-        """Return the lines that the grammar reads in *text*, and take over their measures, notes and limits.
+        """Return the lines for *text* in an office's own words, and add their measures, notes and limits to the writer.
 
-        If they ask a single question, that gets *title*.
+        *title* is the question that was typed before those words. It names their measure, if they ask for only one.
         """
         worded = self.read_words(text)
-        # A line without clauses is one that the grammar added for the standard points.
+        # A line without clauses was not typed: the grammar added it for the standard points. It is dropped unless it
+        # is all there is, since other sentences may give those points.
         stated = [line for line in worded.lines if line.clauses]
         lines = [dict(line.body) for line in stated or worded.lines]
         questions = questions_of({"lines": lines})
@@ -257,11 +268,16 @@ class _Retyper:
         return lines
 
     def _measure(self, question: Question, title: str, number: int | None) -> str:
-        """Return the measure of a question: that of an earlier sentence, of the old rule, or a new one."""
+        """Return the id of the measure that answers a question.
+
+        An existing measure is preferred, so that units are not asked twice and their reported figures still count.
+        """
+        # An earlier sentence has asked it under the same number.
         key = (number, title, question.kind)
         known = {**self.measures, **self.writer.measures}
         if key in self.measure_ids and question.fits(known[self.measure_ids[key]]):
             return self.measure_ids[key]
+        # The old rule has asked it, and no other question has taken that measure yet.
         for name in self._old_measures(number):
             measure = self.measures.get(name)
             is_taken = name in self.measure_ids.values()
@@ -270,6 +286,7 @@ class _Retyper:
             if quotable_title(measure.get("title")) == title and question.fits(measure):
                 self.measure_ids[key] = name
                 return name
+        # An earlier sentence has asked it under another number. Failing that, it is new.
         repeated = self._repeated(question, title)
         self.measure_ids[key] = repeated or self.writer.declare("", title, question.new_quantity())
         return self.measure_ids[key]
@@ -299,9 +316,10 @@ class _Retyper:
         return [*numbered, *names, *numerators]
 
     def _with_carried_keys(self, line: dict[str, Any]) -> dict[str, Any]:
-        """Return *line* with what no sentence states, such as its id, from the old line of that effect and question.
+        """Return *line* with the keys that no sentence shows, such as its id, so that retyping does not lose them.
 
-        Each old line serves only once. Levels get back the names that their measure stores.
+        They come from the old line with the same effect and question; each old line serves only once. Levels get back
+        the names that their measure stores.
         """
         effect = next(iter(line))  # the first key
         for old in self.old_lines:

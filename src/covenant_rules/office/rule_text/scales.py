@@ -68,6 +68,7 @@ def quantity_of(thresholds: Sequence[Threshold]) -> Quantity:
         )
         high = max(MAX_PERCENT_OF_PLAN, 2 * max(limits)) if may_pass_100 else FULL_PERCENT
         return Quantity(Unit.PERCENT, ZERO, high, decimals)
+    # The words give no upper limit, so one is chosen far above the highest threshold.
     high = max(LARGEST, 1000 * max(limits))
     nouns = [threshold.unit for threshold in thresholds if threshold.unit]
     is_whole = all(limit.denominator == 1 for limit in limits)
@@ -82,11 +83,15 @@ def _decimals(number: Fraction) -> int:
 
 
 def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
-    """Return the bands of a part, or None where its conditions are not about one figure.
+    """Return the levels of a *part* as ranges (bands) of one figure, so that units need only report that figure.
+
+    “Từ 90%: 5 điểm; dưới 90%: 3 điểm” (from 90 %: 5 points; below: 3) gives the bands `>= 90` and `< 90`. Return None
+    where the conditions may be about different things. *title* is that of the criterion.
 
     Raises:
         NotUnderstoodError: some values are in no band, or in several.
     """
+    # A formula such as “tỷ lệ x 5” (the rate × 5) shows that all levels are about that rate, so less proof is needed.
     has_share = any(clause.share for clause in part)
     if has_share:
         part = [_in_percent(clause) for clause in part]
@@ -99,6 +104,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
     # Clauses under different headings are about different figures.
     if len({clause.lead for clause in part}) > 1 and not has_share:
         return None
+    # So are conditions that differ in more than their numbers.
     if not _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=not has_share):
         return None
     quantity = quantity_of(thresholds)
@@ -163,9 +169,11 @@ def _are_alike(thresholds: Sequence[Threshold], context: str, *, is_strict: bool
 
     If *is_strict*, none may have a word that neither the first of them nor the *context* has, fillers aside.
     """
+    # “3 ngày” (days) and “3 lần” (times) are different figures. A number without a unit goes with any.
     if len({threshold.unit for threshold in thresholds} - {""}) > 1:
         return False
     conditions = [threshold.words for threshold in thresholds]
+    # A word such as “nhưng” (but) or “không” (not) in only some of them adds or reverses a condition.
     joining_words = {frozenset(re.findall(_JOINTS, words.casefold())) for words in conditions}
     if len(joining_words) > 1:
         return False
@@ -193,6 +201,7 @@ def _without_inner(band: Band, bands: Sequence[Band]) -> Band:
     inner = [other for other in bands if other != band and band.covers(other)]
     if band.high is None and inner:  # `≥ 80` around `≥ 90`
         lowest = min(inner, key=lambda other: (other.low, not other.with_low))
+        # If both begin at the same place, nothing would be left of the band.
         if lowest.low != band.low or lowest.with_low != band.with_low:
             return evolve(band, high=lowest.low, with_high=not lowest.with_low)
     elif band.low is None and inner and all(other.low is None for other in inner):
@@ -209,10 +218,12 @@ def _add_nothing_done(bands: list[tuple[Band, Clause]], clause: Clause, quantity
     """
     is_negation = search_pattern(NEGATION, clause.condition)
     has_second_condition = search_pattern(r"\bhoặc không\b|\bnhưng\b", clause.condition)
+    # With “nhưng” (but) or “hoặc không” (or not), the clause is about more than this figure.
     if not is_negation or has_second_condition:
         return False
     at_zero = next((other for band, other in bands if band.holds(ZERO)), None)
-    if at_zero is not None:  # both must give nothing, as a formula does at 0
+    # If a band already holds 0, the two must agree that it earns nothing, as a formula does at 0.
+    if at_zero is not None:
         return not clause.points and bool(at_zero.share or not at_zero.points)
     if quantity.unit is not Unit.COUNT:
         return not clause.points  # what lies below all bands gets nothing anyway
@@ -221,15 +232,19 @@ def _add_nothing_done(bands: list[tuple[Band, Clause]], clause: Clause, quantity
 
 
 def _prove(bands: Sequence[tuple[Band, Clause]], quantity: Quantity, rest: Clause | None) -> bool:
-    """Say whether the bands hold every value.
+    """Say whether the bands hold every possible value of the figure; *rest* is a clause for all other values.
+
+    Offices often leave out the worst results: after “from 90: 5; from 80: 3”, less than 80 simply earns nothing. So a
+    gap beyond the band with the fewest points is allowed. Any other gap leaves the points unknown.
 
     Raises:
-        NotUnderstoodError: they overlap, or, without a *rest*, leave a gap that is not beyond the worst of them.
+        NotUnderstoodError: the bands overlap, or have such another gap and there is no *rest*.
     """
+    # The check for tables of rules finds the gaps and overlaps.
     columns = {"value": quantity}
     rows = tuple(Row((band,), clause.points) for band, clause in bands)
     proof = coverage(Table(("value",), rows, None), columns)
-    # A range is its first and last row of values, and this table has one column.
+    # Each fault is a pair (first, last), of tuples with one value each. A value in two bands is both first and last.
     faulty_ranges = [(values, values) for values in proof.doubled]
     if rest is None:
         ordered = sorted(bands, key=_position)
@@ -260,6 +275,7 @@ def values_around(part: Sequence[Clause]) -> Text | None:
         return None  # a unit above “đạt 90%” (reaches 90 %) has reached it too
     columns = {"value": quantity_of(thresholds)}
     gaps = coverage(Table(("value",), (Row((band,), scored[0].points),), None), columns).gaps
+    # A single gap is just the worse side, which may well earn nothing.
     return _in_words(gaps, columns["value"]) if len(gaps) > 1 else None
 
 

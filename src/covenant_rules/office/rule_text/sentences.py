@@ -65,19 +65,20 @@ def lines_of(text: str, *, has_title: bool = False) -> list[str]:
 
 
 def _continues_sentence(before: str, line: str) -> bool:
-    """Say whether *line* is the rest of the sentence in the line *before* it."""
+    """Say whether *line* is the rest of the sentence in the line *before* it, cut off by the edge of a page or cell."""
     if re.match(_BULLET, line) or before.endswith((".", ";")):
         return False
     if before.endswith(":"):  # “Có sổ:” (has a register) continues only with its amount
         return re.fullmatch(rf"(?i)(?:{OUTCOME})[.;]?", line) is not None
     end = before[-_LONGEST_OUTCOME:]
-    # “điểm tối đa” (maximum points) and “Tốt: 5,” (good: 5) only look unfinished.
+    # No sentence ends as “mỗi vụ trừ” (for each case subtract) does. But “điểm tối đa” (maximum points) and “Tốt: 5,”
+    # (good: 5) only look unfinished.
     looks_unfinished = r"điểm (?:tối đa|trừ|cộng)$|: ?\d+,$"
     if search_pattern(_OPEN_END, end) and not search_pattern(looks_unfinished, end):
         return True
     if line.startswith("("):  # brackets belong to the line above, unless both state points
         return not outcomes_in(line) or not outcomes_in(end)
-    if not line[0].islower():
+    if not line[0].islower():  # a capital or a digit begins a new sentence
         return False
     # In small letters, “có: 5 điểm” (yes: 5 points) and “không: 0 điểm” (no: 0) are still two lines.
     ends_with_outcome = any(outcome.end() >= len(end.rstrip(")")) for outcome in outcomes_in(end))
@@ -105,6 +106,7 @@ def sentences_of(line: str) -> Iterator[list[str]]:
     [['Tốt: 5 điểm', 'khá: 3 điểm'], ['Mỗi lỗi trừ 1 điểm']]
     """
     line = re.sub(EXAMPLE, "", line, flags=re.IGNORECASE)
+    # A stop inside a remark in brackets ends nothing, so it is hidden while the line is cut, and then shown again.
     line = re.sub(r"\([^()]*\)", _hide_stops, line)
     for sentence in re.split(_SENTENCE_END, line):
         parts = (part.translate(_SHOWN).strip(" .") for part in re.split(r";| \| ", sentence))
@@ -165,11 +167,12 @@ def _is_outcome(match: re.Match[str]) -> bool:
     after = match.string[match.end() :]
     has_verb = bool(match["take"] or match["add"] or match["give"])
     has_colon = before.endswith((":", "→", "=>"))
-    if match["zero"]:
+    if match["zero"]:  # “không được tính điểm” (gets no points)
         return True
     # “Không đạt 5 điểm” (does not reach 5 points) is a condition, but “Không đạt: 0” names a level.
     is_level_name = (match["give"] or "").casefold() == "đạt" and ":" in match[0]
     is_denied = before.casefold().endswith(("không", "chưa")) and not is_level_name
+    # “80 điểm trở lên” (80 points or more) is a condition too.
     if is_denied or re.match(COMPARED_AFTER, after):
         return False
     # “trừ 1/lần” (subtract 1 each time) needs its verb.
@@ -193,13 +196,14 @@ def _split_between_outcomes(part: str) -> Iterator[str]:
         end = outcomes[0].end()
         if search_pattern(TIMES, part[:end]):
             break  # the amount is a factor of a formula
+        # The next piece has a second amount, or else a formula such as “tính theo tỷ lệ” (in proportion).
         following = (
             outcomes[1] if len(outcomes) > 1 else search_pattern(f"{TIMES}|{IN_PROPORTION}", part)
         )
         if following is None or following.start() < end:
             break
         separator = _separator_in(part[end : following.start() + 1])
-        if separator is None:
+        if separator is None:  # nothing shows where the first piece ends
             break
         yield part[: end + separator.start()]
         part = part[end + separator.end() :]

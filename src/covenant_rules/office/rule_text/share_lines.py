@@ -46,15 +46,21 @@ _EMPTY_WHOLE = r"\b[a-z] ?= ?0\b"
 
 
 def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> dict[str, Any]:
-    """Return the line of a part with a formula: one that asks for each letter, for one rate, or for a rate in bands."""
+    """Return the line for a *part* whose points come from a formula, and add the measures that it asks for.
+
+    Units report either each letter of the formula, or its rate alone, which may be scored differently in several
+    ranges. *definitions* say what the letters mean. A formula that fits none of these cases refuses the rule.
+    """
     formulas = [clause for clause in part if clause.share]
     formula = formulas[0]
     share = formula.share
     assert share is not None
+    # A clause such as “a = 0: 5 điểm” says what a unit gets when there is nothing to divide by.
     zero_denominator = [clause for clause in part if search_pattern(_EMPTY_WHOLE, clause.condition)]
     part = _without_plan_met(part, formula)
     not_understood = NotUnderstoodError(formula.origin, "clause", formula.text)
-    if forfeits_other_parts(writer, part):  # that needs a level that a person chooses
+    # “0 điểm toàn tiêu chí” (0 for the whole criterion) needs a level that a person chooses, which no formula has.
+    if forfeits_other_parts(writer, part):
         raise not_understood
     for clause in formulas:
         _check_condition(writer, clause)
@@ -69,7 +75,8 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
             raise not_understood
         line = _counted_share(writer, formula, zero_denominator, definitions)
         return {**line, **own_points, **rounding}
-    # Without a denominator, a letter may be a count, unless it is a rate or “hài lòng” (satisfaction).
+    # “a x 5” has no denominator, so `a` might be a count. It is taken as a per cent only if it is defined as a rate,
+    # or as “hài lòng” (satisfaction).
     numerator, _ = share.parts[0]
     meaning = definitions.get(numerator, numerator)
     if not share.whole and not search_pattern(f"{words.SHARE_WORD}|hài lòng", meaning):
@@ -98,6 +105,7 @@ def _bands_of_share(writer: Writer, part: Part, formulas: Sequence[Clause]) -> S
     if share.of_level and not further and not formula.threshold:
         levels = [evolve(clause, share=share) for clause in part if clause is not formula]
         return read_scale(levels, writer.title)
+    # One line has one target, so all its formulas must reach full points at the same per cent.
     if any(clause.share and clause.share.target != share.target for clause in part):
         return None
     return read_scale(part, writer.title)
@@ -150,6 +158,7 @@ def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[
 
 def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> dict[str, Any]:
     """Return the line for one formula without bands, and add the measure that it asks for."""
+    # Is the denominator “kế hoạch” (the plan), and does the criterion's title speak of a “tỷ lệ” (rate)?
     is_of_plan = search_pattern(rf"^{words.PLAN}$", share.whole)
     is_rate = search_pattern(words.SHARE_WORD, writer.title)
     target: object = share.target
@@ -190,7 +199,7 @@ def _counted_share(
         not search_pattern(rf"\b{share.whole} ?=", clause.condition) for clause in zero_denominator
     ):
         raise NotUnderstoodError(formula.origin, "clause", formula.text)
-    if not zero_denominator:
+    if not zero_denominator:  # tell a person that a denominator of 0 is taken to earn nothing
         writer.note(formula.origin, "empty_whole", share.whole)
 
     def declare(name: str) -> str:
@@ -212,9 +221,11 @@ def _counted_share(
 def _banded_share(
     scale: Scale, share: Share, measure: str, rounding: Mapping[str, Fraction]
 ) -> dict[str, Any]:
-    """Return the line for bands of which some give their points in proportion.
+    """Return the line for ranges of a rate, of which some give their points in proportion to that rate.
 
-    If others give fixed points, those become a second line, which has 0 where this one pays; the better counts.
+    In “từ 80%: tỷ lệ x 5; dưới 80%: 2 điểm” (from 80 %: the rate × 5; below: 2 points), one range is in proportion and
+    the other is fixed. No rule does both. So each kind gets a line that has 0 in the ranges of the other, and the
+    better of the two lines counts.
     """
     from_target = Band(low=share.target)
     table = {}
@@ -224,6 +235,7 @@ def _banded_share(
         is_in_proportion = clause.share or from_target.covers(band)
         table[band_text(band)] = clause.points if is_in_proportion else ZERO
         has_fixed |= bool(clause.points) and not is_in_proportion
+    # Values in no range are paid here only if the clause for all other values is a formula too.
     if not scale.is_complete:
         table["otherwise"] = scale.rest.points if scale.rest and scale.rest.share else ZERO
     line = {

@@ -75,6 +75,7 @@ def split_reading(text: str) -> TargetReading | None:
         rule = rf"(?:{opening}|{say('reading.target_shared', language)})(?:[^.\n]|\.\d)*"
         # The verb, the quoted name, and perhaps a unit in brackets after it.
         question = r'[^“"\n]{1,20}(?:“[^”]*”|"[^"]*")(?: \([^()]*\))?'
+        # The four groups are the question, its direction and sum, the rule, and any further sentences.
         pattern = rf"({question})[ ,:]++([^“\n]{{1,200}}?)[ ,:]++({rule})(.*)"
         if parts := re.fullmatch(pattern, text, re.IGNORECASE | re.DOTALL):
             return TargetReading(parts[1], parts[2], parts[3], parts[4], language)
@@ -129,9 +130,11 @@ def find_shared_rules(
     headings: Sequence[Hashable],
     language: Language,
 ) -> list[SharedRule]:
-    """Return each rule that several of the *criteria* have, and each that some of them wait for.
+    """Group the *criteria* that score their targets alike, so that an office can edit each such rule in one place.
 
-    *headings* says under which heading or content each criterion stands.
+    *readings* has the target's sentence of each criterion, if any, and *headings* the heading or content above it.
+    Criteria that only say “by the shared rule” still wait for one. They are grouped by the office's own wording, and
+    come last, as rules with an empty text.
     """
     wordings = [str(criterion.get("wording") or "") for criterion in criteria]
     waiting_by_paragraph: dict[str, list[int]] = {}
@@ -142,7 +145,7 @@ def find_shared_rules(
         if refers_to_shared(reading.rule):
             waiting_by_paragraph.setdefault(wordings[position], []).append(position)
             continue
-        with suppress(NoSentenceError):
+        with suppress(NoSentenceError):  # a rule in other words than the fixed ones joins no group
             settings = read_rule(reading.rule, reading.language)
             targets[position] = {**criteria[position], "with": settings}
 
@@ -170,9 +173,11 @@ def _commonest(wordings: Sequence[str]) -> str:
 def _with_exceptions(
     rules: Sequence[SharedRule], headings: Sequence[Hashable], language: Language
 ) -> Iterator[SharedRule]:
-    """Yield the rules that need a shared row: those of several criteria, and those that have exceptions.
+    """Yield the rules that are shown as shared, each marked if it is an exception to another.
 
-    An exception is a rule whose paragraph belongs to another, or whose headings all have a commoner rule too.
+    Say ten criteria have the same paragraph of the office's words, and two of them were given another rule. That of
+    the eight is then the usual rule, and that of the two an exception. A rule is an exception too if a commoner one is
+    used under all its headings.
     """
 
     def fits_words(rule: SharedRule) -> bool:
@@ -191,6 +196,7 @@ def _with_exceptions(
         commoner = [other for other in usual if len(other.members) > len(rule.members)]
         is_outnumbered = any(headings_of(rule) <= headings_of(other) for other in commoner)
         is_exception = rule not in usual or is_outnumbered
+        # The rule of a single criterion is shown only where others are exceptions to it.
         if len(rule.members) > 1 or (
             rule.paragraph in paragraphs_with_exceptions and not is_exception
         ):

@@ -33,10 +33,10 @@ _END_OF_RULE = r"(?i)\.\s|\n|;(?![^.;]*(?:%|chỉ tiêu|vượt|target))"
 def whole_reading(
     text: str, present: TargetReading | None, points: Fraction | None
 ) -> TargetReading | None:
-    """Return the target that a cell states, or None for another kind of rule.
+    """Return the whole sentence of the target that a person has typed in a cell, or None for another kind of rule.
 
-    A short form takes all else from the *present* reading, and adds the cell's other sentences to it.
-    With *points*, its per cents are worked out.
+    To save typing, *text* may be only the rule, or “theo quy tắc chung” (by the shared rule). The question and its
+    direction then come from the criterion's *present* sentence. With *points*, amounts in per cent become points.
     """
     whole = split_reading(text)
     # The cell has the whole sentence. Words that follow a reference in it become a sentence of their own.
@@ -45,20 +45,21 @@ def whole_reading(
         if not added:
             return whole
         return _with_rule(whole, say("reading.target_shared", whole.language), added)
-    if present is None:
+    if present is None:  # there is no sentence from which a short form could be completed
         return None
     reference = say("reading.target_shared", present.language)
+    # The cell holds nothing but “by the shared rule”, or nothing but a rule.
     if refers_to_shared(text):
         return evolve(present, rule=reference)
     if rule := fixed_rule(text, present.language, points):
         return evolve(present, rule=rule)
-    # Earlier releases took nothing but these two for a short form.
+    # Where the behaviour of earlier releases is asked for, stop here: they knew no short form with further sentences.
     if undone("short-form-keeps-target"):
         return None
     # “Theo quy tắc chung. Mỗi vụ trừ 2 điểm.” (By the shared rule. Less 2 points for each case.)
     if (added := text_around_shared_reference(text)) is not None:
         return _with_rule(present, reference, added)
-    # The bonus may be a sentence of its own, so the longest rule is tried first.
+    # A rule, and then other sentences. Its bonus may be a sentence of its own, so the longest rule is tried first.
     for end in reversed(list(re.finditer(_END_OF_RULE, text[:MAX_RULE]))):
         if rule := fixed_rule(text[: end.start()], present.language, points):
             return _with_rule(present, rule, text[end.end() :].strip())

@@ -72,11 +72,15 @@ def stated_bonuses(criteria: Iterable[Mapping[str, Any]]) -> list[dict[str, str]
 
 
 def _row_of(criterion: Mapping[str, Any]) -> _Row:
-    """Return a criterion with every way to state its settings: each amount in points, or as an exact per cent."""
+    """Return a criterion with every way in which its office may have stated its settings.
+
+    With 50 standard points, `each: 1` may have been “1” or “2%”, and `most: 3` “3” or “6%”. That makes four ways.
+    """
     require_type(criterion, Mapping, "criteria")
     wording = " ".join(str(criterion.get("wording") or "").split()).rstrip(".")
     settings = with_default_settings(criterion.get("with") or {})
-    settings.pop(TARGET, None)
+    settings.pop(TARGET, None)  # criteria with different targets can still share a rule
+    # A criterion that stores a per cent has kept what was typed, so nothing is guessed for it.
     has_percent = any(percent_of(settings.get(name)) is not None for name in AMOUNT_SETTINGS)
     points = _number(criterion.get("points")) or Fraction()
     alternatives = []
@@ -108,6 +112,7 @@ def _likeliest(row: _Row, likely: Mapping[_Row, frozenset[Rule]]) -> frozenset[R
     """
     if len(row.rules) == 1:
         return row.rules
+    # Only a row with other standard points can tell “1 point” from “2 %”.
     others = [other for other in likely if other.points != row.points and not other.has_percent]
     worded = _amounts_in(row.wording)
     evidence = {}

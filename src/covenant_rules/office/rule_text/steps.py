@@ -36,7 +36,10 @@ _NAMED_TARGET = rf"\b(?:dưới|so với(?: mức)?) ({words.NUMBER}) ?%"
 
 
 def compares_with_target(clause: Clause) -> bool:
-    """Say whether a clause counts per cents from the target of its criterion, and from nothing else."""
+    """Say whether a clause counts per cents from the target of its criterion, and from nothing else.
+
+    “Cứ giảm 1% trừ 0,5 điểm” (less 0.5 for each 1 % below) does: it adds or takes, in steps of per cents, on one side.
+    """
     rate = clause.rate
     if rate is None or rate.unit != "%" or not rate.direction or not clause.sign:
         return False
@@ -67,15 +70,17 @@ class _Target:
 def target_lines(
     writer: Writer, met: Clause | None, steps: Sequence[Clause]
 ) -> list[WrittenLine] | None:
-    """Return the lines that take or add points for each per cent from a target, if one is named.
+    """Return a line for each of the *steps*, such as “cứ giảm 1% trừ 0,5 điểm” (less 0.5 for each 1 % below).
 
-    *met* is the clause that gives the points at the target; without it, the title names the target.
+    They count from a target, which *met* names: “Đạt 90%: 5 điểm” (5 points at 90 %). Without such a clause, the
+    criterion's title may name it. Return None if no target is found.
     """
     target = _find_target(writer.title, met.condition if met else writer.title, steps)
     if target is None:
         return None
     _check_sides(steps)
-    # Units then report their result itself, and the steps are per cents of their own target.
+    # Decide what units report. If each registers its own target, and that is no rate, they report the result itself,
+    # and the steps are per cents of that target. Otherwise they report a per cent: a rate, or that of their plan.
     is_relative = target.per_cent is None and not target.is_rate
     title = writer.title if met is None or met.points == writer.points else met.condition
     if target.per_cent is not None and not target.is_rate:
@@ -97,7 +102,10 @@ def target_lines(
 
 
 def _find_target(title: str, goal: str, steps: Sequence[Clause]) -> _Target | None:
-    """Return the target that the words of the *goal* or the steps name, or None if they name none."""
+    """Return the target from which the *steps* count, or None if the words name none.
+
+    *goal* is the words that say what earns the standard points, and *title* is that of the criterion.
+    """
     threshold = read_threshold(goal)
     all_words = " ".join([goal, *(step.condition for step in steps)])
     is_of_plan = search_pattern(words.PLAN, all_words) is not None
@@ -107,7 +115,7 @@ def _find_target(title: str, goal: str, steps: Sequence[Clause]) -> _Target | No
     # “Đạt 90%: 5 điểm; cứ giảm 1% trừ 0,5 điểm” (5 points at 90 %, less 0.5 for each 1 % below).
     if threshold and threshold.unit == "%" and len(set(threshold.band.limits)) == 1:
         return _Target(threshold.band.limits[0], is_rate=not is_of_plan)
-    if re.search(r"\d", goal):
+    if re.search(r"\d", goal):  # its number may be the target, but is no single per cent
         return None
     # “Cứ giảm 1% so với mức 90% trừ 0,5 điểm” (less 0.5 for each 1 % below 90 %).
     named = {
@@ -125,12 +133,15 @@ def _find_target(title: str, goal: str, steps: Sequence[Clause]) -> _Target | No
 
 
 def _note_assumptions(writer: Writer, target: _Target, title: str, steps: Sequence[Clause]) -> None:
+    """Tell a person what the lines assume where the words are silent, such as that only whole steps count."""
     origin = steps[0].origin
-    if target.per_cent is None:
+    if target.per_cent is None:  # each unit has to register its own target
         writer.note(origin, "registered")
     writer.note(origin, "whole_steps")
+    # For a rate, “1 % below” is taken as one percentage point, and not as a hundredth of the target.
     if target.per_cent is None and target.is_rate:
         writer.note(origin, "percentage_points")
+    # The question accepts more than 100 %. If the words only punish a rate below 100 %, that may be too much.
     is_share = target.is_rate and search_pattern(words.SHARE_WORD, title) is not None
     only_takes = all(step.sign == "penalty" for step in steps)
     if is_share and target.per_cent == FULL_PERCENT and only_takes:
@@ -168,10 +179,12 @@ def rising_lines(writer: Writer, base: Part, step: Clause) -> list[WrittenLine]:
     first = base[0]
     room = writer.points - highest_clause_points(base)
     not_understood = NotUnderstoodError(step.origin, "clause", step.text)
+    # The steps need one fixed amount at one threshold to start from.
     if len(base) > 1 or first.threshold is None or first.share or step.rate is None:
         raise not_understood
     band = first.threshold.band
     start = band.limits[-1]
+    # They must go upwards from that threshold, in its unit, and stop only at the standard points.
     has_no_other_cap = step.at_most in (None, writer.points, room)
     rises_to_standard = step.rate.direction == "above" and has_no_other_cap
     starts_elsewhere = step.threshold and step.threshold.band.limits != [start]
@@ -179,6 +192,7 @@ def rising_lines(writer: Writer, base: Part, step: Clause) -> list[WrittenLine]:
     if not rises_to_standard or starts_elsewhere or not has_same_unit:
         raise not_understood
 
+    # The first amount is kept above its threshold, so its band gets no upper limit; the steps are added to it.
     quantity = quantity_of([first.threshold])
     onwards = Band(low=band.low, with_low=band.with_low)
     scale = Scale(quantity, bands=((onwards, first),), rest=None, is_complete=False)

@@ -114,10 +114,11 @@ def _read_bonus(text: str, language: Language) -> dict[str, Any]:
         return {}
     rule, riders = split_riders(text, language)
     gaps = match("target_relative", rule, language) or match("target_excess", rule, language)
+    # Only two endings fit a bonus: its cap, and that a part of a step counts too.
     if gaps is None or not riders.keys() <= {"at_most", "parts"}:
         raise NoSentenceError
     effect, each = typed_amount(gaps[EACH], language)
-    if effect != "bonus":
+    if effect != "bonus":  # its verb must be “cộng” (add)
         raise NoSentenceError
     settings: dict[str, Any] = {EACH: each}
     if "share" in gaps:  # “đủ 5% của chỉ tiêu” (a whole 5 % of the target)

@@ -72,6 +72,7 @@ def sentence_of(criterion: Body, measures: Body, language: Language) -> str:
     indicator = criterion["indicator"]
     settings = dict(criterion.get("with") or {})
     figure = indicator.get("figure") if isinstance(indicator, Mapping) else None
+    # The sentence asks for one measure, and always means a target that each unit registers.
     if not isinstance(figure, str) or settings.pop(TARGET, None) != REGISTERED:
         raise NoSentenceError
     measure = measures.get(figure) or {}
@@ -89,14 +90,15 @@ def sentence_of(criterion: Body, measures: Body, language: Language) -> str:
 
 
 def proposal_of(title: str, unit: str, terms: TargetTerms | None) -> str:
-    """Return the reading of a row, with a blank for each thing that only a person can say.
+    """Return the sentence that is proposed for a table's row, with a blank for each thing that only a person can say.
 
-    *unit* is what its column of units of measure says. Without *terms*, it refers to a shared rule.
+    The blanks are whether more or less is better, how figures are merged, and an unknown unit of measure. *unit* is
+    what the table's column of units says. Without *terms* from the row's own words, it refers to a shared rule.
     """
     title, in_title = stated_unit_of(quotable_title(title))
     unit = quotable_title(unit) or in_title
     if in_title and in_title.casefold() != unit.casefold():
-        unit = ""  # the table names two
+        unit = ""  # the title and the column disagree, so a person must say
     # Nobody is asked whether per cents are summed.
     traits = ["blank_better"] if unit in _PERCENT else ["blank_better", "blank_merge"]
     name = with_unit(title, unit or say("reading.target_blank_unit", "vi"))
@@ -148,7 +150,8 @@ def read_target(text: str, quotations: Sequence[str], language: Language) -> Sta
         NoSentenceError: it begins as this sentence, and does not go on so.
     """
     gaps = match("target_start", text, language)
-    # Without a direction, earlier releases gave such a sentence to the grammar.
+    # Without a direction such as “càng cao càng tốt” (more is better), it is no target. Earlier releases read such a
+    # sentence as an office's own words, and it keeps that meaning.
     if gaps is None or say("reading.target_direction", language) not in gaps["traits"].casefold():
         return None
     name = quotations[int(gaps["name"].strip("“”"))]
@@ -193,9 +196,11 @@ def new_measure(name: str) -> dict[str, Any]:
     if not unit:
         raise NotUnderstoodError(Origin(), "target_unit", name)
     title = name
+    # In “triệu đồng/người” (million đồng per person), the words before the slash decide the kind of figure.
     amount, slash, _ = unit.partition("/")
     kind = money_or_count_kind(amount.strip()) or Unit.NUMBER
     if unit.casefold() in _PERCENT:
+        # The kind already says “%”, so the title loses its brackets.
         title = name.rpartition("(")[0].strip() or name
         kind = Unit.PERCENT
     elif slash and kind is Unit.COUNT:

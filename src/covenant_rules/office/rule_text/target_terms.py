@@ -120,7 +120,9 @@ class TargetTerms:
             # “Hoàn thành kế hoạch: 5 điểm” (completes the plan) may be about a plan of work, which has no level.
             has_level = search_pattern(_LEVEL_OF_EACH_UNIT, f"{self.title}\n{words}")
             return bool(has_level or self.below in _PARTIAL or self.bonus)
-        # The target of a rate is seldom 100 %, and may be a ceiling.
+        # The words score a per cent of the plan, which units could report as such. They still register a target if
+        # the words say that it is assigned or registered, or if the criterion is a rate: its target is seldom 100 %,
+        # and may be a ceiling.
         is_rate = search_pattern(SHARE_WORD, self.title) and not search_pattern(TARGET, self.title)
         return bool(
             is_rate
@@ -153,7 +155,10 @@ def read_terms(title: str, statements: Sequence[Statement], points: Fraction) ->
 
 
 def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
-    """Add a statement to *terms*, and say whether it is one of them."""
+    """Record in *terms* what a statement says of the target: a cap, a bonus, what a miss earns, or that it is met.
+
+    Return False if it says anything else, since the rule is then no plain target. *points* are the standard points.
+    """
     if isinstance(statement, Cap):
         return _take_cap(terms, statement)
     if isinstance(statement, Clause) and statement.sign:
@@ -163,6 +168,7 @@ def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
     # “Không đạt thì tính theo tỷ lệ” (a miss is scored in proportion), whether or not the parser read it.
     if missed := search_pattern(_PROPORTIONAL_MISS, statement.text):
         return _take_miss(terms, "proportion", statement.text, missed)
+    # The other terms are plain clauses. The terms have no place for a rounding or a cap on the standard points.
     if not isinstance(statement, Clause) or statement.round_to or statement.at_most:
         return False
     condition = name_of(statement)
@@ -184,14 +190,16 @@ def _way_of_formula(formula: Clause, points: Fraction) -> str | None:
     share = formula.share
     if share is None or len(share.parts) > 1:
         return None
+    # Both ways give exactly the standard points at 100 % of the target.
     if formula.points != points or share.target != FULL_PERCENT:
         return None
     numerator, _ = share.parts[0]
     denominator = share.whole
     if not denominator:  # “tỷ lệ hoàn thành kế hoạch x 10” (per cent of the plan × 10)
         return "proportion" if search_pattern(PERCENT_OF_PLAN, numerator) else None
-    if search_pattern(_THE_PLAN, denominator):
+    if search_pattern(_THE_PLAN, denominator):  # “kết quả/chỉ tiêu x 10” (result / target × 10)
         return "proportion"
+    # “chỉ tiêu/kết quả x 10” (target / result × 10), for a target to stay under.
     if search_pattern(_THE_PLAN, numerator) and search_pattern(_THE_RESULT, denominator):
         return "ratio"
     return None
@@ -208,9 +216,11 @@ def _take_miss(terms: TargetTerms, below: str, words: str, missed: re.Match[str]
 
 
 def _take_adjustment(terms: TargetTerms, clause: Clause) -> bool:
-    """Take a bonus or penalty. One with a per cent must be the only bonus for steps beyond the target.
+    """Record a bonus or penalty in *terms*, and say whether it fits a plain target.
 
-    One without is about something else, and is kept among the others, unless it stands under a heading.
+    One that names a per cent is about the target. It fits only as the single bonus for steps beyond it: “cứ vượt 5%
+    cộng 1 điểm” (add 1 for every 5 % above). Any other is kept in its own words, and fits only if it stands under no
+    heading, since those words would lack the heading.
     """
     if not search_pattern("%|phần trăm", clause.condition):
         terms.others.append(clause)

@@ -93,6 +93,8 @@ def read_threshold(condition: str) -> Threshold | None:
     >>> read_threshold("Đạt từ 80% đến dưới 90% kế hoạch năm 2026").band.written(str)
     '80 ..< 90'
     """
+    # Numbers that only name something, such as the year, are removed. Exactly one number or range must remain, and the
+    # pattern would misread a fraction or a negative number.
     text = without_names(chain_in_words(condition))
     matches = list(re.finditer(_THRESHOLD, text, re.IGNORECASE))
     has_fraction_or_minus = search_pattern(r"\d/\d|(?<![\d%])(?<![\d%] )[-−]\d", text)
@@ -103,7 +105,7 @@ def read_threshold(condition: str) -> Threshold | None:
     is_percent = bool(match["percent"] or match["percent_after"])
     band = _band(match, search_pattern(_ONWARDS, after), is_percent=is_percent)
     has_other_comparison = search_pattern("[<>≤≥]", text[: match.start()] + after)
-    if band is None or has_other_comparison:
+    if band is None or has_other_comparison:  # a sign that was not read could change the range
         return None
     after = re.sub(_ONWARDS, "", after, flags=re.IGNORECASE)
     noun = re.match(r" ?([^\W\d]\w*)", after)
@@ -129,7 +131,8 @@ def _band(match: re.Match[str], onwards: re.Match[str] | None, *, is_percent: bo
     # “Từ 2% trở xuống: 5 điểm” (2 % or less).
     if onwards:
         return None if sign == ">" else Band(high=first, with_high=sign != "<")
-    # One comparison, or one value. The 0 only holds the place of the limit.
+    # “Dưới 80%” (below 80 %), or one value. `Band.parse` knows the signs. It gets a dummy 0 for the number, which is
+    # already read, and the function puts that number in its place.
     return Band.parse(f"{sign} 0", lambda _: Fraction(first))
 
 

@@ -150,6 +150,7 @@ def replace_rule(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
         )
         raise SpecError(problem) from None
+    # A target's bonus of “2% điểm chuẩn” (2 % of the standard points) is stored as 1 point, if those are 50.
     if writer.indicator and not keeps_percents:
         settings = writer.indicator["with"]
         settings.update(percents_in_points(settings, writer.points))
@@ -158,6 +159,7 @@ def replace_rule(
     if not keeps_words:
         criterion["wording"] = _amended(criterion.get("wording"), text, change.kept)
 
+    # The covenant gains the measures that the new lines ask for, and loses those that only the old ones did.
     used = set(possible_measure_ids([change.new, writer.indicator]))
     added = {name: measure for name, measure in writer.measures.items() if name in used}
     covenant["measures"] = {**measures, **_as_text(added)}
@@ -177,26 +179,32 @@ class _Change:
 def _replace_lines(
     criterion: Document, line: Document | None, writer: Writer, *, is_reading: bool
 ) -> _Change:
-    """Put the lines and limits of *writer* into *criterion*, in place of one *line* or of its whole rule."""
+    """Put the lines and limits of *writer* into *criterion*, in place of one *line* or of its whole rule.
+
+    *is_reading* says that they were typed in the fixed sentences of Review, and not in an office's own words.
+    """
     before, after = _lines_around(criterion, line)
     kept = [*before, *after]
     # Replacing one line of a ready criterion leaves its sector's rule in place.
     stays_ready = line is not None and bool(criterion.get("use"))
+    # If something that stays already earns the standard points, the new lines must not give them a second time.
     keeps_award = stays_ready or any("award" in other for other in kept)
     new = _new_lines(writer, has_award=keeps_award, is_reading=is_reading)
+    # Remember what goes, so that the caller can drop its measures: the whole rule, or one line where the rest stays.
     removed = {key: criterion.get(key) for key in SCORING_KEYS}
     if line is not None and (kept or stays_ready):
         removed = line
 
     if not stays_ready:
         _remove_scoring(criterion, keeps_combine=bool(kept))
-    if is_reading and line is None:  # a reading states these too
+    # The fixed sentences also state limits and exemptions, so those that were not typed again are meant to go.
+    if is_reading and line is None:
         criterion.pop("limits", None)
         criterion.pop("not_applicable", None)
     if kept or new or not writer.indicator:  # an indicator alone needs no lines
         criterion["lines"] = [*before, *new, *after]
     _add_keys(criterion, writer)
-    if keeps_award and any("award" in body for body in new):
+    if keeps_award and any("award" in body for body in new):  # old and new points add up
         criterion["combine"] = "sum"
     return _Change(kept, new, removed)
 
@@ -223,6 +231,7 @@ def _read_typed(
         raise NotUnderstoodError(Origin(), "ready_untitled")
     writer = _new_writer(criterion, {*measures})
 
+    # For sentences in an office's own words that stand among the fixed ones.
     def read_words(words: str) -> Writer:
         return _read_in_reading(criterion, words, {*measures, *writer.measures})
 
@@ -247,6 +256,8 @@ def _lines_around(
 def _new_lines(writer: Writer, *, has_award: bool, is_reading: bool) -> list[Document]:
     """Return the lines that were read. Beside an award that stays, none is added for the standard points."""
     lines = writer.lines
+    # A line without clauses was added by the grammar, and not typed. The lines of a reading never have clauses, so
+    # there only the plain line for full points is dropped.
     if has_award:
         lines = [
             line for line in lines if line.clauses or (is_reading and line.body != _STARTING_POINTS)
@@ -322,6 +333,7 @@ def _read_with_grammar(
     """
     writer = _new_writer(criterion, taken)
     sign, most = _printed_maximum(replaced) if not writer.points else (None, None)
+    # Words such as “đủ điểm” (full points) then mean that maximum.
     standard = writer.points if most in (None, NO_MAXIMUM) else most
     statements = parse_rule_text(text, standard or Fraction()) if len(text) <= MAX_TEXT else []
     if sign and most == NO_MAXIMUM:
@@ -330,6 +342,8 @@ def _read_with_grammar(
         compose_limited(writer, statements, sign, most)
     else:
         compose_lines(writer, statements)
+    # Some notes say that words were left out, or that ranges have a gap. Whoever types a rule can reword it, so here
+    # they refuse it.
     for note in writer.notes:
         if note.key in _REFUSED_NOTES:
             raise NotUnderstoodError(note.origin, note.key, *note.values)
@@ -354,7 +368,7 @@ def _read_in_reading(criterion: Document, text: str, taken: set[str]) -> Writer:
 def _compose_unlimited(writer: Writer, statements: list[Statement], sign: Sign) -> None:
     """Write a bonus or penalty for which the table states no maximum, so that there is none to prove against."""
     clauses = [statement for statement in statements if isinstance(statement, Clause)]
-    if not clauses:
+    if not clauses:  # the words name no amount
         compose_limited(writer, statements, sign, NO_MAXIMUM)
     elif not any(clause.sign or clause.rate for clause in clauses):
         # Levels without a verb: the best of them is the maximum.

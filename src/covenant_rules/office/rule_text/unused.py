@@ -50,6 +50,7 @@ def unused_word_notes(writer: Writer, text: str) -> list[Note]:
         Note(clause.origin, "clause" if _may_be_level(clause) else "unused_figure", (clause.text,))
         for clause in clauses_with_unused_figures(writer)
     ]
+    # The mere suspicion that penalties are levels is raised only where no words of choice were noted already.
     choices = [*_unused_choices(writer, text)] or [*_likely_levels(writer)]
     return [*figures, *choices, *_unasked_requirements(writer, text)]
 
@@ -64,6 +65,7 @@ def unused_plan(writer: Writer, text: str, measures: Mapping[str, Body]) -> str 
         member.get("award") == "core.graded" for member in members
     ):
         return None  # the target is used, or a person weighs it
+    # A question may itself compare with the plan, by its title or the names of its levels.
     rates: list[str] = []
     others: list[str] = []
     for measure in measures.values():
@@ -92,13 +94,17 @@ def clauses_with_unused_figures(writer: Writer) -> Iterator[Clause]:
 
 
 def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) -> bool:
-    """Say whether the rule of *line* takes account of the comparisons and per cents in the condition of *clause*."""
+    """Say whether the written *line* takes account of the comparisons and per cents in the condition of *clause*.
+
+    It does not if, say, the words have “quá 3 ngày” (over 3 days) and no unit is ever asked for days. *lines* are all
+    those of the criterion.
+    """
     rules = _rules_of(line)
     condition = _condition_of(clause)
     compares = comparison_in(condition) is not None
     if "core.graded" in rules:  # a person weighs the words
         return True
-    if _may_be_level(clause):
+    if _may_be_level(clause):  # “Bị xử phạt: 2 điểm” (was fined: 2) may be no penalty at all
         return False
     if rules & _CHOOSING:  # the figure is compared, or a person chooses by it
         return True
@@ -153,7 +159,11 @@ def _is_bonus_with_comparison(line: WrittenLine) -> bool:
 
 
 def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
-    """Yield a note for each sentence that says which amounts count, where the lines say otherwise."""
+    """Yield a note for each sentence that says which amounts count, where the written lines do otherwise.
+
+    The words may say “chỉ trừ mức cao nhất” (subtract only the highest) while the lines add up, or “cộng dồn”
+    (cumulative) while the lines choose one level.
+    """
     lines = [line for line in writer.lines if line.clauses]
     for sentence in re.findall(_SENTENCE, text):
         says_only_one = search_pattern(words.CHOICE, sentence)
@@ -168,6 +178,7 @@ def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
         lines_choose = any(map(_is_choice, meant))
         lines_add_up = len(meant) > 1 or any("core.per_case" in _rules_of(line) for line in meant)
         if says_only_one:
+            # Words about any levels are satisfied by one line that chooses. Those about penalties mean all of them.
             is_contradicted = lines_add_up and bool(is_about_penalties or not lines_choose)
         else:  # “cộng dồn” (cumulative)
             is_contradicted = lines_choose and not lines_add_up

@@ -118,13 +118,18 @@ class Writer:
         # “Được cộng 2 điểm” (gets 2 more points) asks nothing, so the criterion's title stands in.
         if not title or (is_only_an_amount(title) and written["unit"] != "points"):
             title = self.title
+        # A title such as “Thu ngân sách (triệu đồng)” (revenue, million đồng) would mislead where a per cent is asked.
         if written["unit"] == "percent":
             title = without_unit(title)
         self.measures[name] = {**written, "title": title}
         return name
 
     def settle_questions(self) -> None:
-        """Let a per cent pass 100 where its lines allow that, and note a question that is asked twice."""
+        """Finish the new measures, now that all lines are known.
+
+        A per cent stops at 100 at first. Its limit is raised where the rule shows that it can be higher, as one of a
+        plan can. A person is told where two measures ask the same question.
+        """
         earlier: list[Body] = []
         for name, measure in self.measures.items():
             if name in self.taken:
@@ -151,6 +156,7 @@ class Writer:
 
     def entered(self, effect: str, points: Fraction, wanted: str, title: str) -> dict[str, Any]:
         """Return a line in which a person enters up to *points*, and add its measure."""
+        # The maximum itself must be enterable, however many decimals it has.
         decimals = max(ENTERED_DECIMALS, len(exact_text(points).partition(".")[2]))
         quantity = {"unit": "points", "low": 0, "high": points, "decimals": decimals}
         own_points = {} if effect == "award" and points == self.points else {"points": points}
@@ -186,6 +192,7 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
         # Levels under different headings are told apart by them.
         if has_leads and clause.lead:
             name = f"{clause.lead}: {name}"
+        # A name with a sign such as `>=` would be read as a range of numbers, so signs become words.
         for signs, words in _SIGNS_IN_WORDS:
             name = re.sub(signs, words, name)
         name = " ".join(name.split())
@@ -200,7 +207,7 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
 
 def count_title(clause: Clause, criterion: str) -> str:
     """Return the question for a clause that counts cases, mostly “Số …” (number of …); *criterion* is the title."""
-    if clause.origin.title:
+    if clause.origin.title:  # a row of its own in the table keeps its title
         return clause.origin.title
     unit = clause.rate.unit if clause.rate else ""  # the word after the slash of “1 điểm/lần”
     case = _lower_first(name_of(clause))
@@ -220,6 +227,8 @@ def count_title(clause: Clause, criterion: str) -> str:
     # “Nộp chậm trừ 1 điểm/lần” asks “Số lần nộp chậm” (times late).
     if unit and not counted:
         return f"Số {unit} {case}"
+    # No noun was found to count. In the criterion's own row the condition becomes the question, and elsewhere the
+    # whole clause does, after its heading.
     lead = "" if ":" in case else clause.lead  # a case with a colon has a heading of its own
     if clause.origin.is_beside and case:
         return case_title(clause, lead)
