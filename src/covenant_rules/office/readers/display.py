@@ -94,6 +94,7 @@ def seen_text(runs: Iterable[Run]) -> str:
             elif " " in text:
                 gap = gap or " "
         elif text:
+            # A line break that was left out is always put back, and a space only where words would join without it.
             is_already_apart = not pieces or pieces[-1][-1].isspace() or text[0].isspace()
             if gap and pieces and (gap == "\n" or not is_already_apart):
                 pieces.append(gap)

@@ -102,6 +102,7 @@ class _Reader:
         for number, row in enumerate(rows_of(table), 1):
             texts: dict[int, str] = {}
             tops: dict[int, int] = {}
+            # A row may begin some columns in (`gridBefore`), and a cell may span several columns (`gridSpan`).
             skipped_columns = max(0, int(properties(row, "trPr").get("gridBefore") or 0))
             column = 1 + skipped_columns
             for cell in children(row, "tc"):
@@ -110,6 +111,8 @@ class _Reader:
                 right = column + width - 1
                 if right > MAX_COLUMNS:
                     raise ValueError(right)  # reported as a damaged file
+                # Word writes a cell that is merged downwards once in each row. All but the first have a `vMerge`
+                # other than "restart", and only make the cell above them taller.
                 is_merged_upwards = settings.get("vMerge", "restart") != "restart"
                 if is_merged_upwards and column in tops_above:
                     tops[column] = tops_above[column]
@@ -125,7 +128,7 @@ class _Reader:
             if any(texts.values()):
                 values[number] = [texts.get(index) or None for index in range(1, column)]
         position = len(self.grids) + 1
-        sheet = Sheet(position, f"Bảng {position}")
+        sheet = Sheet(position, f"Bảng {position}")  # “Table 1”, since it has no name of its own
         return Grid(
             self.file,
             values,

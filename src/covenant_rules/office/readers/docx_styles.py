@@ -81,6 +81,7 @@ class Styles:
         if f"{folder}/_rels/{name}.rels" not in package.archive.namelist():
             return styles
         parts = dict(package.linked(document, "").values())
+        # A style's settings for paragraphs (`pPr`) and for fonts (`rPr`) are kept in one dict.
         if "styles" in parts:
             for _, style in package.elements(parts["styles"], "style"):
                 settings = _settings(style) | properties(style, "pPr") | properties(style, "rPr")
@@ -94,7 +95,7 @@ class Styles:
         return styles
 
     def _add_list(self, element: Element) -> None:
-        """Record a definition (`abstractNum`) or a list (`num`)."""
+        """Record how a kind of list is numbered (`abstractNum`), or one list (`num`) that uses such a definition."""
         levels: dict[int, Properties] = {
             int(attribute(level, "ilvl", "0")): _settings(level)
             for level in element.iterfind(".//{*}lvl")
@@ -103,13 +104,14 @@ class Styles:
             definition = attribute(element, "abstractNumId")
             self.definitions[definition] = levels
             settings = _settings(element)
-            if "styleLink" in settings:
+            if "styleLink" in settings:  # this definition is that of a named list style
                 self.list_styles[settings["styleLink"]] = definition
-            if "numStyleLink" in settings:
+            if "numStyleLink" in settings:  # it borrows the levels of such a style
                 self.links[definition] = settings["numStyleLink"]
             return
         list_id = attribute(element, "numId")
         self.lists[list_id] = (_settings(element).get("abstractNumId", ""), levels)
+        # A list may begin some level again at a number of its own.
         for override in element.iterfind("{*}lvlOverride"):
             if start := _settings(override).get("startOverride"):
                 self.restarts[list_id, int(attribute(override, "ilvl", "0"))] = int(start)
@@ -145,7 +147,7 @@ class Styles:
         """Count a paragraph, and return the number or bullet that Word prints before it; empty outside a list."""
         list_id = paragraph.get("numId", "")
         definition, overrides = self.lists.get(list_id, ("", {}))
-        if definition in self.links:
+        if definition in self.links:  # it only points to a list style, which has the levels
             definition = self._definition_of(self.links[definition])
         levels = self.definitions.get(definition, {}) | overrides
         depth = int(paragraph.get("ilvl") or 0)
@@ -153,6 +155,7 @@ class Styles:
             return ""
         pattern = levels[depth].get("lvlText", "")[:MAX_LABEL]
         if levels[depth].get("numFmt") == "bullet":
+            # `+` and `*` mark depths of their own in a scoring table. Every other bullet counts as a dash.
             return pattern if pattern in ("+", "*", "") else "-"
         counts = self._advance(list_id, definition, levels, depth)
 
@@ -162,6 +165,7 @@ class Styles:
             style = "" if is_all_digits else levels.get(level, {}).get("numFmt", "")
             return _spell(counts.get(level, 1), style)
 
+        # In a pattern such as `%1.%2)`, each placeholder is the count of one level: this may give `2.b)`.
         return re.sub("%([1-9])", spell, pattern)
 
     def _advance(
@@ -192,7 +196,7 @@ def _spell(count: int, style: str) -> str:
     if not style.endswith(("Letter", "Roman")) or not 0 < count < MAX_SPELLED:
         return f"{count:02}" if style == "decimalZero" else str(count)
     if style.endswith("Letter"):
-        rounds, letter = divmod(count - 1, 26)
+        rounds, letter = divmod(count - 1, 26)  # after `z`, Word counts `aa`, `bb` and so on
         text = chr(ord("A") + letter) * (rounds + 1)
     else:
         text = ""

@@ -104,7 +104,7 @@ class TextReader:
     def _inline(self, element: Element, context: _Context) -> list[Run]:
         """Return the text of any element inside a paragraph; an equation is written out on one line."""
         name = name_of(element)
-        if name in _UNSEEN or name.endswith("Pr"):
+        if name in _UNSEEN or name.endswith("Pr"):  # deleted text and the like, or settings
             return []
         match name:
             case "t":  # text
@@ -113,7 +113,7 @@ class TextReader:
                 return self._run(element, context)
             case "p":  # a paragraph of a text box
                 return [Run("\n"), *self.paragraph(element), Run("\n")]
-            case "tbl" if element in self.skipped_tables:
+            case "tbl" if element in self.skipped_tables:  # it is read as a table of its own
                 return []
             case "sym":  # a character of a symbol font
                 return [Run(_symbol(element))]
@@ -161,6 +161,7 @@ def _position(settings: Properties) -> float:
 
 def _stripped(runs: list[Run]) -> list[Run]:
     """Return the runs of a paragraph without the white space at its ends. Runs that are left out stay as they are."""
+    # White space may fill whole runs, so those before the first visible word and after the last are dropped.
     with_words = [
         index for index, run in enumerate(runs) if run.text.strip() and not run.look.is_left_out
     ]

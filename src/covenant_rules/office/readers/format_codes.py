@@ -128,9 +128,10 @@ def parse_format(code: str) -> NumberFormat:
             parts.append([])
         else:
             parts[-1].append(token)
-    if len(parts) <= _NUMBER_SECTIONS and "@" not in parts[-1]:
+    if len(parts) <= _NUMBER_SECTIONS and "@" not in parts[-1]:  # all sections are for numbers
         return NumberFormat(tuple(map(_section, parts)))
-    # The section for text is the fourth, or a last one with `@`. It is cut where the text goes.
+    # The section for text is the fourth, or a last one with `@`. It is cut where the cell's text goes, which a null
+    # character marks for a moment: `"("@")"` gives the pieces `(` and `)`.
     *numbers, text = parts[: _NUMBER_SECTIONS + 1]
     pieces = "".join(
         "\0" if token.lower() in ("@", "general") else _literal(token) for token in text
@@ -158,6 +159,7 @@ def _section(tokens: Sequence[str]) -> _Section:
         words = "".join(map(_literal, tokens))
         return _Section(NumberDisplay(before=words, has_digits=False), condition)
     start, end = _number_span(codes)
+    # What stands around the digits is kept as words, but for the per cent sign, which has a field of its own.
     display = NumberDisplay(
         before="".join(_literal(token) for token in tokens[:start] if token != "%"),  # noqa: S105
         after="".join(_literal(token) for token in tokens[end:] if token != "%"),  # noqa: S105
@@ -202,7 +204,8 @@ def _with_digits(display: NumberDisplay, codes: Sequence[str]) -> NumberDisplay:
     """Return *display* with the divisor and decimal places of the number's codes: a million and 1 for `#,##0.0,,`."""
     if {"/", "e+", "e-"} & set(codes):  # a fraction or an exponent only rounds the number
         return display
-    # An apostrophe stands for any text between the digits.
+    # Reduce the codes to digits, commas and the point, with an apostrophe for any text between the digits. Such text
+    # makes them look like another number: `0"."0` shows 15 as 1.5.
     pattern = ""
     for code in codes:
         if code in (*_DIGITS, ",", "."):
@@ -213,8 +216,10 @@ def _with_digits(display: NumberDisplay, codes: Sequence[str]) -> NumberDisplay:
     ungrouped = re.sub(r"'(?=[0#?]{3}(?![0#?]))", "", pattern)
     digits = ungrouped.rstrip(",.")
     whole, point, decimals = digits.partition(".")
+    # Each comma after the last digit, or just before the point, divides by 1000. One between digits only groups them.
     commas_at_end = ungrouped[len(digits) :].count(",")
     commas_before_point = len(whole) - len(whole.rstrip(","))
+    # `0` always prints a digit, while `#` and `?` may print none.
     has_fixed_places = set(decimals) == {"0"} if point else whole.endswith("0")
     return evolve(
         display,

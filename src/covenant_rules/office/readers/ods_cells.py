@@ -58,7 +58,10 @@ _SECONDS = (86_400, 3_600, 60, 1)  # of the parts of a duration
 
 
 def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Styles) -> object:
-    """Return what a cell with these *attributes* and the settings of its *style* displays."""
+    """Return the value of a cell as its reader sees it, by the type that its *attributes* state.
+
+    The attributes hold the stored value, and the cell's paragraphs the displayed text. *style* is the cell's settings.
+    """
     runs: list[Run] = []
     paragraphs = [child for child in cell if name_of(child) == "p"]
     for paragraph in paragraphs:
@@ -72,7 +75,7 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
         case "float" | "currency" | "percentage" as kind:
             number = float(attributes["value"])
             display = NumberDisplay(percent=kind == "percentage")
-            if paragraphs:
+            if paragraphs:  # the displayed text shows what the format does to the number
                 display = _display(number, text, display, styles.data_style(style))
             value = read_number(number, display)
         case "date":
@@ -84,6 +87,7 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
         case "error":
             value = BadCell(ERROR_VALUE, text)
         case None if "formula" in attributes and not paragraphs:
+            # The program that wrote the file did not calculate the formula.
             value = BadCell(UNSAVED_FORMULA, attributes["formula"])
         case _ if text:  # a text
             return displayed_text(runs)
@@ -93,6 +97,7 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
             return displayed_text(
                 [Run(stored, evolve(look, is_left_out=True) if paragraphs else look)]
             )
+    # A number or a date cannot be read in part, so all of it is left out if any of it is struck or hidden.
     is_left_out = any(run.look.is_left_out for run in runs) or look_of(style).is_left_out
     return displayed_value(value, UNSEEN if is_left_out else PLAIN)
 
@@ -124,6 +129,7 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
         return NumberDisplay(percent=plain.percent, places=0)
     stored = shortest_decimal(number) * (100 if plain.percent else 1)
     is_too_long = not stored.is_finite() or abs(stored) >= 10**RELIABLE_FLOAT_DIGITS
+    # A number that is too long is refused later. A fraction, an exponent or `###` says nothing of a scale or a unit.
     if is_too_long or style.only_rounds or _ROUNDED.search(text):
         return plain
     matches = list(_DIGITS.finditer(text[: 2 * LONGEST_NUMBER]))
@@ -135,6 +141,7 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
     # Find the digits, the divisor and the decimal places by which the stored number rounds to the text.
     for match, divisor in product(matches, sorted(style.divisors) or [1]):
         for places, shown in _possible_numbers(match[0]):
+            # Rounding moves a number by half of its last place at most; a hair more allows for the error of floats.
             half_last_place = Decimal("0.500001").scaleb(-places)
             if abs(shown - abs(stored) / divisor) <= half_last_place:
                 after = text[match.end() :]
@@ -148,6 +155,7 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
                     adds_minus=not shown,
                     is_coloured=style.is_coloured,
                 )
+    # No digits in the text are the stored number, so the format shows another one.
     return evolve(plain, alters_digits=True)
 
 

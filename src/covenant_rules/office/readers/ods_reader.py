@@ -125,6 +125,7 @@ class _Table:
         ):
             rows = rows[:_MAX_DASHED_ROWS]  # a dash that was filled down a column says nothing more
         self._check_limits(added_cells=len(rows) * len(values), row=rows.stop)
+        # Repeats have lower limits of their own, since a few bytes of the file can ask for a million of them.
         self.counts.repeated_rows += len(rows) - 1
         self.counts.repeated_cells += (len(rows) - 1) * len(values)
         if (
@@ -149,12 +150,14 @@ class _Table:
             # A cell that a merged one covers has another name, and shows nothing.
             if is_filled and name_of(cell) == "table-cell":
                 self._check_limits(column=column + repeats)
-                values += [None] * (column - 1 - len(values))
+                values += [None] * (column - 1 - len(values))  # the empty cells before it
                 own_style = attributes.get("style-name", row_style)
+                # A repeated cell may cross columns of different styles, and may display another value in each.
                 for columns, style in self._columns_by_style(column, repeats, own_style):
                     if columns.start > column:  # the cell is read again, in another style
                         self._check_limits(added_cells=_STYLE_CHANGE_COST * len(list(cell.iter())))
                     values += [self._value(cell, attributes, style, rows, columns)] * len(columns)
+            # A merged cell, filled or not, says how many rows and columns it spans.
             bottom = self.next_row + _count(attributes, "rows-spanned") - 1
             right = column + _count(attributes, "columns-spanned") - 1
             if bottom > self.next_row or right > column:
@@ -173,6 +176,7 @@ class _Table:
             yield range(start, end), own_style
             return
         while start < end:
+            # Columns are stored as stretches of one style. Go on to where the next stretch begins.
             following = bisect_right(self.column_starts, start)
             has_following = following < len(self.column_starts)
             stop = min(end, self.column_starts[following]) if has_following else end

@@ -58,6 +58,7 @@ def convert_old_word(data: bytes, shown: str) -> bytes:
             "--outdir",
             name,
         ]
+        # If the program cannot start, or writes no file, this falls through to the error below.
         with suppress(OSError):
             if not _finishes([program, profile, *options, str(source)], folder):
                 raise ReportError(diagnostic(TOOK_TOO_LONG, start, seconds=SECONDS))

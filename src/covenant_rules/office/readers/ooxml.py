@@ -58,12 +58,17 @@ class Package:
     count: int = 0
 
     def elements(self, part: str, *names: str) -> Iterator[tuple[str, Element]]:
-        """Yield the name and element of each in a part that has one of *names*; it is emptied before the next.
+        """Yield the name and element of each XML element in *part* that has one of *names*.
+
+        A small zip file can hold enough XML to fill the memory. So the part is parsed in chunks, and each element is
+        emptied as soon as the caller asks for the next.
 
         Raises:
             ReportError: the parts so far have too many elements, or this one would hold too many at once.
         """
         data, markup = self._read_checked(part)
+        # Counting tags in the bytes is quick, so a file that would take too long is refused before it is parsed.
+        # Elements outside worksheets weigh more, since real files have few of them.
         count = _count_elements(markup)
         self.count += count * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
         too_much = ReportError(diagnostic(TOO_MANY_ELEMENTS, self.whole, part=part))
@@ -89,7 +94,7 @@ class Package:
                 name = name_by_tag[element.tag]
                 if name not in names:
                     continue
-                if may_hold_too_many:
+                if may_hold_too_many:  # it is about to be emptied, with all that it holds
                     in_memory -= len(list(element.iter()))
                 yielded += 1
                 yield name, element
@@ -99,9 +104,11 @@ class Package:
         """Return the bytes of a part that is safe to parse, and the same with its tags searchable as ASCII."""
         data = self.archive.read(part)
         is_utf16 = b"\0" in data[:100]
+        # A huge tag may take the parser minutes. A picture inside one is never read, so it is cut out.
         if not is_utf16 and _LONG_TAG.search(data):
             data = _LONG_TAG.sub(lambda tag: _LONG_VALUE.sub(b'=""', tag[0]), data)
         markup = data.replace(b"\0", b"") if is_utf16 else data
+        # A DOCTYPE can define entities that grow without end.
         if b"<!DOCTYPE" in markup or _LONG_TAG.search(markup):
             raise BadZipFile("no program writes this")
         return data, markup

@@ -88,6 +88,7 @@ def _text_with_boxes(cell: Bounds, letters: Sequence[Letter], boxes: Sequence[Ru
         above = [letter for letter in rest if letter.bounds.middle_y < bounds.top]
         paragraphs.append(_text(cell, above))
         paragraphs += [": ".join(texts_of(row)) for row in rows_of(box, letters)]
+        # Go on with the letters that are neither above this inner table nor in it.
         rest = [
             letter
             for letter in rest

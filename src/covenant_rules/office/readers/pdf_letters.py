@@ -108,7 +108,10 @@ class Strike:
 
 
 def strikes_through(letters: Sequence[Letter], shapes: Sequence[Shape]) -> Iterator[Strike]:
-    """Yield each thin shape that runs through the middle of some letters."""
+    """Yield each thin shape that runs through the middle of some letters, and so may strike them out.
+
+    Text may run in several directions. For each, the shapes are turned with it, so that a strike is always level.
+    """
     for direction in {letter.direction for letter in letters} - {None}:
         # Sorted by baseline, the letters just under a shape can be found by bisection.
         by_baseline = sorted(
@@ -127,6 +130,7 @@ def strikes_through(letters: Sequence[Letter], shapes: Sequence[Shape]) -> Itera
             end = bisect_right(baselines, line.middle_y + reach)
             near = by_baseline[first:end]
             crossed = [position for _, position in near if _crosses(line, letters[position])]
+            # A line through spaces alone strikes nothing.
             if any(letters[position].text.strip() for position in crossed):
                 is_exact = _ends_with(line, [letters[position] for position in crossed])
                 yield Strike(shape, tuple(sorted(crossed)), is_exact)
@@ -173,7 +177,7 @@ def split_stamps(
     stamps = [_without_repeats(slanted)]  # a watermark may tile the page
     kept: list[Letter] = []
     for run in _runs(letter for letter in letters if letter.direction is not None):
-        if run[0].style == usual_style:
+        if run[0].style == usual_style:  # the commonest size and colour is the page's own text
             kept += run
             continue
         places = _cells_under(run, cells)

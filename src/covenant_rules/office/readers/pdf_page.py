@@ -76,7 +76,8 @@ def displayed(page: Any) -> Page:
 
 def _find_tables(page: Any, strikes: Sequence[Strike], quarters: int) -> list[Ruling]:
     """Return the tables of a page that is turned by so many right angles, from the top."""
-    # Shapes are dicts, so sets hold their ids.
+    # pdfplumber would take shading, strikes and drawings for borders, so they are hidden from it. Shapes are dicts,
+    # which no set can hold, so their ids stand for them.
     no_borders = _inner_shading(page)
     no_borders |= {id(strike.shape) for strike in strikes if strike.is_exact}
     no_borders |= {id(curve) for curve in page.curves if _is_drawing(curve)}
@@ -84,7 +85,7 @@ def _find_tables(page: Any, strikes: Sequence[Strike], quarters: int) -> list[Ru
     rulings = [
         Ruling(tuple(Bounds(*cell).turned(quarters) for cell in table.cells))
         for table in tables
-        if len(table.cells) > 1
+        if len(table.cells) > 1  # a single cell is only a frame
     ]
     return sorted(_outermost(rulings), key=lambda table: table.bounds.top)
 
@@ -114,7 +115,11 @@ def _outermost(rulings: Sequence[Ruling]) -> Iterator[Ruling]:
 
 
 def _without_boxes(cells: Sequence[Bounds]) -> tuple[tuple[Bounds, ...], list[Ruling]]:
-    """Return a table's own cells, and the boxes that touch its borders and so seemed part of it."""
+    """Return a table's own cells, and the smaller tables (boxes) that stand inside them.
+
+    Where such a box touches the outer table's borders, pdfplumber lists its cells among the outer ones. They are told
+    apart by lying wholly inside another cell.
+    """
     tops = {cell.top for cell in cells}
     # Only a cell within whose height another begins can hold a box.
     tall = [cell for cell in cells if any(cell.top < top < cell.bottom for top in tops)]

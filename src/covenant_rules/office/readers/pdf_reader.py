@@ -63,6 +63,7 @@ def read_pdf(data: bytes, shown: str) -> tuple[tuple[Grid, ...], list[int]]:
         for page in document.pages:
             reader.read(page)
             page.close()
+    # A scan or a garbled font is named first, since it says more than that no table was found.
     if reader.pictures and not reader.tables:
         raise ReportError(diagnostic(NO_TEXT, start))
     if is_garbled(" ".join(reader.words)):
@@ -85,13 +86,14 @@ class _Reader:
 
     def read(self, page: Any) -> None:
         """Add the tables of a page, and the lines around them. Its first table may continue the one before."""
-        # A rectangle has four edges.
+        # The search for cells would take too long on a crowded page. A ruled line may be a rectangle, with four edges.
         if len(page.chars) > MAX_CHARS_ON_PAGE or len(page.edges) > 4 * MAX_RULES_ON_PAGE:
             raise _too_large(self.start)
         content = displayed(page)
         if _is_picture(page, content):
             self.pictures.append(page.page_number)
             return
+        # Go down the page, reading in turn the lines above a table and the table itself.
         top = float("-inf")
         for index, ruling in enumerate(content.tables):
             self._read_lines(content.letters, top, ruling.bounds.top)
@@ -153,7 +155,7 @@ def _unpacks_too_far(data: bytes) -> bool:
                     return True
                 if unpacker.eof:
                     break
-        except zlib.error:
+        except zlib.error:  # it only began like compressed data, or is damaged
             continue
     return False
 

@@ -55,6 +55,7 @@ class PagedTable:
 
     def extend(self, other: PagedTable) -> None:
         """Add the rows of the next page without its repeated header, and rejoin a row that the page break has cut."""
+        # Facing pages have different margins, so the new cells are moved under the old ones.
         shift = self.edges[0] - other.edges[0]
         rows = other.rows
         for cell in (cell for row in rows for cell in row):
@@ -68,9 +69,10 @@ class PagedTable:
         self.rows += rows
 
     def _join_cut_row(self, row: Sequence[Cell]) -> bool:
-        """Append the cells of a page's first *row* to those above them, if it is the rest of the last row; say if so.
+        """Mend a row that a page break has cut in two, and say whether *row*, the first of its page, was such a rest.
 
-        Such a rest has an empty first cell. It goes on in a small letter, or is only the amount after a colon.
+        A rest has an empty first cell, where a new row would have its number. Its text goes on in a small letter, or
+        is only the amount that belongs after “Có sổ:” (has a register). Each text is appended to the cell above it.
         """
         filled = [cell for cell in row if cell.text]
         ends_with_colon = any(cell.text.endswith(":") for cell in self.rows[-1])
@@ -78,10 +80,11 @@ class PagedTable:
             re.fullmatch(r"[\d.,]+(?: điểm)?", cell.text) for cell in filled
         )
         is_cut = (is_amount or any(cell.text[0].islower() for cell in filled)) and not row[0].text
+        # A cell that is merged downwards also belongs to the rows below, so its row must stay.
         if not is_cut or any(cell.height > 1 for cell in filled):
             return False
         beginnings = [self._last_cell_at(cell.left) for cell in filled]
-        if None in beginnings:
+        if None in beginnings:  # some text has no cell above it to go into
             return False
         for cell, beginning in zip(filled, filter(None, beginnings), strict=True):
             separator = " " if is_amount or cell.text[0].islower() else "\n"
@@ -111,13 +114,13 @@ class PagedTable:
                 texts[first] = cell.text or None
                 for remark in cell.remarks:
                     remarks.take(remark, number, first + 1)
-                if last > first + 1 or cell.height > 1:
+                if last > first + 1 or cell.height > 1:  # it spans several columns or rows
                     bottom = number + cell.height - 1
                     merged.append((number, first + 1, bottom, last))  # counted from 1
             if any(texts):
                 values[number] = texts
         caption = "\n".join(self.caption[-CAPTION_LINES:])
-        sheet = Sheet(position, f"Bảng {position}")
+        sheet = Sheet(position, f"Bảng {position}")  # “Table 1”, since it has no name of its own
         return Grid(
             shown,
             values,

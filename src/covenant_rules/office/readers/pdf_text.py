@@ -71,6 +71,7 @@ def _line(letters: Sequence[Letter]) -> Line | None:
         is_gap = before is not None and left - before.bounds.right > SPACE * size
         if before is not None and letter.text == before.text and left - before.bounds.left < 1:
             continue  # bold that is made by printing twice
+        # The first word's width later shows whether it would have fitted on the line above.
         if text.strip() and first_word_end is None and (is_gap or letter.text.isspace()):
             first_word_end = left
         is_raised = letter.size < SMALL * largest
@@ -108,6 +109,7 @@ def _begins_paragraph(before: Line, line: Line, cell_width: float) -> bool:
     if re.match(_BEGINS_ITEM, line.text):
         return True
     is_capital = line.text[0].isupper() or line.text[0].isdigit()
+    # If the first word had room on the line above, the text did not wrap by itself.
     first_word_would_fit = before.width + line.first_word + 2 * PADDING < cell_width
     # A stop, or an amount as in “Có sổ: 2 điểm”, ends a sentence.
     has_ended = re.search(r"[.;]$|: ?\d[\d.,]*(?: điểm)?$", before.text) is not None

@@ -60,7 +60,10 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
 
 
 def _check_short_streams(data: bytes) -> None:
-    """Refuse a chain of short sectors that loops: xlrd would follow it until memory runs out."""
+    """Refuse a damaged file whose chain of short sectors loops: xlrd would follow it until memory runs out.
+
+    An xls file is a small file system. A small workbook is stored in it as short sectors, each of which names the next.
+    """
     document = compdoc.CompDoc(data, logfile=StringIO())
     next_sectors = document.SSAT  # for each short sector, the one that follows it
     visited = set()
@@ -104,7 +107,9 @@ class _Workbook:
 
     def _grid(self, worksheet: Any, sheet: Sheet) -> Grid:
         """Return the rows of a worksheet that show anything, with its merged and hidden parts."""
-        self._count_cells(sum(map(worksheet.row_len, range(worksheet.nrows))), sheet, 1, 1)
+        # A worksheet that is too large is refused before any of its cells is read.
+        stored_cells = sum(map(worksheet.row_len, range(worksheet.nrows)))
+        self._count_cells(stored_cells, sheet, row=1, column=1)
         rows = {}
         remarks = Remarks()
         for row, cells in enumerate(worksheet.get_rows(), 1):
@@ -112,6 +117,7 @@ class _Workbook:
             for column, cell in enumerate(cells, 1):
                 style = self.styles[cell.xf_index]
                 if cell.ctype == xlrd.XL_CELL_TEXT:
+                    # The font may change inside a text, so that only some of its words are struck.
                     font_changes = worksheet.rich_text_runlist_map.get((row - 1, column - 1), ())
                     runs = _runs(cell.value, style.look, font_changes, self.looks)
                     if font_changes or style.affects_text:  # formatted text takes longer
@@ -120,14 +126,15 @@ class _Workbook:
                 else:
                     value = _value(cell, style, since_1904=self.book.datemode == 1)
                     value = displayed_value(value, style.look)
-                if isinstance(value, Remarked):
+                if isinstance(value, Remarked):  # keep its warning, and go on with the bare value
                     value = remarks.take(value, row, column)
                 values.append(value)
             while values and values[-1] is None:
                 values.pop()
             if values:
                 rows[row] = values
-        areas = worksheet.merged_cells  # from 0, and without their ends
+        # xlrd counts from 0 and excludes the ends, so only the starts move by 1 for a grid, which includes them.
+        areas = worksheet.merged_cells
         return Grid(
             self.file,
             rows,

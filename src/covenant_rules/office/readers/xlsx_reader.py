@@ -124,6 +124,7 @@ class _Workbook:
                 sheets.append(_SheetEntry(element.get("name", ""), is_hidden, kind, part))
             self.since_1904 |= element.get("date1904") in _TRUE
             self.awaits_calculation |= element.get("fullCalcOnLoad") in _TRUE
+        # Such a file is damaged, and would have the same worksheet read again and again.
         if len({sheet.part for sheet in sheets}) < len(sheets):
             raise BadZipFile("two sheets are one part")
         return sheets
@@ -158,14 +159,16 @@ class _Workbook:
             elif name == "mergeCell":
                 merged.append(_area(element.get("ref", "")))
             elif name == "conditionalFormatting":
+                # We do not work out its conditions, so the cells that it may strike or alter get a warning below.
                 conditional += self._misleading_areas(element)
             elif name == "col" and is_hidden:
+                # One element stands for a range of columns. The slice keeps a huge range from filling the memory.
                 first = int(element.get("min", 0))
                 last = int(element.get("max", 0))
                 hidden_columns += range(first, last + 1)[:MAX_COLUMNS]
             if len(merged) > MAX_MERGED_AREAS or len(hidden_columns) > MAX_COLUMNS:
                 raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file, 1, 1, sheet=sheet)))
-        rows = dict(sorted(rows.items()))
+        rows = dict(sorted(rows.items()))  # a file may list them in any order
         _note_conditional_cells(conditional, rows, remarks)
         return Grid(
             file,
@@ -202,6 +205,7 @@ class _Workbook:
                 value = remarks.take(value, row, column)
             if value is None:
                 continue
+            # Usually it is the next cell. Otherwise empty cells were skipped, or the cells are out of order.
             if column == len(values) + 1:
                 values.append(value)
             else:
@@ -214,7 +218,7 @@ class _Workbook:
         kind = cell.get("t", "n")
         text = cell.findtext(namespace + "v")
         style = cell.get("s", "0")
-        if kind == "inlineStr":
+        if kind == "inlineStr":  # its text stands in the cell, and not among the shared strings
             runs = [run for item in cell.findall(namespace + "is") for run in _rich_text(item)]
             return self._text(runs, style)
         # Most cells have no formula, and this saves the search for one.
@@ -236,6 +240,7 @@ class _Workbook:
             string = self.strings[int(text)]
             if isinstance(string, str):
                 return string or None
+        # Many cells repeat a value in the same style, so each is worked out once.
         if (kind, text, style) not in self.values:
             self.values[kind, text, style] = self._saved_value(kind, text, style)
         return self.values[kind, text, style]
@@ -245,7 +250,7 @@ class _Workbook:
         cell_style = self.styles.of(style)
         value: object
         match kind:
-            case "n":
+            case "n":  # a number, which its format may show as a date or in millions
                 display = cell_style.number_format.display_of(float(text))
                 value = read_number(float(text), display, since_1904=self.since_1904)
             case "b":
@@ -254,14 +259,15 @@ class _Workbook:
                 value = BadCell(ERROR_VALUE, text)
             case "d":
                 value = read_iso_date(text)
-            case "s":  # a shared string with fonts or in a style for text; it counts as more cells
+            case "s":  # the index of a shared string that has fonts, or a style that changes it
+                # One long text may be read again in many styles, so that work counts towards the limit of cells.
                 string = self.strings[int(text)]
                 pieces = [(string, None)] if isinstance(string, str) else string
                 self.cell_count += cost_of([Run(piece) for piece, _ in pieces])
                 if self.cell_count > MAX_CELLS:
                     raise ReportError(diagnostic(TOO_MANY_CELLS, self.package.whole))
                 return self._text(pieces, style)
-            case _:
+            case _:  # the text that a formula gave
                 return self._text([(_unescape(text), None)], style)
         return displayed_value(value, cell_style.look)
 
