@@ -86,7 +86,12 @@ def is_wording(text: str) -> bool:
 def choose_columns(
     body: Sequence[Cells], hints: Mapping[int, Hint], choice: TableColumns
 ) -> Columns | None:
-    """Return the columns of a table, or None where it has no text with points beside it."""
+    """Decide which column holds what, or return None where the table has no text with points beside it.
+
+    A usual table runs “TT | Nội dung | Điểm chuẩn | Cách chấm” (number, text, standard points, method). *hints* are
+    what the headers suggest. A column that the user has named in *choice* is never guessed.
+    """
+    # Find the points first: they are a column of numbers to the right of the first column of words.
     filled = Counter(column for cells in body for column in cells)
     wordy = _wordy_columns(body, hints, filled)
     first_text = choice.text or min(wordy, default=0)
@@ -97,6 +102,8 @@ def choose_columns(
     if points is None:
         return None
 
+    # Of the columns of words before the points, one names the criteria. Those to its left name their sections, and
+    # the other columns to its left hold their numbers.
     before_points = [
         column
         for column in wordy
@@ -109,6 +116,7 @@ def choose_columns(
     )
     columns = Columns((choice.number,) if choice.number else numbers, groups, text, points)
 
+    # Add the optional columns, and correct the guess for two unusual layouts.
     columns = evolve(columns, detail=_detail_column(body, hints, columns, figures))
     columns = evolve(columns, method=_method_column(body, hints, columns, wordy))
     if (
@@ -119,6 +127,7 @@ def choose_columns(
         # The criteria stand to the right of their method.
         columns = evolve(columns, text=columns.method, method=text)
     if columns.detail and hints.get(columns.method) is Hint.TEXT:
+        # Text and points come twice: first for the section, then for the criterion.
         columns = _with_sections_beside(columns, hints, wordy)
     return evolve(
         columns,
@@ -151,6 +160,7 @@ def _points_column(
     body: Sequence[Cells], hints: Mapping[int, Hint], figures: Sequence[int], text: int
 ) -> int | None:
     """Return the column of standard points among *figures*: 0 if the titles state them, and None if nothing does."""
+    # Go by the headers: “Điểm chuẩn” (standard points) is the best sign, and “Tự chấm” (self-scored) the worst.
     best_first = (
         column
         for hint in _POINTS_ORDER
@@ -227,7 +237,11 @@ def _begins_with_points(text: str) -> bool:
 def _text_column(
     body: Sequence[Cells], candidates: Sequence[int], points: int, hints: Mapping[int, Hint]
 ) -> int:
-    """Return the first of *candidates* that has new words in most rows with points; a section's name seldom changes."""
+    """Return which of several columns of words names the criteria, and not their sections; 0 without *candidates*.
+
+    A criterion's name changes with each row that has points, while a section's name seldom does. So it is the first
+    column that changes nearly as often as any.
+    """
     criteria = (cells for cells in body if not any(map(TOTAL_START.match, cells.values())))
     # The empty row stands above the first, so that all its words are new.
     scored: list[Cells] = [{}, *(cells for cells in criteria if points in cells)]
@@ -237,6 +251,7 @@ def _text_column(
         for column in cells
         if cells[column] != above.get(column)
     )
+    # A column names sections too if it is empty in some scored row where the next, headed like a text, is filled.
     for outer, inner in pairwise(candidates):
         if hints.get(inner) is Hint.TEXT and any(
             inner in cells and outer not in cells for cells in scored

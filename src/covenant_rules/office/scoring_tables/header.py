@@ -114,6 +114,7 @@ def find_header(rows: Mapping[int, Cells]) -> list[int]:
     above = rows.get(main - 1, {})
     if len(above) > 1 and min(above) > text_column:  # a single cell would be a title
         header.insert(0, main - 1)
+    # The body begins at the first row that has points, or a number or text of its own.
     for number in range(main + 1, main + MAX_HEADER_ROWS):
         cells = rows.get(number)
         if not cells or any(map(match_points, cells.values())):

@@ -22,6 +22,7 @@ def header_texts(grid: Grid, header: Sequence[int]) -> Headers:
     """Return the distinct texts above each column, from the top. A merged cell stands above all its columns."""
     headers: dict[int, tuple[str, ...]] = {}
     for column in range(1, grid.width + 1):
+        # Only the start of a very long cell is looked at.
         cells = (
             " ".join(visible_text(grid.merged_text(row, column)[:500]).split()) for row in header
         )
@@ -62,9 +63,11 @@ def _details_standard(headers: Headers, column: int) -> bool:
 def align_with_header(
     grid: Grid, header: Sequence[int], body: Mapping[int, Cells]
 ) -> tuple[dict[int, Cells], dict[tuple[int, int], int]]:
-    """Move each cell to the first column of its header cell: Word splits a column where borders are a hair apart.
+    """Move each cell of the body to the first column of the header cell above it.
 
-    Return the new body, and for each row and new column the grid's column that the cell came from.
+    Where the borders of two rows are a hair apart, Word splits a column in two. What looks like one column of points
+    would then be spread over both. Return the new body, and for each row and new column the grid's column that the
+    cell came from.
     """
     if not (header and grid.merged):
         return dict(body), {}
@@ -84,7 +87,10 @@ def align_with_header(
 def _columns_under_header_cells(
     grid: Grid, header_row: int, body: Mapping[int, Cells]
 ) -> dict[tuple[int, int], list[int]]:
-    """Return the filled columns of the body, by their row and the first column of the header cell above them."""
+    """Group the filled cells of each row by the header cell under which they stand.
+
+    If a header cell is merged over columns 3 and 4, and row 7 has text in column 4, the result has `(7, 3): [4]`.
+    """
     starts = {}
     for column in range(1, grid.width + 1):
         # The anchor of a merged cell is its top left corner.
@@ -94,7 +100,8 @@ def _columns_under_header_cells(
     for number, cells in body.items():
         for column in cells:
             start = starts[column]
-            # A wide cell that begins inside a header cell may only begin a hair before its own.
+            # A merged cell that begins in the middle of a header cell may have its left border drawn a little too far
+            # left. So it goes under the header of its second column.
             is_wide = right_ends.get((number, column), column) > column
             if start != column and is_wide:
                 start = starts.get(column + 1, start)

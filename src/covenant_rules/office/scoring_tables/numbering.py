@@ -113,7 +113,7 @@ def split_label(text: str) -> tuple[Label, str]:
     if text[:1] in _BULLETS:
         return Label(bullet=_BULLETS[text[0]]), text[1:].lstrip("* ")
     match = _LEADING.match(text)
-    if match is None or match.end() == len(text):
+    if match is None or match.end() == len(text):  # a label needs some text after it
         return Label(), text
     rest = text[match.end() :]
     # Punctuation marks a label before a space or a capital: “a) dự họp”, but not “V/v” or “E-mail”.

@@ -135,6 +135,7 @@ def printed_rows(table: ScoringTable) -> Iterator[PrintedRow]:
                 points_column = columns.group_points if column == columns.groups[-1] else 0
                 points = _points(table, number, points_column, decimal_mark)
                 yield evolve(group, points=points or points_in_title(group.text))
+        # The row itself is no group, wherever its text stands.
         yield _with_points(evolve(own.row, group_level=0), decimal_mark)
 
 
@@ -148,6 +149,7 @@ def _with_points(row: PrintedRow, decimal_mark: str | None) -> PrintedRow:
     detail = (
         None if columns.group_points else _points(table, row.number, columns.detail, decimal_mark)
     )
+    # A row with neither points nor a method takes its standard points from the second column.
     if column not in cells and columns.method not in cells:
         column = columns.detail
         detail = None
@@ -161,7 +163,11 @@ def _with_points(row: PrintedRow, decimal_mark: str | None) -> PrintedRow:
 
 
 def _entries(table: ScoringTable, number: int) -> list[_Entry]:
-    """Return the groups that are named in a row, and last the row itself, all still without points."""
+    """Return the sections that begin beside a row, and last the row itself, all still without points.
+
+    The cells `I | Kinh tế | 1 | Thu ngân sách` give the section “I Kinh tế” (economy), and then the row
+    “1 Thu ngân sách” (revenue).
+    """
     columns = table.columns
     cells = table.body[number]
     entries = []
@@ -174,6 +180,7 @@ def _entries(table: ScoringTable, number: int) -> list[_Entry]:
             if previous_column < index < column and index in cells
         ]
         label, text = _label_and_text(labels, cells.get(column, ""))
+        # Sections nest from left to right. The caller resets the level of the last entry, which is no section.
         level = columns.groups.index(column) + 1 if column in columns.groups else position
         row = PrintedRow(
             table, number, label, text, group_level=level, is_wide=column < columns.text
@@ -191,7 +198,7 @@ def _text_columns(cells: Cells, columns: Columns) -> list[int]:
         return [first]
     if usual := [column for column in (*columns.groups, columns.text) if column in cells]:
         return usual
-    if TOTAL_START.match(cells[first]):
+    if TOTAL_START.match(cells[first]):  # a total may be named in any column
         return [first]
     # The text stands elsewhere, as when a heading is merged from the column of numbers.
     for column, text in cells.items():
@@ -235,7 +242,11 @@ def _points(
 
 
 def _decimal_mark(table: ScoringTable) -> str | None:
-    """Return the decimal mark of the standard points. Beside `250` and `400`, `1.000` is a thousand."""
+    """Return the decimal mark that the column of standard points uses, or None if nothing shows it.
+
+    `1.000` alone may be one or a thousand. Beside `250` and `400` it is their total, a thousand, so the decimal mark
+    is the other sign, a comma.
+    """
     matches = (match_points(cells.get(table.columns.points, "")) for cells in table.body.values())
     figures = [match["figure"] for match in matches if match]
     sum_of_whole_numbers = sum(int(figure) for figure in figures if figure.isdecimal())

@@ -127,6 +127,7 @@ def _scoring_table(
     rows = _filled_rows(grid)
     header = find_header(rows)
     if previous is not None and _continues(grid, rows, header, previous):
+        # The rest of a table after a page break keeps the headers and columns of its beginning.
         preamble = tuple(grid.caption.splitlines())
         return evolve(
             previous, grid=grid, body=rows, origins={}, preamble=preamble, is_continuation=True
@@ -137,8 +138,10 @@ def _scoring_table(
     unit_names: frozenset[str] = frozenset()
     stages: HeaderCells = frozenset()
     if vocabulary is not None:
-        # A unit's name may read like a header, and a stage may have the name of a unit.
+        # A filled-in table may have a column for each unit. A unit's name may read like a header of points, so such
+        # names are found first, and give no hint about their columns.
         unit_names = names_of_units(headers.values(), vocabulary, _suggests_numbers)
+        # But a header with a unit's name may also mean a stage of scoring. Knowing whose table it is helps to tell.
         unit = own_unit(grid, preamble) if unit_names and own_unit else ""
         stages = stages_named_like_units(headers.values(), vocabulary, unit)
         if not unit and previous is not None and previous.headers == headers:
