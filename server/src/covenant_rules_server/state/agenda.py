@@ -158,7 +158,7 @@ class _RoundAgenda:
         ]
 
     def _form(self, unit: str, progress: Progress) -> _Form:
-        """Return what the form of a unit still lacks, and whether the appraiser can still write on it."""
+        """Return the state of a unit's handed-in form: what it still lacks, from whom, and whether it is locked."""
         snapshot = self.snapshot
         round_ = snapshot.round
         marks = awaited_marks(snapshot, unit)
@@ -171,8 +171,8 @@ class _RoundAgenda:
         is_month = bool(round_.part_of_id)
         if is_month and not is_locked:  # the approval of the year-end locks it too
             is_locked = bool(FormRights.of(snapshot, unit, FINAL).lock)
-        # A gap in a month is filled in that month's round. Once the year-end is locked, so are its months,
-        # and their gaps count here, since the head has to reopen this form for them.
+        # On the year-end form, a month's empty row is no gap, since it is filled in that month's own round.
+        # But a locked year-end locks its months. Their rows then stay gaps here, as the head must reopen this form.
         if gaps and not is_locked:
             months = FormRights(round_, progress, FINAL).periods_elsewhere
             gaps = {key for key in gaps if period_of(key) not in months}
@@ -207,6 +207,7 @@ class _RoundAgenda:
                 yield NextStep(Action.FILL_IN, round_, unit)
 
     def _as_juror(self) -> Iterator[NextStep]:
+        """Yield one step for all forms on which the account's own units have yet to give their marks."""
         snapshot = self.snapshot
         jurors = set(self.access.units).intersection(snapshot.rules.bloc.covenant.jurors.values())
         if snapshot.round.kind == Round.Kind.TARGETS or not jurors:
@@ -229,7 +230,7 @@ class _RoundAgenda:
         without_appraiser = []
         for form in self.forms:
             has_appraiser = self.staffing.has_appraiser(form.unit)
-            if form.needs_decision and form.is_locked:
+            if form.needs_decision and form.is_locked:  # the appraiser must write on it, but no longer can
                 to_reopen.append(form)
             elif form.needs_decision and not has_appraiser:
                 without_appraiser.append(form)
@@ -242,15 +243,19 @@ class _RoundAgenda:
         yield from self._step(Action.INVITE_APPRAISER, without_appraiser)
 
     def _as_office(self) -> Iterator[NextStep]:
-        """Yield what is left once every result of the round is approved and determined."""
+        """Yield the closing steps of a round: count the ballots, state missing facts, and publish.
+
+        They are offered to the head and the appraisers, once every result is approved and none is still a range.
+        """
         snapshot = self.snapshot
         round_ = snapshot.round
+        # Targets are never published, and neither is a round without units.
         if not self.access.is_office or round_.kind == Round.Kind.TARGETS or not self.progress:
             return
         are_all_approved = all(progress.is_settled for progress in self.progress.values())
         if not are_all_approved or any(form.is_undetermined for form in self.forms):
             return
-        if results.awaits_ballots(snapshot):
+        if results.awaits_ballots(snapshot):  # also after a publication, which left those awards open
             yield NextStep(Action.COUNT_BALLOTS, round_)
         if self.is_published:
             return
@@ -303,12 +308,17 @@ def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundA
 
 
 def _while_waiting(access: Access, staffing: Staffing, agendas: list[_RoundAgenda]) -> NextStep:
-    """Return for whom an overseer waits, or what the head can do about a wait that would never end."""
+    """Return the step of somebody who oversees a year but has nothing to do in it.
+
+    Usually that is to wait for the units of the earliest unfinished round. Where waiting would never end, the head is
+    told to act instead: to invite a unit that cannot sign in, or to look into a result that stays open.
+    """
     for agenda in agendas:
         round_ = agenda.snapshot.round
         is_missed_midyear = round_.kind == Round.Kind.MIDYEAR and not agenda.is_due
-        if is_missed_midyear or not (wait := agenda.wait()):
+        if is_missed_midyear or not (wait := agenda.wait()):  # a missed mid-year does not count for the year
             continue
+        # If no unit at all has an account or an invitation, the bloc works without them, and none is missing.
         uses_accounts = bool(staffing.clerks or staffing.invited)
         awaited_units = (*wait.drafts, *wait.jurors)
         if access.is_head and uses_accounts and not all(map(staffing.reaches, awaited_units)):

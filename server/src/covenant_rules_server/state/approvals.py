@@ -78,9 +78,13 @@ def _compare_totals(snapshot: Snapshot, approval: Signature) -> MovedTotal | Non
 
 
 def _has_other_rule(snapshot: Snapshot, approval: Signature, approved: cr.Interval) -> bool:
-    """Say whether the very data that were approved give another total now, as after an upgrade of a plugin."""
+    """Say whether the scoring itself has changed, as after an upgrade of a plugin.
+
+    That is so if the very figures that were approved, scored again today, no longer give the *approved* total.
+    """
     later_facts = Votes.objects.filter(year=snapshot.round.year_id, at__gt=approval.at)
-    # The data are not the same if a linked record now fails, or if later facts may change a superior's points.
+    # Two other causes would look the same: a linked record that no longer verifies, and facts entered since,
+    # which may change the classes of staff and so the points of their superior.
     if snapshot.rules.failed or (snapshot.rules.superiors and later_facts.exists()):
         return False
     total = _total_then(_at_approval(snapshot, approval), approval.unit)

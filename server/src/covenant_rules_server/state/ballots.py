@@ -12,7 +12,10 @@ OUTDATED_BALLOT = "W687"
 
 
 def outdated_ballots(old: Rules, new: Rules) -> Iterator[cr.Diagnostic]:
-    """Warn of each ballot that has a vote for each unit of the *old* edition. A council keeps its own size."""
+    """Warn of each ballot whose number of voters is still the old number of units, after an edit changed that.
+
+    A ballot of any other size is taken for a council's, which does not follow the bloc.
+    """
     before = len(old.bloc.registrations)
     after = len(new.bloc.registrations)
     if before == after or not new.bloc.awards:

@@ -46,6 +46,7 @@ def try_entry(
     rounds = [snapshot]
     if year_end := snapshot.round.part_of:
         rounds.insert(0, snapshot.of_round(year_end))
+    # A juror's mark always replaces the points that the unit stated for a cross-scored criterion.
     displaced = _self_stated_juror_points(snapshot, unit) if as_juror else []
     problems: dict[str, str] = {}
     for tried_round in rounds:
@@ -61,9 +62,11 @@ def try_entry(
             if not giving_way:
                 break
             displaced += giving_way
+        # With those points out of the way, the library says which changes it still refuses.
         group = _group_without(tried_round, unit, displaced)
         reports, refused = try_changes(tried_round.rules, group, unit, stage, remaining)
         problems |= refused
+    # If nothing is saved, no points need to give way.
     accepted_keys = changes.keys() - problems.keys()
     return Trial(reports, problems, displaced if accepted_keys else [])
 
@@ -73,6 +76,7 @@ def _self_stated_juror_points(snapshot: Snapshot, unit: str) -> list[tuple[str, 
     stated = []
     for key, answer in snapshot.answers(unit).own.items():
         parsed = Key.parse(key)
+        # Where months have rounds, a mark on the year-end form leaves the points of those months alone.
         is_of_round = parsed.period == snapshot.round.period or not snapshot.round.parts.exists()
         is_stated_points = answer.value and parsed.mark == Mark.POINTS
         if is_stated_points and parsed.subject in reserved_keys(snapshot.rules) and is_of_round:
@@ -92,7 +96,11 @@ def _group_without(snapshot: Snapshot, unit: str, displaced: list[tuple[str, str
 def _contradicted_points(
     snapshot: Snapshot, unit: str, stage: str, changes: Mapping[str, Answer], displaced: list[tuple[str, str]]
 ) -> list[tuple[str, str]]:
-    """Return the saved stated points of a unit that *changes* make impossible, beyond the *displaced* ones."""
+    """Return the stage and key of the unit's saved stated points that the new figures in *changes* make impossible.
+
+    The library is given the form with those figures and without the points that are *displaced* already.
+    Its errors then show which further points cannot stay.
+    """
     saved = snapshot.answers(unit)
     has_stated_points = any(Key.parse(key).mark == Mark.POINTS for key in (*saved.own, *saved.decided))
     if not has_stated_points:
@@ -111,7 +119,7 @@ def _contradicted_points(
     except InvalidFiguresError as error:
         for key, diagnostics in error.by_key.items():
             is_saved_and_impossible = diagnostics[0].code == IMPOSSIBLE_POINTS and key in saved.at(error.stage)
-            is_overwritten = key in changes and error.stage == stage
+            is_overwritten = key in changes and error.stage == stage  # the writer is replacing these points anyway
             if is_saved_and_impossible and not is_overwritten and (error.stage, key) not in displaced:
                 contradicted.append((error.stage, key))
     return contradicted
@@ -119,7 +127,7 @@ def _contradicted_points(
 
 def _is_writers_own(snapshot: Snapshot, saved: Answers, writer_stage: str, points_stage: str, key: str) -> bool:
     """Say whether whoever writes at *writer_stage* entered these points, on the form that they are filling in."""
-    if snapshot.round.period not in ("", period_of(key)):
+    if snapshot.round.period not in ("", period_of(key)):  # they are not on this month's form
         return False
     # Without a decision, the points that count at the final stage are still the unit's.
     author_stage = points_stage if key in saved.decided else SELF

@@ -87,10 +87,14 @@ class Debts:
 
 
 def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing: Staffing) -> Debts:
-    """Return the work of others that would be shut out if *access* now appraised or approved a unit."""
+    """Return what others have yet to do on a unit's form, and could no longer do once *step* is signed.
+
+    *step* is the appraisal or the approval, and *access* is whoever is about to sign it. What they may do themselves,
+    such as handing in for their own unit, is not counted.
+    """
     progress = progress_of(snapshot, unit)
     is_already_signed = progress.is_appraised if step == Step.APPRAISE else progress.status == Status.APPROVED
-    if is_already_signed or not snapshot.round.year.locks:
+    if is_already_signed or not snapshot.round.year.locks:  # signing would close nothing
         return Debts(unit)
     marks = awaited_marks(snapshot, unit)
     awaits_submission = progress.status == Status.DRAFT and unit in staffing.clerks and unit not in access.units
@@ -101,6 +105,8 @@ def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing:
         marks = {key: juror for key, juror in marks.items() if not rights.is_elsewhere(key)}
         return Debts(unit, jurors_among(snapshot, marks), submission=awaits_submission)
 
+
+    # An approval also shuts out the appraiser, and with them any figure that is still missing.
     may_appraise = access.stage_for(unit) == FINAL
     awaits_appraiser = not progress.is_appraised and staffing.has_appraiser(unit) and not may_appraise
     if awaits_appraiser and snapshot.round.part_of_id:  # an approved year-end has shut the appraiser out already
@@ -118,6 +124,7 @@ def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
     """Return the juror of each mark that a unit lacks and that may still be given, by the key of its row."""
     rules = snapshot.rules
     is_merged = rules.registrations[unit].unit != unit
+    # Nobody gives marks on targets, or to a unit that was merged into another.
     if snapshot.round.kind == Round.Kind.TARGETS or not rules.bloc.covenant.jurors or is_merged:
         return {}
     questions = questionnaire(snapshot, unit).by_key
@@ -138,9 +145,10 @@ def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
 
 
 def _presumed_marks(snapshot: Snapshot, unit: str) -> set[str]:
-    """Return the keys of the marks that a scorecard never calls missing, because the covenant counts them as 0 then.
+    """Return the keys of the jurors' marks on a unit for which the covenant presumes a value while they are empty.
 
-    Those that the appraiser has entered are left out.
+    A scorecard does not list such a mark as missing, yet its juror should still give it, unless the appraiser has
+    entered it. A unit that is not classified needs none.
     """
     covenant = snapshot.rules.bloc.covenant
     presumed = {name for line in covenant.lines if line.when_missing != "pending" for name in line.measures}

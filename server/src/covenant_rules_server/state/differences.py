@@ -68,7 +68,10 @@ def titles_of(rules: Rules) -> dict[str, str]:
 def compare(
     old: Any, new: Any, key: str, titles: Mapping[str, str], place: tuple[str, ...] = ()
 ) -> Iterator[Difference]:
-    """Yield how two plain values under the path *key* differ; members of lists are matched by their ids."""
+    """Yield each difference between two plain values, going down through their dicts and lists.
+
+    The members of lists are matched by their ids, so that an inserted one does not make all later ones differ.
+    """
     if old == new:
         return
     place = place or (label(key),)
@@ -85,12 +88,13 @@ def compare(
         return
 
     for name in old_members | new_members:
-        if isinstance(old or new, dict):
+        if isinstance(old or new, dict):  # a dict's key may extend the path; the id of a list's member does not
             inner_key, title = _descend(key, name, titles)
         else:
             inner_key, title = key, titles.get(name, name)
         yield from compare(old_members.get(name), new_members.get(name), inner_key, titles, (*place, title))
 
+    # A list also differs if the members that both sides have stand in another order.
     old_order = [name for name in old_members if name in new_members]
     new_order = [name for name in new_members if name in old_members]
     if isinstance(old, list) and old_order != new_order:
@@ -105,7 +109,7 @@ def describe(value: Any, key: str = "", titles: Mapping[str, str] | None = None)
         return " | ".join(describe(member, key, titles) for member in value)
     if isinstance(value, dict):
         return _describe_mapping(value, key, titles)
-    if titles is None or key.rpartition(".")[2] in PROSE_KEYS:
+    if titles is None or key.rpartition(".")[2] in PROSE_KEYS:  # free text stays, even if it reads like an id
         return str(value)
     choice = cr.label(key, str(value))
     return spoken(choice) if choice else titles.get(value, str(value))

@@ -73,7 +73,10 @@ class Effects:
 
 
 def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
-    """Yield each target of a unit that a new edition sets, adjusts or drops."""
+    """Yield each number that a unit has as its target and that a new edition adds, changes or drops.
+
+    A target whose criterion is merely renumbered is compared with itself under its new key. "—" stands for none.
+    """
     new_keys = renames.between(old, new)
     taken_keys = set(new_keys.values())
     old_ids = {renames.unit(unit): unit for unit in old.registrations}
@@ -94,7 +97,7 @@ def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Differen
 
 def effects(year: Year, new: Rules, renames: Renames) -> Effects:
     """Return what the *new* edition would change, by scoring every round that has begun under both editions."""
-    outcome = Effects([], [])
+    outcome = Effects(misfits=[], moves=[])
     for round_ in year.rounds.all():
         if round_.period and round_.period not in new.bloc.covenant.period_ids:
             raise RefusedError(_("Kỳ “{}” đã có đợt riêng: giữ mã của kỳ ấy trong giao ước.").format(round_.period))
@@ -118,8 +121,8 @@ def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised
         after = new.registrations.get(renames.unit(unit))
         if after is None or after.unit != renames.unit(unit):  # it has left, or was merged into another
             continue
-        if _signed_targets(before, new_keys) != _signed_targets(after, {}):
-            yield Move(snapshot.round, after.unit, None, None, revoked=True)
+        if _signed_targets(before, new_keys) != _signed_targets(after, new_keys={}):
+            yield Move(snapshot.round, after.unit, before=None, after=None, revoked=True)  # targets have no total
 
 
 def _signed_targets(registration: cr.Registration, new_keys: Mapping[str, str]) -> object:
@@ -149,10 +152,14 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
 def _carry_answers_over(
     snapshot: Snapshot, new: Rules, round_rules: Rules, renames: Renames
 ) -> tuple[dict[str, Answers], list[Misfit]]:
-    """Return the answers of each unit under the new ids and without the misfits, and those misfits."""
+    """Return each unit's saved answers as the new edition would keep them, and the figures that it would clear.
+
+    A figure is cleared if only jurors may enter it from now on, if the indicator that it was for is replaced,
+    or if the new rules refuse its value.
+    """
     round_ = snapshot.round
     old = snapshot.rules
-    answers = {unit: Answers(unit, {}, {}) for unit in new.titles}  # units that the edition adds have none
+    answers = {unit: Answers(unit, own={}, decided={}) for unit in new.titles}  # units that the edition adds have none
     answers |= {renames.unit(unit): renames.answers(snapshot.answers(unit)) for unit in old.titles}
     newly_reserved = reserved_keys(new) - set(map(renames.key, reserved_keys(old)))
     old_registrations = {renames.unit(unit): registration for unit, registration in old.registrations.items()}
@@ -179,7 +186,7 @@ def _moves(
             continue
         before = results.scorecard(snapshot, unit, FINAL)
         after = new_standings[registration.unit].card
-        new_class = None
+        new_class = None  # it stays None unless the class changes; "—" means that the unit no longer has one
         is_settled_in_both = before.unit in old_classes and after.unit in new_classes
         if is_settled_in_both and new_classes[after.unit] != old_classes[before.unit]:
             class_id = new_classes[after.unit]
@@ -198,7 +205,7 @@ def _award_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> It
     for award in before.awards:
         award_and_winner = (award.name, renames.unit(award.unit))
         old_awards.add(award_and_winner)
-        new_state = new_states.get(award_and_winner, "refused")
+        new_state = new_states.get(award_and_winner, "refused")  # without a verdict, they do not get it
         if new_state != "given":
             yield AwardChange(before.policy.title(award.name), _name(before, award.unit), new_state)
     for award in after.awards:

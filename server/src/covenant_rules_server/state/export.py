@@ -46,6 +46,8 @@ def export_round(round_: Round, moment: datetime, *, with_sources: bool, bom: bo
     rules = stored_rules(year.cache_key, sheet, votes)
     check_sources(rules)
 
+
+    # The figures of that moment, and the record of what they give.
     answers = _answers_at(round_, moment, sheet, rules.titles)
     reports = results.read_all(rules_of_round(rules, round_.kind), answers.__getitem__)
     bloc, stage = results.decided_bloc(round_, rules, reports)
@@ -107,6 +109,7 @@ def _source_files(bloc: cr.Bloc, sources: Mapping[str, str]) -> dict[str, str]:
 
 
 def _task_rows(answers: Mapping[str, Answers]) -> list[dict[str, str]]:
+    """Return a row for each task in the lists of all units, at both stages."""
     return [
         {**row, "stage": stage}
         for stage in (SELF, FINAL)

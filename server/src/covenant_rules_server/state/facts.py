@@ -75,7 +75,10 @@ class FactTable:
         return {column: value for column, value in row.items() if column not in FREE_WORDS}
 
     def section(self, rows: list[Row], before: Any) -> Any:
-        """Return *rows* as the texts write them, the inverse of `rows`."""
+        """Return *rows* as the nested mappings that the texts write, the inverse of `rows`.
+
+        *before* is the section as it was. Its lists and inner mappings stay even where no row is left in them.
+        """
         if not self.depth:
             return rows
         section: dict[str, Any] = {}

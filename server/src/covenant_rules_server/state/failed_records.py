@@ -36,7 +36,7 @@ class FailedRecord:
             covenant = model.read(model.Covenant, parts["covenant.yaml"]["value"].encode())
             units = {unit["unit"]: cr.Text(**unit["title"]) for unit in parts["results"]["value"]["units"]}
         except (cr.CovenantError, AttributeError, LookupError, TypeError, ValueError):
-            return cls(cr.Text.same(name), {}, reason)
+            return cls(label=cr.Text.same(name), units={}, reason=reason)  # too damaged to give even its names
         return cls(cr.Text.same("{}, {}").filled(covenant.title, covenant.edition), units, reason)
 
 
@@ -52,9 +52,10 @@ def is_intact(record: bytes) -> bool:
 def load_without(
     failed: Mapping[str, FailedRecord], parts: Mapping[str, Any], sources: Mapping[str, cr.Standings]
 ) -> tuple[cr.Bloc, dict[str, model.Link]]:
-    """Return a year that takes nothing from *failed*, and the links of the figures that it lacks for that.
+    """Load the *parts* of a year without the links to its *failed* sources.
 
-    Its texts stay whole, so that no edit of the head's ends a link unasked.
+    Return the bloc, and the links of the figures that it lacks as a result. The bloc still carries the original texts
+    with all links, or the head's next edit would save them without those links.
     """
     links = model.read(model.Links, parts["links"])
     working_links = model.Links(
@@ -80,13 +81,17 @@ def _text(part: bytes | Mapping[str, Any]) -> str:
 
 
 def _with_members(signed: cr.Bloc, links: model.Links, failed: Mapping[str, FailedRecord]) -> dict[str, Any] | None:
-    """Return the registrations of a province with the units of its *failed* blocs, which its facts may name."""
+    """Return a province's written registrations, with an entry added for each unit of its *failed* member blocs.
+
+    These units normally come from the blocs' records. The province's facts may name them, so they must still exist.
+    *signed* is the province loaded without any links.
+    """
     registrations = cr.definition(signed)["registrations"] or {"covenant": signed.covenant.id, "units": []}
     entries = {entry["unit"]: entry for entry in registrations["units"]}
     for name in links.units:
         if name not in failed:
             continue
-        # A unit that `match` pairs alone with one of the province goes by the province's id.
+        # `match` may give a bloc's unit another id in the province. It is then not added under its id in the bloc.
         renamed = {bloc_ids[0] for bloc_ids in links.sources[name].match.values() if len(bloc_ids) == 1}
         for unit, title in failed[name].units.items():
             if unit not in renamed:

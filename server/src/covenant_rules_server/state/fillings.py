@@ -50,6 +50,7 @@ def written_filling(covenant: cr.Covenant, entry: Mapping[str, Any], slot: str) 
     """Return a copy of the written filling of a slot: from the unit's *entry*, or else from its profile."""
     if slot in (entry.get("slots") or {}):
         return deepcopy(dict(entry["slots"][slot]))
+    # A profile lists its fillings without ids: its first is for the covenant's first slot, and so on.
     slots = [criterion.id for criterion in covenant.criteria if criterion.slot]
     for sector in cr.Registry.discover().sectors.values():
         for profile in sector.profiles.values():
@@ -62,6 +63,7 @@ def retarget(filling: dict[str, Any], setting: str, target: str | Fraction) -> N
     """Change the target of a written filling in place."""
     if "use" in filling or "lines" not in filling:  # a ready criterion or an indicator has one set of settings
         settings = filling.get("with") or {}
+        # The written settings may call the target otherwise, such as `ceiling`. That name is kept.
         target_name = next((name for name in TARGET_NAMES if name in settings), setting)
         filling["with"] = {**settings, target_name: target}
         return

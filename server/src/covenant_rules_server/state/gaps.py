@@ -100,7 +100,11 @@ def _missing_figures(snapshot: Snapshot, unit: str) -> set[str]:
 
 
 def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
-    """Return the empty rows that only tie-breakers, classes or awards look at."""
+    """Return the keys of a unit's empty rows that give no points, but may settle a tie, a class or an award.
+
+    Such rows are looked for apart from the figures that its points lack. A mid-year review decides nothing,
+    so it has none.
+    """
     bloc = snapshot.rules.bloc
     decides_by_figures = bool(bloc.awards and bloc.awards.measures) or any(
         breaker.source for breaker in bloc.covenant.ranking.tie_breakers

@@ -28,9 +28,10 @@ Entry = dict[str, Any]  # what the registrations write of one unit
 
 
 def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Mapping[str, str]) -> Rules:
-    """Return *new* with the targets of *old* in each field that it leaves empty for all *units*.
+    """Return the *new* edition with the units' targets copied from the *old* one, where it gives none itself.
 
-    Both *keys* and *units* give new ids by old ones. What *new* refuses is left out, and the proposal lists it.
+    A field is copied only if *new* leaves it empty for all *units*. Both *keys* and *units* give new ids by old ones.
+    A target that *new* refuses is left out, and the head sees that in the review of the edit.
     """
     keys = {key: new_key for key, new_key in keys.items() if Key.parse(key).mark in (Mark.TARGET, Mark.SLOT)}
     units = {unit: new_unit for unit, new_unit in units.items() if new_unit in new.registrations}
@@ -38,6 +39,8 @@ def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Ma
         return new
     filled_fields = {key for unit in units.values() for key in printed_levels(new, unit)}
     empty_fields = {key: new_key for key, new_key in keys.items() if new_key not in filled_fields}
+
+    # Slots come first, since their fillings bring the lines that some of the numbers belong to.
     for key, new_key in empty_fields.items():
         field = Key.parse(key)
         if field.mark == Mark.SLOT and field.part == "target":
@@ -53,14 +56,16 @@ def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Ma
 
 
 def with_renamed_targets(old: Rules, new: Rules, renames: Renames) -> Rules:
-    """Return *new* with the targets of the units and fields that the head has paired by hand in *renames*.
+    """Return *new* with the old targets that can be carried over only thanks to the head's answers in *renames*.
 
-    What the titles alone pair is not handled here, since it needs no answer of the head's.
+    Units and fields whose titles are unchanged need no answer. For the others, the head has said which new unit or
+    field each old one is, or has confirmed that a reworded field is still the same.
     """
     old_meanings = meanings(old)
     new_meanings = meanings(new)
     paired_by_title = partners(old_meanings, new_meanings)
     confirmed = {key: key for key in renames.confirmed}
+    # A field keeps its numbers only if they still count the same thing: tonnes do not become hectares.
     paired_by_head = {
         key: new_key
         for key, new_key in {**confirmed, **renames.keys}.items()
@@ -81,7 +86,10 @@ def _counted_in(meaning: Meaning) -> tuple[str, ...]:
 
 
 def _with_levels(old: Rules, new: Rules, keys: Mapping[str, str], units: Mapping[str, str]) -> Rules:
-    """Return *new* with each unit's old levels copied into the fields that *keys* pair with theirs."""
+    """Return *new* with the number that each unit registered in *old* copied into its new field.
+
+    *keys* gives the new field of each old one, and *units* the new id of each unit.
+    """
     registrations = new.registrations_with()
     for old_entry, new_entry in _paired_entries(old, registrations, units):
         old_targets = targets_by_field(old, old_entry["unit"])
@@ -116,7 +124,7 @@ def _with_slot(old: Rules, new: Rules, slot: str, new_slot: str, units: Mapping[
             # The new edition names the same indicator without a number: copy only that.
             filling = written_filling(new.bloc.covenant, new_entry, new_slot)
             retarget(filling, old_target.setting, old_target.value)
-        else:
+        else:  # the unit had no number to keep, or the new edition does not give it the same indicator
             continue
         new_entry.setdefault("slots", {})[new_slot] = filling
         _keep_signing_date(old_entry, new_entry)

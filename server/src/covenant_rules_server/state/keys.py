@@ -50,7 +50,7 @@ class Key:
         subject, _at, period = key.partition("@")
         subject = subject.rpartition(RETIRED)[2]
         mark, colon, rest = subject.partition(":")
-        if not colon or mark not in tuple(Mark):
+        if not colon or mark not in tuple(Mark):  # without a known mark, all of it is the id of a measure
             return cls(Mark.MEASURE, subject, period=period)
         name, _colon, part = rest.partition(":")
         return cls(Mark(mark), name, part, period)

@@ -30,6 +30,7 @@ def level_columns(rules: Rules) -> dict[str, dict[str, Fraction]]:
             level = registration.targets.get((target.line, target.setting))
             if level is None or target.line not in covenant_lines:
                 continue
+            # A bonus may repeat the target of its award. The form asks only once, so the repeat is left out.
             has_own_field = row_key(covenant, registration, target) == target.key
             if has_own_field:
                 columns[target.key][registration.unit] = level
@@ -45,6 +46,7 @@ def printed_levels(rules: Rules, unit: str) -> dict[str, str]:
         level = registration.targets.get((target.line, target.setting))
         if level is not None:
             levels.setdefault(row_key(covenant, registration, target), target.quantity.format(level, language()))
+    # A slot may have its number inside its filling, and not among the unit's `targets`.
     for slot, filling in registration.slots.items():
         if fixed := fixed_target(filling):
             levels[slot_key(slot, "target")] = fixed.quantity.format(fixed.value, language())
@@ -67,9 +69,11 @@ def left_behind(old: Rules, new: Rules, partners: Mapping[str, str], rename: Cal
     new_columns = level_columns(new)
 
     def has_levels_under(key: str, new_key: str) -> bool:
+        """Say whether each remaining unit has the same number under *new_key* as it had under *key*."""
         levels = {rename(unit): level for unit, level in old_columns[key].items() if rename(unit) in new.titles}
         return bool(levels) and levels.items() <= new_columns.get(new_key, {}).items()
 
+    # Where the numbers have followed their indicator, both its old and its new field are in order.
     followed = {key: partners[key] for key in old_columns if key in partners and has_levels_under(key, partners[key])}
     rightly_filled = {*followed, *followed.values()}
     return {key for key in old_columns if key not in rightly_filled and has_levels_under(key, key)}

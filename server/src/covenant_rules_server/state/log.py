@@ -70,6 +70,7 @@ def recent_restore(year: Year) -> Event | None:
 
 
 def _tables_of(year: Year) -> list[QuerySet[Any]]:
+    """Return a query for each table of a year's acts but the events, all with the same columns of the log."""
     in_year = Q(round__year=year)
     about = {"whose": F("unit"), "key": F("measure")}
     return [

@@ -89,6 +89,7 @@ def subjects(rules: Rules) -> dict[str, cr.Text]:
     stated, agreed and self-given points and for an exemption. Slots, waivers of lines and targets have theirs too.
     """
     covenant = rules.bloc.covenant
+    # An exemption that names nothing is from a whole period.
     titles = {"not_applicable:": cr.Text(vi="Kỳ không đánh giá", en="Period not assessed")}
     titles |= {task_key(name, None): task_list.title for name, task_list in covenant.tasks.items()}
     for name, measure in covenant.measures.items():
@@ -127,7 +128,7 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
                 place=outline.line_places.get(key.name, ()),
                 line=outline.line_names.get(key.name, ()),
             )
-        else:
+        else:  # the others name a content, a criterion or a list of tasks, or exempt from a mark or a period
             by_key[subject] = Meaning(title, place=outline.criterion_places.get(key.name, ()))
     # A criterion may keep its title and get another indicator. So a target is named after the figure that it is for.
     for target in _shared_targets(rules):
@@ -200,9 +201,10 @@ def partners(old: Mapping[str, Meaning], new: Mapping[str, Meaning]) -> dict[str
 
 
 def _descriptions(by_key: Mapping[str, Meaning]) -> dict[str, list[tuple[str, ...]]]:
-    """Return the descriptions of each row for `cr.pair_by_title`, which pairs two rows if they alone share one.
+    """Return ever more exact descriptions of each row, by which `cr.pair_by_title` finds it in another edition.
 
-    The shortest is (kind, title, owner). Each longer one adds the next part of the row's line and headings.
+    That pairs an old and a new row if they alone share a description. The shortest has the row's kind, its title and
+    a criterion that uses it. Each longer one adds a detail of its line or the next heading, to tell twins apart.
     """
     descriptions: dict[str, list[tuple[str, ...]]] = {}
     for key, meaning in by_key.items():

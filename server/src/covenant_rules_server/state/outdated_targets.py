@@ -28,7 +28,10 @@ from covenant_rules_server.state.typed_targets import is_row_in_force
 
 @cached(MAX_UNITS)
 def without_outdated(cache_key: str, round_: Round, sheet: int, answers: Answers) -> Answers:
-    """Return the entries of a unit with the outdated ones empty, which means that the target in force stays."""
+    """Return what was typed on a unit's form of targets, with the entries emptied that a later edition overrides.
+
+    An empty entry means that the target in force stays, so approving the form again does not undo the head's edit.
+    """
     rules = stored_rules(cache_key, sheet, 0)
     unit = answers.unit
     entries = answers.at(FINAL)
@@ -40,6 +43,7 @@ def without_outdated(cache_key: str, round_: Round, sheet: int, answers: Answers
     approvals = Signature.objects.filter(round=round_, unit=unit, kind=Signature.Kind.APPROVE, sheet__lte=sheet)
     last_approved = approvals.values_list("figure", flat=True).last() or 0
     approved_values = _values_until(round_, unit, last_approved)
+    # By key, the id up to which its entries are outdated.
     last_outdated = {key: last_approved for row in _differing_rows(rules, unit, approved_values) for key in row}
 
     # An entry that still waits for approval is outdated if an edition has set another level since it was typed.
@@ -86,7 +90,7 @@ def _level(rules: Rules, unit: str, key: str) -> Fraction | None:
     field = Key.parse(key)
     if registration is None:
         return None
-    if field.mark == Mark.TARGET:
+    if field.mark == Mark.TARGET:  # `target:LINE:SETTING`; else it is `slot:CRITERION:PART`
         return registration.targets.get((field.name, field.part))
     fixed = fixed_target(registration.slots.get(field.name))
     return fixed.value if fixed and field.part == "target" else None

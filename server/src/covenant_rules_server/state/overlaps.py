@@ -34,7 +34,7 @@ def _merge_ballots(shown: dict[str, Any], edited: dict[str, Any], saved: dict[st
     merged = dict(saved)
     for ballot in shown | edited:
         edited_tally = edited.get(ballot)
-        if edited_tally == shown.get(ballot):
+        if edited_tally == shown.get(ballot):  # the user did not touch this ballot
             continue
         if saved.get(ballot) not in (shown.get(ballot), edited_tally):  # somebody saved a third tally
             raise OverlapError
@@ -54,7 +54,7 @@ def _merge_rows(table: FactTable, shown: Any, edited: Any, saved: Any) -> Any:
         if merged_rows.count(row) > edited_rows.count(row):  # counted, since a row may stand twice
             merged_rows.remove(row)
     for row in edited_rows:
-        if row in shown_rows or row in merged_rows:
+        if row in shown_rows or row in merged_rows:  # the user did not add it, or somebody else has added it too
             continue
         added_since = (other for other in merged_rows if other not in shown_rows)
         if any(table.key(row) == table.key(other) for other in added_since):  # the same fact with another value

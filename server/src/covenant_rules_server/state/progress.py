@@ -113,7 +113,11 @@ def progress_of_all(snapshot: Snapshot) -> dict[str, Progress]:
 
 
 def participants(snapshot: Snapshot) -> list[str]:
-    """Return the units of a round: not those who joined after its period or left before it."""
+    """Return the units that have a form in a round.
+
+    Targets are registered by the present units. A month has those that existed in it, and those of a merger.
+    Any other round has all that report, but for units that ended unranked and without a figure.
+    """
     rules = snapshot.rules
     if snapshot.round.kind == snapshot.round.Kind.TARGETS:
         return [registration.unit for registration in rules.bloc.registrations]
@@ -136,7 +140,11 @@ def drafts_of(snapshot: Snapshot) -> list[DraftFigures]:
 
 @cached(MAX_YEARS)
 def _drafts(holder: Snapshot, months: tuple[Round, ...], _last_signature: int) -> list[DraftFigures]:
-    """Return the periods that each unit is still drafting. *_last_signature* only keeps the cache fresh."""
+    """Return, for each unit, the periods whose figures it has not handed in yet, so that peers are not shown them.
+
+    *holder* is the round that stores the figures, and *months* are the rounds that share them. *_last_signature* is
+    not read: as part of the cache's key, it makes each new signature compute the result again.
+    """
     drafting_by_month = {month.period: _draft_units(holder.of_round(month)) for month in months}
     # The whole year (""), and each period without a round of its own, is entered on the form of *holder*.
     all_periods = {"", *(period.id for period in holder.rules.bloc.covenant.periods)}
@@ -216,6 +224,7 @@ def _current_progress(
     moved = moved_total(snapshot, approval)
     if moved is None:
         return progress
+    # The total has moved since the approval, so the unit is only as far as its other signatures take it.
     other_steps = tuple(step for step in progress.steps.values() if step != approval)
     status_without_approval = _progress(answers, snapshot.round.period, other_steps, disputes).status
     return evolve(progress, status=status_without_approval, moved=moved)
@@ -238,6 +247,7 @@ def _progress(
         changed = {key: pk for key, pk in latest.items() if pk > approval.figure}
         if not changed:
             status = Status.APPROVED
+    # A month's round is held up only by its own figures; a round without a period, by all.
     undecided = tuple(key for key in _undecided_keys(answers, disputes) if period in ("", period_of(key)))
     return Progress(status, steps, changed, undecided)
 

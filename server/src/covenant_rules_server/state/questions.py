@@ -46,6 +46,7 @@ def questionnaire(snapshot: Snapshot, unit: str) -> Questionnaire:
 def marks_of(snapshot: Snapshot, unit: str, juror: str) -> dict[str, Question]:
     """Return the rows in which one unit cross-scores another."""
     is_merged = snapshot.rules.registrations[unit].unit != unit
+    # No unit marks itself, and one that was merged into another gets no marks of its own.
     if unit == juror or is_merged or juror not in snapshot.rules.bloc.covenant.jurors.values():
         return {}
     marks = {}
@@ -89,8 +90,8 @@ def key_title(rules: Rules, key: str) -> str:
 def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language: Language) -> Questionnaire:
     """Return the form for the figures of one *period*, or of the whole year: tasks, contents and special cases."""
     covenant = rules.bloc.covenant
-    # Last year's figures are linked only at some stages. The library is not told of those links,
-    # so that the figures keep their rows, in which their values are shown beside this year's.
+    # The library does not ask for a linked figure. Last year's figures, which are linked only at some `stages`,
+    # should keep their rows, to show their values beside this year's. So the library is not told of those links.
     figures = rules.bloc.links.figures_of(unit, FINAL).items()
     linked = {key: figure for key, figure in figures if figure.value.exact is not None or not figure.stages}
     linked_at_all_stages = {key: figure for key, figure in linked.items() if not figure.stages}
@@ -104,7 +105,8 @@ def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language
         sections.append(Section(heading, _told_apart(questions)))
     special_questions = _page_questions(last_page, rules, period, spare_keys, linked, in_language)
     special_sections, deciding_rows = _special_sections(special_questions)
-    wholes = {pair.whole for pair in covenant.parts}  # these are asked only to check their parts
+    # A whole, such as all files beside those on time, is asked only to check its part, so it decides nothing.
+    wholes = {pair.whole for pair in covenant.parts}
     deciding_keys = (question.key for question in deciding_rows if Key.parse(question.key).name not in wholes)
     return Questionnaire((*sections, *special_sections), frozenset(deciding_keys))
 
@@ -135,9 +137,10 @@ def _page_questions(
 
 
 def _special_sections(questions: Iterable[Question]) -> tuple[list[Section], list[Question]]:
-    """Return the sections of the library's last page, and its rows that only decide ties, classes or awards.
+    """Split the library's last page, that of special cases, into sections. Most are collapsed (`seldom`) while empty.
 
     Leave for a whole period gets a section of its own at the start, and agreed points get one at the end.
+    Also return the rows under the heading `#deciding`, which give no points but may settle ties, classes or awards.
     """
     leave = Section(section_heading(_("Nghỉ cả kỳ, không đánh giá")), [], seldom=True)
     agreed = Section(section_heading(_("Điểm do hội nghị thống nhất")), [], seldom=True)
@@ -203,6 +206,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
     """Return a row of the library's form as a question, with who enters it and whether it is spare."""
     covenant = rules.bloc.covenant
     key = Key.parse(row.key)
+    # Who enters it: the unit (None), a juror, or the appraiser where a row could override a juror's mark.
     juror = covenant.jurors.get(key.name)
     is_special_row_of_mark = juror and key.mark != Mark.MEASURE  # such as the rejection of a juror's mark
     if is_special_row_of_mark or key.subject in reserved_keys(rules):
@@ -211,7 +215,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
     title = row.title
     unit_hint = ""
     if row.kind == "measure" and (measure := covenant.measures.get(key.name)):
-        # Without a slot's rule all units report under one measure, but each has named its own target.
+        # All units may report on a slot under one general measure. The row shows the name that this unit gave it.
         own_title = _own_title(key.name, rules.registrations[row.unit]) or measure.title
         title = title.replace(spoken(measure.title), spoken(own_title), 1)
         unit_hint = own_title.vi
@@ -219,7 +223,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
     is_task_sum = key.name.rpartition(".")[0] in covenant.tasks  # `LIST.quantity` follows from its list of tasks
     # The covenant does not ask for an `extra` row. Only a special row of the form's own period is still offered.
     is_extra = row.extra and (row.kind == "measure" or period_of(row.key) != period)
-    is_own_mark = juror == row.unit
+    is_own_mark = juror == row.unit  # a juror does not mark itself
     return Question(
         row.key,
         str(row.kind),

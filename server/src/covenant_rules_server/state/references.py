@@ -47,7 +47,10 @@ class Reference:
 
 
 def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, Any]:
-    """Return an edited *covenant* with the awards and links of *rules*, all naming the same things by their new ids."""
+    """Return an edited *covenant* with the awards and links of *rules*, after updating the ids that they refer to.
+
+    If the edit moves "Revenue" from 1.2 to 1.3, a tie-breaker, condition or link that named 1.2 now names 1.3.
+    """
     if not _references_in(rules):
         return {"covenant": covenant}
     covenant = deepcopy(covenant)
@@ -65,8 +68,9 @@ def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, A
         # This changes `covenant` or `awards` in place, and with it the subject of the reference.
         reference.holder[reference.field] = with_new_id(old_subject, reference.holder[reference.field])
         if reference.subject != old_subject and _is_unused_measure(edited, old_subject):
-            covenant["measures"].pop(old_subject, None)  # a new rule had left it for this reference alone
+            covenant["measures"].pop(old_subject, None)  # the edit had kept the old measure only for this reference
 
+    # Linked figures have the id of their measure as their key.
     linked_figures = links.get("figures") or {}
     new_figure_keys = {key: with_new_id(split_period(key)[0], key) for key in linked_figures}
     would_collide = len(set(new_figure_keys.values())) < len(linked_figures)
@@ -87,7 +91,10 @@ def _is_unused_measure(rules: Rules, measure: str) -> bool:
 
 
 def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
-    """Yield a warning for each id that is named as before, and now stands for something else."""
+    """Warn of each reference that an edit left as it was, although its id now stands for something else.
+
+    An example is a tie-breaker that still names 1.2, after "Revenue" has moved from there to 1.3.
+    """
     new_references = _references_in(new)
     unchanged = [reference for reference in _references_in(old) if reference in new_references]
     if not unchanged:

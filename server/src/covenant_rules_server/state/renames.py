@@ -73,7 +73,11 @@ class Doubt:
 
 
 def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
-    """Return what the head must be asked. A changed title counts, since a table that gains a row is renumbered."""
+    """Return the units and rows in use that the *new* edition does not keep as they are, for the head to pair.
+
+    An id that stays but gets another title counts too: when a table gains a row, 1.2 may become another criterion.
+    """
+    # Only what is in use matters: a unit with acts or an account, and a row with figures, files or stranded targets.
     figures = Figure.objects.filter(round__year=year)
     files = Evidence.objects.filter(round__year=year)
     signatures = Signature.objects.filter(round__year=year)
@@ -85,13 +89,14 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     redated_keys = {subject for subject, period in subjects_and_periods if period in periods_with_new_days}
     new_keys = Renames().between(old, new)
     used_keys = {subject for subject, _period in subjects_and_periods} | left_behind(old, new, new_keys)
-    # Levels that came from a file have no acts, and would be lost with a reworded heading.
+    # Targets that came from a file have no acts, and would be lost if only their heading was reworded.
+    # So one counts as in use if it has no partner, while a new row without a partner has the same title.
     unpaired_titles = {meanings(new)[key].title for key in meanings(new).keys() - new_keys.values()}
     for key in level_columns(old):
         if key not in new_keys and meanings(old)[key].title in unpaired_titles:
             used_keys.add(key)
     return [
-        *_doubts("units", used_units, _unit_meanings(old), _unit_meanings(new), ()),
+        *_doubts("units", used_units, _unit_meanings(old), _unit_meanings(new), redated=()),
         *_doubts("keys", used_keys, meanings(old), meanings(new), redated_keys),
     ]
 
@@ -130,16 +135,18 @@ def _doubts(
     for old_id, meaning in old.items():
         if old_id not in used or old_id in unchanged:
             continue
+        # Suggest the id that it has moved to, or else its own id if it seems only reworded.
         suggestion = pairs.get(old_id, "")
         is_reworded = not suggestion and old_id in unpaired_new and meaning.stands_with(new[old_id])
-        # Two cases are not two points, so only the head may say that figures stay where the unit of measure changes.
+        # A saved 2 that meant cases must not become 2 points, so nothing is suggested if the unit of measure changes.
         if is_reworded and old_id not in redated and meaning.counted_in == new[old_id].counted_in:
             suggestion = old_id
         labels = labels_by_sort[sort_of(old_id)]
         # Those with the same title come first, and among equals the one with the same id.
         likeliest_first = sorted(labels, key=lambda new_id: (new[new_id].title != meaning.title, new_id != old_id))
         candidates = {new_id: labels[new_id] for new_id in likeliest_first}
-        # One more word can reverse a heading, as in “Phi nông nghiệp” (non-agricultural).
+        # Even a row that keeps its id needs the head's review if its heading changed, since one more word can
+        # reverse that, as in “Phi nông nghiệp” (non-agricultural).
         needs_review = suggestion != old_id or meaning.has_other_heading(new[old_id])
         is_sure = old_id in pairs
         yield Doubt(kind, old_id, meaning.label, candidates, suggestion, is_sure=is_sure, needs_review=needs_review)

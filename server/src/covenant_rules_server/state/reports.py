@@ -99,11 +99,15 @@ def is_no(value: str) -> bool:
 
 
 def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[str, Answer]]]:
-    """Return the entries of a file by stage, unit and key. The self-scores come first, and the deciding stage last."""
+    """Turn the entries that the library read from a file into answers, by stage, unit and key.
+
+    The stages are in order: the units' own first, and the one that decides last.
+    """
     stages: dict[str, dict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for row in entries.figures:
         answers = stages[row["stage"]][row["unit"]]
         key = Key.parse(row["measure"])
+        # "No" in a special row, such as an exemption, takes it back. The server stores that as an empty value.
         is_withdrawn = key.is_special and is_no(row["value"])
         answers[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
         if is_withdrawn and key.mark in (Mark.POINTS, Mark.AGREED):
@@ -146,7 +150,8 @@ def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
             line = diagnostic.span.line if diagnostic.span else 0
             by_key[keys_by_line.get(line, "")].append(diagnostic)
         raise InvalidFiguresError(stage, by_key) from error
-    # The figures of other units are read apart, so here they only seem to be missing.
+    # The library warns of units that do not report a figure. Those outside this group are read apart,
+    # so their figures only seem to be missing here, and such warnings about them are dropped.
     units = {row["unit"] for row in rows}
     relevant_warnings = [
         warning for warning in bloc.warnings if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units

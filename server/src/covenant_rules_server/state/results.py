@@ -50,7 +50,7 @@ def scorecard(snapshot: Snapshot, unit: str, stage: str = FINAL) -> cr.Scorecard
 
 
 def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc) -> cr.Scorecard:
-    """Return the points that unsaved *reports* of a unit would give."""
+    """Return the points that a unit's unsaved *reports* would give, to show them while somebody types."""
     rules = snapshot.rules
     group_units = rules.scored_together(unit)
     bloc = bloc_of_period(rules, snapshot.round.period)
@@ -60,7 +60,7 @@ def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc)
         all_reports = _with_facts(join_reports(rules.bloc, [reports, others]), snapshot)
         all_reports, _overruled = without_impossible_points(rules, all_reports)
         bloc = _with_facts(join_reports(bloc, [all_reports]), snapshot)
-    else:
+    else:  # it is scored alone, without the links of the year to itself, which would score all other units too
         bloc = evolve(join_reports(bloc, [reports]), links=rules.reading_bloc.links)
     return cr.score_unit(scorable(bloc, stage), rules.registrations[unit].unit, stage=stage)
 
@@ -101,7 +101,9 @@ def decided_bloc(round_: Round, rules: Rules, reports: cr.Bloc) -> tuple[cr.Bloc
     # The figures were typed into forms, so an account has no file and line to cite for them.
     bloc = evolve(bloc, reports=[evolve(report, places={}) for report in bloc.reports])
 
-    # In two cases a record with self-scores would be read back wrongly, so only the final reports stay.
+    # In two cases a record with the units' own reports would be read back wrongly, so only the final ones stay:
+    # a figure that the appraiser cleared would be inherited from the unit's report, or a unit's mid-year figures
+    # would be checked against the linked figures of the year-end.
     inherits_cleared_figures = bloc.covenant.corrects  # where a stage holds only corrections
     clashes_with_year_end_links = is_midyear and bloc.links.figures
     if inherits_cleared_figures or clashes_with_year_end_links:
@@ -126,9 +128,10 @@ def standings(snapshot: Snapshot) -> cr.Standings:
 
 
 def with_officers(snapshot: Snapshot, scored: cr.Standings) -> cr.Standings:
-    """Return *scored* with what the papers need to name the bloc's head and deputy at mid-year.
+    """Return the standings *scored*, with what the papers of a mid-year review need to name the bloc's head and deputy.
 
-    That round is scored without rules of awards. So the elections are put back, with those who won them earlier.
+    That round is scored without the rules of awards, which also hold the elections and who won them earlier.
+    So just those are put back. The standings of any other round, or of a themed movement, stay as they are.
     """
     rules = snapshot.rules_with_facts
     policy = rules.policy()
@@ -275,10 +278,13 @@ def total_decimals(publication: Publication) -> int:
 
 @cached(MAX_YEARS)
 def rescored_summary(snapshot: Snapshot, publication: Publication) -> dict[str, dict[str, Any]]:
-    """Return the published row of each unit if scoring the round again gives any unit another result; else nothing."""
+    """Return the published row of each unit if the round, scored today, no longer gives what was published.
+
+    Return nothing if all totals, ranks, classes and awards agree, or if the publication cannot be read.
+    """
     try:
         published = {row["unit"]: row for row in summary_of(publication)}
-    except cr.CovenantError:  # version 0.1 kept only the record
+    except cr.CovenantError:  # version 0.1 kept only the record, and this one no longer verifies
         return {}
     for row in summarise(standings(snapshot)):
         before = published.get(row["unit"], {})

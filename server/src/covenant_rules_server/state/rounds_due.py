@@ -33,7 +33,11 @@ def due_round(year: Year) -> Round:
 
 
 def rounds_under_way(access: Access, due: Round) -> list[Round]:
-    """Return the due round, after the earlier ones that it rests on or that were begun and are not published."""
+    """Return the rounds that still need work, in their order, ending with the *due* one.
+
+    An earlier round is among them if the due round lacks its targets or figures, or if it was begun and is not
+    closed by a publication.
+    """
     year = due.year
     earlier = [round_ for round_ in year.rounds.filter(position__lt=due.position) if round_.has_opened]
     if not earlier:
@@ -51,7 +55,7 @@ def rounds_under_way(access: Access, due: Round) -> list[Round]:
 
 def _needed_rounds(access: Access, due: Snapshot, earlier: list[Round]) -> list[Round]:
     """Return the earlier rounds whose targets or monthly figures the due round lacks, for the units of *access*."""
-    if has_current_publication(due.round):
+    if has_current_publication(due.round):  # it is finished, so it waits for nothing
         return []
     rules = due.rules
     covenant = rules.bloc.covenant
@@ -76,7 +80,10 @@ def _is_closed(round_: Round) -> bool:
 
 
 def _came_too_late(midyear: Round) -> bool:
-    """Say whether a year was opened in the browser after its mid-year, of which nobody has made anything."""
+    """Say whether a mid-year round is to be skipped, because the year was set up in the browser after September.
+
+    It is not skipped if somebody has given it a date or has worked in it.
+    """
     year = midyear.year
     came_from_folder = year.folder_digests is not None
     if came_from_folder or midyear.opens or midyear.due or midyear.has_acts:

@@ -99,6 +99,7 @@ class Rules:
         covenant = self.bloc.covenant
         fillings = (filling for registration in self.bloc.registrations for filling in registration.slots.values())
         lines = (*covenant.lines, *(line for filling in fillings for line in filling.lines))
+        # A tie-breaker on a computed figure is taken to compare units, without looking into its formula.
         if any(breaker.node in covenant.computed for breaker in covenant.ranking.tie_breakers):
             return True
         # A line with the role `bloc` reads an aggregate of all units, such as their mean.
@@ -175,7 +176,8 @@ class Rules:
     def replace(self, **parts: str | Mapping[str, Any]) -> Rules:
         """Return the rules with other parts, each a text or its values.
 
-        Where the last unit gives up an indicator, the link to last year's figure goes with it.
+        New registrations may drop a measure, when the last unit gives up an indicator. A link that takes last year's
+        figure for that measure would then fail to load, so it is dropped too.
         """
         texts: dict[str, Any] = {**self.texts, **parts}
         try:
@@ -183,6 +185,7 @@ class Rules:
         except cr.CovenantError as error:
             has_stale_link = any(problem.code == UNKNOWN_LINKED_MEASURE for problem in error.diagnostics)
             links = parts.get("links", self.definition("links"))
+            # Any other error is the caller's to report, and links that it passed as text are not edited here.
             if not has_stale_link or "registrations" not in parts or isinstance(links, str):
                 raise
         return self._without_stale_links(texts, links)
@@ -247,7 +250,7 @@ def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:
     arguments: dict[str, Any] = {
         name: part.encode() if isinstance(part, str) else part for name, part in parts.items() if part
     }
-    arguments.setdefault("covenant", b"")
+    arguments.setdefault("covenant", b"")  # so that the library itself reports an empty covenant
     standings = {}
     failed = {}
     for name, record in sources.items():
@@ -255,7 +258,7 @@ def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:
             standings[name] = recorded_standings(record.encode())
         except cr.CovenantError as error:
             is_still_linked = "links" in arguments and name in model.read(model.Links, arguments["links"]).sources
-            if is_still_linked:
+            if is_still_linked:  # a bad record that the links no longer name is simply dropped
                 failed[name] = FailedRecord.of(name, record, error)
     if failed:
         bloc, suspended = load_without(failed, arguments, standings)
@@ -288,7 +291,11 @@ def stored_rules(cache_key: str, sheet: int, votes: int) -> Rules:
 
 @cached(4 * MAX_YEARS)
 def rules_of_round(rules: Rules, kind: str) -> Rules:
-    """Return the rules under which the forms of a round are read: at mid-year, with the linked figures of then."""
+    """Return the rules under which the forms of a round of this *kind* are read and scored.
+
+    Only a mid-year review needs other rules: a link may give another figure for it than for the year-end, such as
+    that of last year's first half.
+    """
     links = rules.bloc.links
     if kind != Round.Kind.MIDYEAR or not (links.figures or rules.suspended):
         return rules

@@ -98,6 +98,7 @@ class Snapshot:
         """Return the figures of *unit*; in the round of a period, none of other periods or of the year-end form."""
         last = self._last_figures.get(unit, 0)
         answers = _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
+        # A typed target no longer counts once a later edition has set another.
         if self.round.kind == Round.Kind.TARGETS and last and unit in self.rules.registrations:
             answers = without_outdated(self.cache_key, self.round, self.version.sheet, answers)
         if unit in self.hidden_periods:
@@ -117,7 +118,7 @@ class Snapshot:
         """Return the rules and facts that a form showed. A posted version may hold any ids, also another year's."""
         year = self.round.year_id
         sheet = last_id(Sheet.objects.filter(year=year, pk__lte=seen.sheet))
-        if not sheet:
+        if not sheet:  # the posted id is before this year's first edition, so the present rules stand in
             return self.rules_with_facts
         return stored_rules(self.cache_key, sheet, last_id(Votes.objects.filter(year=year, pk__lte=seen.votes)))
 
@@ -143,7 +144,12 @@ def _last_figures(rules: Rules, holder: int, until: int) -> Mapping[str, int]:
 
 @cached(MAX_UNITS)
 def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> Answers:
-    """Read the figures of a unit; *rules* is in the key since a new edition may rename them."""
+    """Read the latest answer in each row of a unit's form, from the figures up to the id *until*.
+
+    A month (*period*) gets its own figures, and those without a period that are not for the year-end alone.
+    Figures of a measure that was given up (`RETIRED`) are skipped. *rules* is only there for the cache's key,
+    since a new edition may rename the figures.
+    """
     figures = Figure.objects.filter(round=holder, unit=unit, pk__lte=until)
     if period:
         figures = figures.filter(year_end_only=False)

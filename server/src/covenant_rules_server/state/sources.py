@@ -124,6 +124,7 @@ def _outdated(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
     for round_id, name in _rounds_of(year, sources).items():
         published = Publication.objects.filter(round=round_id)
         in_force = published.exclude(audience=Audience.WITHDRAWN).only("record").last()
+        # Last year may have been copied without ever being published, and then nothing has replaced the copy.
         if published.exists() and (in_force is None or record_text(in_force) != sources[name]):
             outdated[round_id] = name
     return outdated

@@ -38,11 +38,15 @@ class SummaryParts:
 
 
 def summary_parts(edition: str, kind: str) -> SummaryParts:
-    """Return the parts of the summary of one *kind* of round."""
+    """Return the published results that the summary of one calendar year adds up, for one *kind* of round.
+
+    It covers the blocs of that *edition* and the movements that run in it, but no ratings of persons.
+    """
     blocs = []
     provinces = []
     movements = []
-    # A movement of several years has one edition, and no successor.
+    # A movement of several years keeps its first edition and is not copied to the next year.
+    # So every year without a successor is looked at too.
     years = Year.objects.filter(edition=edition) | Year.objects.filter(successors=None)
     for year in years.filter(rates_persons=False).distinct():
         bloc = _bloc_of(year)
@@ -83,7 +87,7 @@ def _days(blocs: list[Year], edition: str, kind: str) -> _Days | None:
     """Return the first and the last day that the summary covers, if the blocs or their *edition* say so."""
     spans = [bloc.covenant.year for bloc in map(_bloc_of, blocs) if bloc is not None]
     days = [day for span in spans if span.first and span.last for day in (span.first, span.last)]
-    if not days:
+    if not days:  # no bloc states its dates, so the calendar year is taken, if the edition is one
         try:
             days = [date.fromisoformat(f"{edition}-01-01"), date.fromisoformat(f"{edition}-12-31")]
         except ValueError:
@@ -115,5 +119,6 @@ def _results_of_movement(year: Year, movement: cr.Bloc, kind: str, days: _Days |
         # It goes on, and either round may have been published again in a later year, so the latest counts.
         published = Publication.objects.filter(round__year=year, round__kind__in=(Round.Kind.MIDYEAR, Round.Kind.FINAL))
         return published.exclude(audience=Audience.WITHDRAWN).defer("page", "minutes").last()
+    # It did not begin earlier. If it has not published this kind of round, the other kind stands in.
     other_kind = Round.Kind.FINAL if kind == Round.Kind.MIDYEAR else Round.Kind.MIDYEAR
     return latest_publication(year, kind) or latest_publication(year, other_kind)

@@ -75,12 +75,13 @@ def _level_question(rules: Rules, unit: str, target: targets.Target) -> Question
         title = spoken(titled(target.title, description))
         unit_hint = description.figure.vi
         how = _level_hint(description, has_periods=bool(covenant.periods))
-    elif target.quantity.unit != "count":
+    elif target.quantity.unit != "count":  # without a description, the title at least says what to type, such as a rate
         title = f"{title} ({spoken(target.quantity.name)})"
     if target.setting != "target":  # the unit registers another setting of the line, which needs its name
         title = f"{title}: {target.setting}"
 
-    # Another field may ask for this level. If that is a slot's cell, a level in force is still shown here.
+    # The form asks only once for a number that several lines share, so the question is hidden if another field
+    # asks for it. But if that field is a slot's cell, this question stays to show the number in force.
     asking_key = targets.row_key(covenant, registration, target)
     is_asked_elsewhere = asking_key != target.key
     shows_level_of_slot = Key.parse(asking_key).mark == Mark.SLOT and bool(level_text)

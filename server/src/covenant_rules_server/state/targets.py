@@ -125,7 +125,7 @@ def missing_targets(rules: Rules, answers: Answers) -> set[str]:
     covenant = rules.bloc.covenant
     registration = rules.registrations[answers.unit]
     filled_keys = {key for key, answer in answers.at(FINAL).items() if answer.value}
-    outgoing_lines = replaced_lines(registration, filled_keys)
+    outgoing_lines = replaced_lines(registration, filled_keys)  # the unit is replacing these, so they need no target
     needed_keys = set()
     for target in open_targets(covenant, registration):
         is_in_force = (target.line, target.setting) in registration.targets
@@ -167,7 +167,11 @@ def has_one_target(slot: Any, filling: Any) -> bool:
 
 
 def row_key(covenant: cr.Covenant, registration: cr.Registration, target: Target) -> str:
-    """Return the key under which the form asks for an open target: the `target` of its slot's row, or `first_key`."""
+    """Return the key of the field in which the form asks for an open target.
+
+    If one number serves all lines of a filled slot, that is the `target` cell of the slot's row. Otherwise it is the
+    field of the first line that shares this target.
+    """
     for criterion in covenant.criteria:
         filling = registration.slots.get(criterion.id)
         if not filling or not criterion.slot or not has_one_target(criterion.slot, filling):
@@ -199,7 +203,7 @@ def first_key(covenant: cr.Covenant, registration: cr.Registration, target: Targ
         (owner, line) for owner in criteria_and_fillings for line in owner.lines if line.id == target.line
     )
     if not own_line.is_of_indicator or target.setting not in TARGET_NAMES:
-        return target.key
+        return target.key  # only the target of an indicator is shared between lines
     lines_with_target = (line for line in owner.lines if ("target", (line.id, target.setting)) in line.roles)
     first_line = next(line for line in lines_with_target if set(line.measures) == set(own_line.measures))
     return str(Key(Mark.TARGET, first_line.id, target.setting))

@@ -37,7 +37,11 @@ from covenant_rules_server.state.targets import (
 def with_targets(
     rules: Rules, answers_of: Callable[[str], Answers], signed: Mapping[str, date], *, is_draft: bool = False
 ) -> Rules:
-    """Return the rules with the targets of the units that *signed* them on these days; a draft skips faulty rows."""
+    """Return the rules with what some units typed on their forms of targets written into their registrations.
+
+    *signed* gives those units, each with the day to record if its registration has none yet. With *is_draft*,
+    the faulty or incomplete row of a slot is skipped, so that an unfinished form can be checked for warnings.
+    """
     registrations = rules.registrations_with(signed)
     for entry in registrations["units"]:
         unit = entry["unit"]
@@ -86,7 +90,8 @@ def _write_slots(
             continue
         filling = _row_filling(rules, registrations, entry, criterion, parts)
         _dict_under(entry, "slots")[criterion.id] = filling
-        # Such a filling holds its own target, so the one that was registered beside it goes.
+        # A newly chosen indicator, and any filling under a rule, holds its own target.
+        # So a number that the entry has for this slot under `targets` is dropped.
         if parts["use"] or parts["title"] or criterion.slot.with_ is not None:
             (entry.get("targets") or {}).pop(criterion.id, None)
 
@@ -128,6 +133,7 @@ def _row_filling(
     # Without a new title, the indicator in force stays and only its number is new.
     if present and not parts["title"] and (fixed or has_one_target(criterion.slot, present)):
         comes_from_profile = criterion.id not in (entry.get("slots") or {})
+        # The sector's profile chose this ready indicator. The entry now names it itself, with the typed settings.
         if has_rule and present.ready and comes_from_profile:
             return {"use": present.ready.id, "with": settings}
         filling = written_filling(rules.bloc.covenant, entry, criterion.id)
@@ -141,6 +147,7 @@ def _row_filling(
         title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
         measures.setdefault(measure, {"title": title, **AMOUNT_FIELDS})
         return _filling_with_lines(parts, measure, has_bonus=bool(criterion.limits.bonus))
+    # Under a rule it gets a measure of its own. One that other units report under too is not redefined.
     measure = _own_measure(present, criterion.id, {*measures, *rules.bloc.covenant.measures})
     if not _is_shared(rules, measure):
         measures[measure] = _measure_definition(parts, measures.get(measure) or {})

@@ -41,7 +41,8 @@ def of_outcome(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     policy = snapshot.rules_with_facts.bloc.awards
     if snapshot.round.kind != Round.Kind.FINAL or policy is None:
         return ()
-    # While units still report, every save would make the next page score the whole bloc.
+    # Until some rank or decision is known, this is skipped: units still report then, and each of their saves
+    # would make the next page score the whole bloc.
     has_stated_decisions = bool(policy.year.decided)
     if not has_stated_decisions and not any(position.rank for position in results.positions(snapshot).values()):
         return ()
@@ -67,7 +68,7 @@ def of_record(standings: cr.Standings) -> list[cr.Diagnostic]:
         return all_warnings
     # Read the figures of the deciding stage again by themselves, to get only their warnings.
     rows = [row for row in cr.read_entries(bloc).figures if row["stage"] == standings.stage]
-    if not rows:
+    if not rows:  # all figures are of other stages, so none of their warnings counts
         return of_texts
     try:
         reread = cr.with_frame(evolve(bloc, reports=(), warnings=()), rows)
