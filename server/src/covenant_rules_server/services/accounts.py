@@ -51,7 +51,7 @@ def invite(actor: Actor, year: Year | None, role: str = "", unit: str = "", acco
     Invitation.objects.create(
         **actor.stamp(), **purpose, digest=digest_of(key), expires=timezone.now() + INVITATION_LIFE
     )
-    if actor.member:
+    if actor.member:  # the server's own invitation of the first administrator is not logged
         text = f"{Event.Kind.PASSWORD.label}: {account.name}" if account else str(Role(role).label)
         actor.log(year, Event.Kind.INVITE, text, unit)
     return key
@@ -97,12 +97,12 @@ def dismiss(actor: Actor, membership: Membership) -> None:
 def _end_role(actor: Actor, membership: Membership) -> None:
     """Delete a membership with what depends on it: a manager's invitations and tokens, an assessor's people."""
     if membership.role in (Role.HEAD, Role.ADMIN):
-        scope = {"year": membership.year} if membership.year else {}
+        scope = {"year": membership.year} if membership.year else {}  # an administrator's are of any year
         for table in (Invitation, Token):
             table.objects.filter(by=membership.member, **scope).delete()
     text = f"{membership.member.name}: {membership.get_role_display()}"
     actor.log(membership.year, Event.Kind.DISMISS, text, membership.unit)
-    if membership.role == Role.ASSESSOR and not membership.unit:
+    if membership.role == Role.ASSESSOR and not membership.unit:  # the role itself, and not one of its assignments
         _assignments(membership).delete()
     membership.delete()
 
@@ -156,7 +156,7 @@ def offer_first_run(url: str) -> str | None:
     """Return a link for the first administrator while there is none. Only who can read the data folder gets it."""
     if Membership.objects.filter(role=Role.ADMIN).exists():
         return None
-    Invitation.objects.filter(by=None).delete()
+    Invitation.objects.filter(by=None).delete()  # the link of an earlier start
     link = f"{url}/invitations/{invite(Actor(), None, Role.ADMIN)}"
     write_secret(first_run_file(), f"{link}\n")
     return link
@@ -184,7 +184,11 @@ def change_link(actor: Actor, link: Membership, *, enabled: bool) -> None:
 
 
 def match_units(year: Year, units: Collection[str]) -> None:
-    """End the roles of units that left; in a year that came from a folder, give each new one a link."""
+    """Bring the roles of a year into line with its present *units*.
+
+    The roles and invitations of units that have left are deleted. In a year that came from a folder, people sign in
+    by shared links, so each new unit gets one.
+    """
     for membership in year.memberships.exclude(unit=""):
         if membership.unit not in units:
             membership.delete()

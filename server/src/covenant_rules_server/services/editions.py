@@ -93,13 +93,18 @@ def draft_of(year: Year) -> Draft:
 
 
 def propose(actor: Actor, year: Year, draft: Draft) -> bool:
-    """Put a draft into force if nothing depends on the texts yet, and return True; else keep it for review."""
+    """Save the head's edit of the texts. Return True if it is in force at once, and False if it waits for review.
+
+    It waits if the year has figures, signatures or facts that it could affect, or if the head must first say which
+    new unit or row an old one has become (`doubts`).
+    """
     with writing(year):
         _check_current(year, draft)
         in_force = Snapshot.of(year.final_round()).rules
         if draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources:
             # A new edition would mark publications as outdated, so an untouched save makes none.
-            # One is still needed to end a waiting proposal, or to store which open rows are settled.
+            # One is still needed to end a waiting proposal, or to store that the head has settled open rows:
+            # those of an imported table whose rule the import could not decide.
             if draft.proposal or draft.open_rows != Sheet.objects.get(pk=draft.sheet).open_rows:
                 _enact(actor, year, Review(draft, Renames(), entered_facts(year), Effects(misfits=[], moves=[])))
             return True
@@ -128,12 +133,18 @@ def discard(actor: Actor, year: Year) -> None:
 
 
 def review(year: Year, draft: Draft, renames: Renames) -> Review:
-    """Return what a draft would do, after its targets have followed the *renames* that the head chose."""
+    """Return what putting a draft into force would do to the year's figures, results and entered facts.
+
+    *renames* are the head's answers on which new unit or row each old one has become. The targets that units have
+    registered first follow these answers, so the review holds an adjusted draft.
+    """
     in_force = Snapshot.of(year.final_round()).rules
-    if renames.keys:  # levels that still stand under an old key move to the new one
+    # If "Revenue" moved from 1.2 to 1.3 but the draft still has the units' targets under 1.2, they move too.
+    if renames.keys:
         stranded = left_behind(in_force, draft.rules, renames.between(in_force, draft.rules), renames.unit)
         moves = {key: new_key for key, new_key in renames.keys.items() if key in stranded}
         draft = evolve(draft, rules=with_levels_moved(draft.rules, moves))
+    # Where the draft has no targets for a renamed unit or row, those in force are carried over.
     if renames != Renames():
         draft = evolve(draft, rules=with_renamed_targets(in_force, draft.rules, renames))
     facts = _fitting_facts(_entered_facts_to_keep(year, in_force, draft.rules, renames), draft.rules)
@@ -141,7 +152,11 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
 
 
 def _entered_facts_to_keep(year: Year, old: Rules, new: Rules, renames: Renames) -> dict[str, Any]:
-    """Return the entered facts under the new ids of units, but for the sections that the new texts write anew."""
+    """Return the facts that were entered in the browser and outlast an edit, under the new ids of their units.
+
+    Facts about a removed unit are dropped. So is a whole section, such as the violations, if the *new* texts state
+    something else in it than the *old* ones did: the edit is then the later word on it.
+    """
     registered = {registration.unit for registration in new.bloc.registrations}
     removed_units = {unit for unit in old.titles if renames.unit(unit) not in registered}
 
@@ -160,9 +175,10 @@ def _entered_facts_to_keep(year: Year, old: Rules, new: Rules, renames: Renames)
 
 
 def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
-    """Return entered facts with the groups that *rules* declare, and without those about a rule that is gone."""
+    """Return the entered facts adjusted to *rules*, by dropping those about an award or ballot that is gone."""
     facts = dict(entered)
     policy = rules.bloc.awards
+    # The entered groups replace the written ones, so each group that the rules declare is added, at least empty.
     if "groups" in facts:
         facts["groups"] = {group: [] for group in rules.facts().get("groups") or {}} | facts["groups"]
     award_ids = {award.id for award in policy.decisions} if policy else set()
@@ -171,7 +187,7 @@ def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
     for name, known_ids in (("registered", award_ids), ("proposed", award_ids), ("ballots", ballot_ids)):
         if name in facts:
             facts[name] = {rule_id: content for rule_id, content in facts[name].items() if rule_id in known_ids}
-    # These are lists of rows, in which one column may name an award.
+    # These are lists of rows, in which one column may name an award. A row about none, or about all, stays.
     for name, column in (("withdrawn", "from"), ("disqualified", "from"), ("decided", "award")):
         if name in facts:
             facts[name] = [row for row in facts[name] if row.get(column) in (None, "all", *award_ids)]
@@ -197,18 +213,18 @@ def enact_proposal(actor: Actor, year: Year, confirmed: Review) -> None:
 
 def enact_targets(actor: Actor, year: Year, rules: Rules) -> None:
     """Put registrations with approved targets into force, within the transaction of the approval."""
-    if Proposal.objects.filter(year=year).exists():
+    if Proposal.objects.filter(year=year).exists():  # a new edition would delete that waiting edit
         raise RefusedError(_("Có bản sửa giao ước đang chờ: áp dụng hoặc bỏ bản ấy trước."))
     draft = draft_of(year)
     if rules.texts == draft.rules.texts:
         return
     reviewed = review(year, evolve(draft, rules=rules), Renames())
-    if reviewed.effects.misfits:
+    if reviewed.effects.misfits:  # saved figures would be cleared, which an approval does not do unasked
         reasons = [f"{misfit.round}: {misfit.reason}" for misfit in reviewed.effects.misfits]
         raise RefusedError("\n".join([*reasons, _("Xóa số liệu ấy trên phiếu, rồi phê duyệt lại chỉ tiêu.")]))
     # The targets are meant to change here, so that revokes nothing in their own round.
     moves = [move for move in reviewed.effects.moves if move.round.kind != Round.Kind.TARGETS]
-    _enact(actor, year, evolve(reviewed, effects=Effects([], moves)))
+    _enact(actor, year, evolve(reviewed, effects=Effects(misfits=[], moves=moves)))
 
 
 def text_fields(draft: Draft) -> dict[str, Any]:
@@ -268,7 +284,11 @@ def _adapt_year(actor: Actor, year: Year, new: Rules) -> None:
 
 
 def _apply_effects(changes: Effects, sheet: Sheet, stamp: dict[str, Any]) -> None:
-    """Revoke the approvals of changed results, and clear each misfit and send its form back."""
+    """Carry out what a new edition does to the units' forms.
+
+    A unit whose result changes loses its appraisal or approval. A saved figure that the edition cannot keep is cleared,
+    and the form on which it was entered goes back to its unit.
+    """
     # A form gets one step, so sending it back replaces a revocation.
     steps = {
         (move.round, move.unit): (Step.REVOKE, _("Giao ước được sửa làm kết quả của đơn vị thay đổi."))
@@ -278,6 +298,7 @@ def _apply_effects(changes: Effects, sheet: Sheet, stamp: dict[str, Any]) -> Non
     for misfit in changes.misfits:
         # Acts are only added, so a figure is cleared by a later one without a value.
         Figure.objects.create(**stamp, round=misfit.round, unit=misfit.unit, stage=misfit.stage, measure=misfit.key)
+        # The year-end stores the figures of its months, but it is the month's own form that goes back.
         month = misfit.round.parts.filter(period=period_of(misfit.key)).first()
         steps[month or misfit.round, misfit.unit] = (Step.SEND_BACK, f"{_('Theo giao ước đã sửa')}: {misfit.reason}")
     for (round_, unit), (kind, reason) in steps.items():
@@ -285,6 +306,7 @@ def _apply_effects(changes: Effects, sheet: Sheet, stamp: dict[str, Any]) -> Non
 
 
 def _rename_acts(year: Year, renames: Renames) -> None:
+    """Rewrite the ids of units and the keys of figures in all that a year has stored, to those of the new edition."""
     for table in (Figure, Evidence):
         _rename(table.objects.filter(round__year=year), "measure", renames.key)
         _rename(table.objects.filter(round__year=year), "unit", renames.unit)

@@ -21,10 +21,10 @@ from covenant_rules_server.state.snapshots import Snapshot, Version
 
 
 def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section: Any, *, below: str = "") -> bool:
-    """Save the edit of one section of the facts if the library takes it, and say whether that changed anything.
+    """Save the edit of one section of the facts, such as the violations, and say whether that changed anything.
 
-    *section* is the edited one of the page that showed *seen*. What others have saved since then stays.
-    For units that withdraw or are disqualified, *below* says whether the others move up.
+    The page showed the version *seen*, and the user turned its section *name* into *section*. What others have saved
+    since then stays. For units that withdraw or are disqualified, *below* says whether those ranked under them move up.
     """
     with writing(round_.year):
         now = Snapshot.of(round_)
@@ -38,9 +38,10 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
         if seen.sheet < now.version.sheet:  # the texts have a new edition
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
         merged = _merge_with_later_saves(now, seen, name, shown, section, below)
-        if _are_equal(saved, merged):
+        if _are_equal(saved, merged):  # the same edit is saved already
             return False
 
+        # The new act repeats all sections of the latest one, and has a summary of the change for the log.
         latest = Votes.objects.filter(pk=now.version.votes).first()
         facts = {**(latest.facts if latest else {}), name: merged}
         if below:
@@ -59,9 +60,11 @@ def _are_equal(section: Any, other: Any) -> bool:
 
 
 def _merge_with_later_saves(now: Snapshot, seen: Version, name: str, shown: Any, edited: Any, below: str) -> Any:
-    """Return the *edited* section merged with the latest save, or refuse it and name the save that it conflicts with.
+    """Return the user's *edited* section merged with what others have saved since the page was *shown*.
 
-    Each save since *seen* is tried in turn, to find the first one from which the conflict has lasted.
+    Only the latest save decides the result, and whether there is a conflict. The earlier ones are tried too, so that
+    a refusal can name the person whose save began that conflict. *below* is the user's choice of whether lower units
+    move up when one withdraws or is disqualified; another saved choice is a conflict too.
     """
     merged = edited
     conflicts: list[Votes] = []

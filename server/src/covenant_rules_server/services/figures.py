@@ -50,9 +50,10 @@ def save_figures(
     files: Mapping[str, Sequence[UploadedFile[bytes]]],
     juror: str | None = None,
 ) -> Outcome:
-    """Save every change that is right, made on a form that showed *seen*.
+    """Save the *changes* and attached *files* of a unit's form, row by row, and return why any row was refused.
 
-    What is there already is kept once, since a form is sent again where no answer came.
+    A row that is refused does not stop the others. One that is saved already is skipped, since a form is sent again
+    where no answer came.
     """
     outcome = Outcome()
     with writing(seen.round.year):
@@ -65,12 +66,12 @@ def save_figures(
         # First, may this writer make each change?
         allowed = {}
         for key, answer in changes.items():
-            is_already_saved = answer == current.shown(stage, key)._replace(pk=0)
+            is_already_saved = answer == current.shown(stage, key)._replace(pk=0)  # a posted answer has no id
             if is_already_saved:
                 continue
             if refusal := rights.refusal(questions[key]):
                 outcome.problems[key] = refusal
-            elif current.latest(key) != on_page.latest(key):
+            elif current.latest(key) != on_page.latest(key):  # this row was saved since the page was shown
                 outcome.problems[key] = _overtaken_figure(current.latest(key))
             elif rights.needs_reason and answer.note in ("", on_page.shown(stage, key).note):  # no new reason
                 outcome.problems[key] = _("Ghi lý do của lần sửa này ở ô bên cạnh.")
@@ -84,11 +85,12 @@ def save_figures(
             outcome.problems |= trial.problems
             displaced = trial.displaced
 
+        # Last, store what passed, after clearing the stated points that it contradicts.
         accepted = [(stage, key, answer) for key, answer in allowed.items() if key not in outcome.problems]
         _add_figures(actor, now, unit, [*_clearings(now, unit, stage, displaced), *accepted])
         outcome.saved = len(accepted)
         outcome.displaced = [key for _stage, key in displaced]
-        if stage == SELF:
+        if stage == SELF:  # the appraiser attaches no files
             for key, uploads in files.items():
                 _attach(actor, now.round, unit, key, uploads, rights.refusal(questions[key]), outcome)
     return outcome
@@ -99,13 +101,13 @@ def save_opinions(actor: Actor, seen: Snapshot, unit: str, speaker: str, opinion
     outcome = Outcome()
     with writing(seen.round.year):
         now = _same_edition(seen)
-        rights = FormRights.of(now, unit, None)
+        rights = FormRights.of(now, unit, stage=None)  # a peer writes no figures
         questions = questionnaire(now, unit).by_key
         for key, opinion in opinions.items():
             figure = now.answers(unit).latest(key)  # its id, or 0 if the row was never filled in
             if refusal := rights.refusal(questions[key]):
                 outcome.problems[key] = refusal
-            elif figure != seen.answers(unit).latest(key):
+            elif figure != seen.answers(unit).latest(key):  # the opinion is about a figure that was replaced since
                 outcome.problems[key] = _overtaken_figure(figure)
             elif figure:
                 about = {"round_id": now.round.holder_id, "figure_id": figure, "speaker": speaker}
@@ -131,7 +133,11 @@ def overtaken(latest: Act, content: str) -> str:
 
 
 def _add_figures(actor: Actor, now: Snapshot, unit: str, entries: Sequence[tuple[str, str, Answer]]) -> None:
-    """Store each stage, key and answer. Where months have rounds, one without a period counts in none of them."""
+    """Store *entries*, each a stage, a key and an answer, as figures of a unit.
+
+    A figure without a period normally counts in every month. Where the months have rounds of their own, it is marked
+    `year_end_only`, so that it changes no month's result.
+    """
     common = {**actor.stamp(), "round_id": now.round.holder_id, "unit": unit}
     has_months = bool(now.round.period) or now.round.parts.exists()
     Figure.objects.bulk_create(

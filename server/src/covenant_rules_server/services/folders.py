@@ -45,21 +45,28 @@ NOT_TAKEN = (
 
 @transaction.atomic
 def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
-    """Return the year of the *bloc* that was loaded from *folder*, and what its operator should know."""
+    """Import the *bloc* that was loaded from *folder*. Return its year, and notices for the operator.
+
+    The first start opens a new year. A later one imports only what has changed in the folder since the start before.
+    """
     rules = _rules_of(bloc)
     digests = _digests(rules)
     digests["reports"] = _digest(repr(cr.read_entries(bloc).figures))
     year = _year_of(bloc.covenant)
     notices = []
     if year is None:
-        year = years.open_year(Actor(), editions.Draft(rules, []), folder_digests={})
+        year = years.open_year(Actor(), editions.Draft(rules, open_rows=[]), folder_digests={})
     with writing(year):
         current = Snapshot.of(year.final_round()).rules
         accounts.match_units(year, current.titles)  # version 0.1 kept the links of units that had left
+
+        # First the texts. If the head has edited a changed part in the browser too, they must review the folder's.
         last_digests = year.folder_digests or _digests(current)
         if changed_parts := [part for part in PARTS if last_digests[part] != digests[part]]:
             was_edited_in_browser = any(_digests(current)[part] != last_digests[part] for part in changed_parts)
             _take_texts(year, rules, changed_parts, needs_review=was_edited_in_browser)
+
+        # Then the reports, unless the folder's texts still wait for the head.
         waits_for_head = Proposal.objects.filter(year=year, by=None).exists()
         if waits_for_head:
             notices.append(WAITING)
@@ -88,7 +95,7 @@ def _digests(rules: Rules) -> dict[str, str]:
 
 
 def _rules_of(bloc: cr.Bloc) -> Rules:
-    """Return the rules of a folder. Where its reports name the blocs of units, the registrations say so instead."""
+    """Return the texts of a loaded folder as the server stores them, with a record of each linked bloc-year."""
     sources = {name: cr.record(source.bloc, stage=source.stage).decode() for name, source in bloc.sources.items()}
     parts: dict[str, Any] = {part: bloc.texts.get(f"{part}.yaml") for part in PARTS}
     if sources:
@@ -99,6 +106,7 @@ def _rules_of(bloc: cr.Bloc) -> Rules:
         if any(dropped_keys):
             parts["links"] = links
     rules = load_rules(parts, sources)
+    # A folder's reports may name the bloc of each unit. Stored figures cannot, so that goes into the registrations.
     blocs = {report.unit: report.bloc for report in bloc.reports if report.bloc}
     if not blocs or not rules.titles:
         return rules
@@ -112,7 +120,7 @@ def _rules_of(bloc: cr.Bloc) -> Rules:
 def _year_of(covenant: cr.Covenant) -> Year | None:
     """Return the year that came from a folder with the same covenant and edition, if there is one."""
     for year in Year.objects.filter(folder_digests__isnull=False):
-        sheet = Sheet.objects.filter(year=year, by=None).latest("pk")
+        sheet = Sheet.objects.filter(year=year, by=None).latest("pk")  # the last edition that no account made
         stored = stored_rules(year.cache_key, sheet.pk, 0).bloc.covenant
         if (stored.id, stored.edition) == (covenant.id, covenant.edition):
             return year
@@ -123,12 +131,15 @@ def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: b
     """Propose the changed parts, and put them into force at once where nobody has anything to decide."""
     draft = editions.draft_of(year)
     needs_review |= Proposal.objects.filter(year=year).exclude(by=None).exists()  # the head has an edit waiting
+    # Only the changed parts are replaced, so that edits of the other parts in the browser stay.
     try:
         sources = rules.sources if "links" in changed else draft.rules.sources
         rules = load_rules(draft.rules.texts | {part: rules.texts[part] for part in changed}, sources)
     except cr.CovenantError:  # they do not fit what was changed in the browser, so the whole folder is proposed
         needs_review = True
     editions.keep_proposal(Actor(), year, evolve(draft, rules=rules))
+
+    # The head is not needed if all units and rows keep their place, and no figure, approval or fact would be lost.
     current = Snapshot.of(year.final_round()).rules
     if needs_review or any(doubt.needs_review for doubt in doubts(year, current, rules)):
         return
@@ -139,7 +150,10 @@ def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: b
 
 
 def _take_reports(year: Year, stages: Stages) -> set[str]:
-    """Take the reports of units that have no figure yet, and return the others whose figures differ."""
+    """Store the folder's reports in the year-end round, and those of its half-year stage in a mid-year round.
+
+    Return the units whose reports were not taken although they differ from the stored figures.
+    """
     final = year.final_round()
     midyear = {stage: units for stage, units in stages.items() if stage.replace("_", "-") == HALF_YEAR}
     others = {stage: units for stage, units in stages.items() if stage not in midyear}
@@ -150,9 +164,10 @@ def _take_reports(year: Year, stages: Stages) -> set[str]:
 
 
 def _take_round(round_: Round, stages: Stages) -> set[str]:
-    """Store the folder's figures of each unit that has not begun this round, if the rules take them.
+    """Store the folder's figures in a round, unit by unit, without overwriting work that was done in the browser.
 
-    Return the other units, as far as the folder's figures differ from their stored ones.
+    A unit is left out if it has figures or signatures already, or if the rules in force refuse the folder's figures.
+    Return those left out whose stored figures differ from the folder's, so that the operator can be told.
     """
     now = Snapshot.of(round_)
     signed_units = set(round_.signature_set.values_list("unit", flat=True))
@@ -161,7 +176,7 @@ def _take_round(round_: Round, stages: Stages) -> set[str]:
     skipped = set()
     for unit in dict.fromkeys(unit for units in stages.values() for unit in units):
         changes_by_stage = list(_changes_by_stage(unit, stages))
-        from_folder = Answers(unit, {}, {})
+        from_folder = Answers(unit, own={}, decided={})
         for stage, changes in changes_by_stage:
             from_folder = from_folder.updated(stage, changes)
         stored = now.answers(unit)
@@ -180,7 +195,11 @@ def _take_round(round_: Round, stages: Stages) -> set[str]:
 
 
 def _changes_by_stage(unit: str, stages: Stages) -> Iterator[tuple[str, dict[str, Answer]]]:
-    """Yield what each stage of the folder changes for a unit: the first as `SELF`, and each later one as `FINAL`."""
+    """Yield the server's stage and the changed answers for each stage of the folder that has a report of *unit*.
+
+    A folder may have any number of stages, but the server has two. The folder's first becomes the unit's own
+    (`SELF`), and what each later one changes becomes the appraiser's decision (`FINAL`).
+    """
     previous: dict[str, Answer] = {}
     for position, units in enumerate(stages.values()):
         if unit in units:

@@ -24,7 +24,7 @@ from covenant_rules_server.state.sources import check_sources
 def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
     """Publish what the head saw. The papers are made before the lock is taken, so nobody waits for them."""
     snapshot = Snapshot.of(round_)
-    _check_ready(snapshot, seen or snapshot.version)
+    _check_ready(snapshot, seen or snapshot.version)  # a caller without a page publishes the round as it is
     earlier = Publication.objects.filter(round=round_).only("record")
     previous = earlier.last()
     # A damaged record is left out of the chain, or the year could never be published again.

@@ -48,7 +48,10 @@ def check_submission(snapshot: Snapshot, unit: str) -> None:
 
 
 def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:
-    """Vouch for all figures of a unit: those that the form showed, and the appraiser's own since."""
+    """Sign that the figures of a unit are appraised, unless somebody else saved one that the page did not show.
+
+    The appraiser's own saves since *seen* do not count, since they know those figures.
+    """
     with writing(round_.year):
         now = Snapshot.of(round_)
         progress = progress_of(now, unit)
@@ -90,7 +93,7 @@ def take_back(actor: Actor, round_: Round, unit: str, step: str, reason: str, *,
         status = progress_of(now, unit).status
         if status == Status.APPROVED and not as_head:
             raise RefusedError(_("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu."))
-        if status != Status.DRAFT:
+        if status != Status.DRAFT:  # a draft is with its unit already
             _sign(actor, now, unit, step, reason)
 
 

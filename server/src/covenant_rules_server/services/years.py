@@ -100,7 +100,8 @@ def copy_to_next_year(actor: Actor, year: Year, warnings: list[cr.Diagnostic] | 
         if year.successors.exists():
             raise RefusedError(_("Năm sau của khối này đã được mở."))
         settings = {name: getattr(year, name) for name in ("title", "peers", "rates_persons")}
-        successor = open_year(actor, Draft(rules, []), previous=year, office=_next_office(year, rules), **settings)
+        draft = Draft(rules, open_rows=[])
+        successor = open_year(actor, draft, previous=year, office=_next_office(year, rules), **settings)
         _copy_rounds(year, successor, rules)
         for membership in year.memberships.select_related("member"):
             if not membership.unit or membership.unit in rules.titles:  # not the role of a unit that has left
@@ -120,13 +121,16 @@ def _copy_rounds(year: Year, successor: Year, next_rules: Rules) -> None:
 
 
 def _next_office(year: Year, next_rules: Rules) -> dict[str, Any]:
-    """Return next year's heading and signers, without their names if *year* has elected other officers."""
+    """Return the heading and the signers of next year's papers.
+
+    They are this year's. But if the bloc has elected another head or deputy, the signers' names are left out.
+    """
     office: dict[str, Any] = deepcopy(year.office)
     signers = [office[signer] for signer in ("signer", "secretary") if "name" in office.get(signer, {})]
     if not signers:
         return office
     standings = next_rules.bloc.sources.get(LAST_YEAR)
-    if standings is None:  # a year without dates is not linked
+    if standings is None:  # a covenant without dates gets no link to last year, so this year is scored here
         standings = results.standings(Snapshot.of(year.final_round()))
     if cr.elects_other_officers(standings):
         for signer in signers:
@@ -135,7 +139,10 @@ def _next_office(year: Year, next_rules: Rules) -> dict[str, Any]:
 
 
 def _next_rules(year: Year, warnings: list[cr.Diagnostic] | None) -> Rules:
-    """Return next year's rules. They draw on this year as it was published, or else as it stands."""
+    """Return next year's texts, as the library derives them from this year's.
+
+    They may link to this year's results. For that they get its published year-end record, or else one made now.
+    """
     now = Snapshot.of(year.final_round())
     rules = now.rules
     bloc, stage = results.current_bloc(now)
@@ -165,7 +172,10 @@ def _movements(rules: Rules) -> set[str]:
 
 
 def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:
-    """Keep the links to the *lasting* sources; other blocs have no results for the new year yet."""
+    """Return the written *links* with only those that draw on the *lasting* sources, which next year still has.
+
+    The other sources are blocs that have no results for the new year yet.
+    """
     sources = {name: source for name, source in links.get("sources", {}).items() if name in lasting}
     kept: dict[str, Any] = {"sources": sources, "earlier": links.get("earlier")}
     for section in ("figures", "groups"):
