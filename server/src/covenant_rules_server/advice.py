@@ -157,13 +157,17 @@ def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_reme
 
 
 def _readable_values(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text]) -> dict[str, cr.Text]:
-    """Return the values of a diagnostic with numbers as people write them, and ids ready to be replaced by titles."""
+    """Return the values that fill a diagnostic's message, with numbers as people write them.
+
+    The ids among them are prepared so that the caller, which replaces what stands in backticks, finds their titles.
+    """
     values = {name: _plain_value(name, text) for name, text in diagnostic.values.items()}
     if diagnostic.code in AS_TYPED:  # text that could not be read is quoted as it was typed
         values["value"] = diagnostic.values["value"]
     if diagnostic.code in ABOUT_FIGURES:  # these get the reader's decimal mark
         values |= {name: cr.Text.same(written(spoken(values[name]))) for name in FIGURES if name in values}
-    # A measure may have the id of its criterion. *names* then has its title under `measure:ID`.
+    # A measure may share the id `1.2` with its criterion. It is then renamed `measure:1.2`, under which *names* has
+    # the measure's own title. A period may follow the id, as in `1.2@t3`.
     for name in OF_MEASURES.get(diagnostic.code, ("measure",)):
         is_quoted = name in values and f"`{values[name].vi}`" in diagnostic.message("vi")
         if is_quoted and MEASURE + values[name].vi.partition("@")[0] in names:
@@ -209,7 +213,11 @@ def _plain_value(name: str, text: cr.Text) -> cr.Text:
 
 
 def _title(quoted: str, names: Mapping[str, cr.Text], *, is_key: bool) -> str:
-    """Return the titles of an id and its period, as of `late@t3`, or the label of a key; anything else stays."""
+    """Return the words for something that a message puts in backticks.
+
+    An id such as `late@t3` becomes the titles of that measure and period, and a key of the files becomes its label.
+    Anything else stays as it is.
+    """
     parts = quoted.split("@")
     if any(part in names for part in parts):
         return ", ".join(spoken(names.get(part, part)) for part in parts)

@@ -82,8 +82,10 @@ def _parser(description: str, epilog: str = "") -> ArgumentParser:
 
 
 def _run_command(name: str, arguments: list[str]) -> None:
+    """Run one of `COMMANDS` on the data folder. Arguments that are not about that folder go to the command itself."""
     options, rest = _parser(COMMANDS[name]).parse_known_args(arguments)
     data = options.data or Path(DEFAULT_DATA)
+    # These two need existing data. Under a mistyped path, `configure` would make a new, empty folder for them.
     if name in ("backup", "changepassword") and not (data / "secret.key").exists():
         raise RefusedError(f"{data} không phải thư mục dữ liệu: thêm --data.\n{data} is no data folder: add --data.")
     configure(data, options.postgresql)
@@ -93,6 +95,7 @@ def _run_command(name: str, arguments: list[str]) -> None:
 
 
 def _serve(arguments: list[str]) -> None:
+    """Start the web server. Given a year's folder, it keeps its data by default in one named after that covenant."""
     parser = _parser(
         "Thi đua của các khối, trên trình duyệt / emulation blocs in a browser", "\n".join(COMMANDS.values())
     )

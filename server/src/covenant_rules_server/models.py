@@ -84,7 +84,11 @@ class Year(models.Model):
         return self.rounds.get(kind=Round.Kind.FINAL)
 
     def current_round(self, passed: Collection[int] = ()) -> Round:
-        """Return the furthest round that has begun, or the next one once it is published or among the *passed* ids."""
+        """Return the round that people should work in now.
+
+        The search starts at the furthest round that has begun. It takes the first open round that is neither published
+        nor among the ids of those to skip (*passed*). If all are finished, it is the last open one.
+        """
         rounds = list(self.rounds.all())
         published = set(Publication.objects.filter(round__year=self).values_list("round", flat=True))
         signed = set(Signature.objects.filter(round__year=self).order_by().values_list("round", flat=True).distinct())
@@ -93,7 +97,7 @@ class Year(models.Model):
             if round_.pk in signed or (round_.opens and round_.has_opened):  # a step is signed, or its day has come
                 furthest_begun = index
         open_rounds = [round_ for round_ in rounds[furthest_begun:] if round_.has_opened]
-        if not open_rounds:
+        if not open_rounds:  # their opening days are still to come
             return rounds[0]
         finished = {*published, *passed}
         return next((round_ for round_ in open_rounds if round_.pk not in finished), open_rounds[-1])

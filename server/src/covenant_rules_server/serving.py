@@ -110,6 +110,7 @@ def serve_example(folder: Path) -> None:
 
 
 def _server(listener: socket.socket) -> Any:
+    """Return a waitress server for the application on *listener*, which the usual signals stop."""
     server = create_server(
         make_application(),
         sockets=[listener],
@@ -136,6 +137,7 @@ def _exit_on_signals() -> None:
 
 
 def _listen(host: str, port: int) -> socket.socket:
+    """Open the listening socket. A *host* with a colon is an IPv6 address, and `*` stands for all IPv4 addresses."""
     try:
         if ":" in host:
             return socket.create_server((host.strip("[]"), port), family=socket.AF_INET6)
@@ -175,6 +177,7 @@ def _prints_to_journal() -> bool:
     journal = os.environ.get("JOURNAL_STREAM")
     if not journal:
         return False
+    # systemd names its stream as `DEVICE:INODE`. A program inherits that variable even if its output is redirected.
     stream = os.fstat(sys.stdout.fileno())
     return journal == f"{stream.st_dev}:{stream.st_ino}"
 
@@ -183,6 +186,7 @@ def _address(host: str) -> str:
     """Return where other machines of the office find this one."""
     if host != "0.0.0.0":  # noqa: S104
         return host
+    # It listens on all addresses. Connecting a UDP socket makes the system choose the one that leads to the network.
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
             probe.connect(("10.255.255.255", 1))  # nothing is sent

@@ -33,7 +33,7 @@ def language() -> Language:
 def points(value: Fraction | cr.Interval | str, decimals: int = 0) -> str:
     """Return points for a reader, such as `17,5`, `≈ 8,33` for 25/3, or `82 – 92` while they are still a range.
 
-    Settled points get at least so many *decimals*, as a report prints 999,00 above 966,27.
+    Points that are no range are padded with zeros to so many *decimals*, so that 999,00 lines up with 966,27.
     """
     if isinstance(value, str):
         value = Fraction(value)

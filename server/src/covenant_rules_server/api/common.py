@@ -57,7 +57,10 @@ Day = Annotated[date, BeforeValidator(lambda value: date.fromisoformat(str(value
 
 
 def _in_portions(items: Any, validate: ValidatorFunctionWrapHandler) -> Any:
-    """Validate a list up to its first wrong portion, since pydantic would build an error for every item."""
+    """Validate a list in slices of `MAX_ERRORS` items, and stop at the first slice that has an error.
+
+    Given the whole list, pydantic would build an error for every wrong item, of which there may be millions.
+    """
     if not isinstance(items, list):
         return validate(items)
     for start in range(0, len(items), MAX_ERRORS):
@@ -176,6 +179,7 @@ def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
 
 
 def _field_of(location: tuple[str | int, ...]) -> str:
+    """Return the field of the request that a pydantic location is in: `rows[3]`, `covenant`, or "" for the body."""
     match location:
         case ("rows", int(row), *_):
             return f"rows[{row}]"

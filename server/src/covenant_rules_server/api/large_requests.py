@@ -74,6 +74,7 @@ class RequestQueue:
             self._places.release()
 
     def _answer_in_turn(self, view: View) -> Response:
+        """Hand a view to the worker thread and wait for its response, or raise `BusyError` if no turn comes."""
         with self._start_lock:  # It starts this late since a WSGI server may fork after loading us.
             if not self._worker.is_alive():
                 self._worker.start()
@@ -92,9 +93,10 @@ class RequestQueue:
             gc.collect()  # Results hold cycles, which would otherwise live on beside the next ones.
 
     def _run(self, view: View, future: Future[Response]) -> None:
-        if not future.set_running_or_notify_cancel():
+        """Run a view on the worker thread, and pass its response or error to the request that waits on *future*."""
+        if not future.set_running_or_notify_cancel():  # the request has given up waiting
             return
-        if not self._answers.has_room():
+        if not self._answers.has_room():  # earlier answers that are still being sent fill the space for files
             future.set_exception(BusyError())
             return
         try:

@@ -50,7 +50,7 @@ def check_year(parts: Mapping[str, Any], *, makes_record: bool = False) -> None:
     """Refuse the arguments of `load` if the year and its sources together are above the limit."""
     sources = [_size_of(_recorded_parts(record)) for record in parts.get("sources", {}).values()]
     linked_units = 0
-    if _takes_units(parts.get("links")):
+    if _takes_units(parts.get("links")):  # as a province does, which scores the units of its blocs again
         linked_units = sum(source.units for source in sources)
     _check([_size_of(parts, linked_units), *sources], RECORD_WEIGHT if makes_record else 1)
 
@@ -72,7 +72,7 @@ def _check(years: list[YearSize], weight: int) -> None:
 
 
 def _size_of(parts: Mapping[str, Any], linked_units: int = 0) -> YearSize:
-    """Return the size of a year, for which only its covenant is loaded."""
+    """Estimate the size of a year. To keep that cheap, only the covenant is loaded, and units are just counted."""
     reported_units, stages = _count(units_in(parts.get("reports")))
     units = max(reported_units, _registered_units(parts.get("registrations")), linked_units)
     try:
@@ -90,18 +90,19 @@ def _count(reports: Iterable[tuple[str, str]]) -> tuple[int, int]:
     for unit, stage in reports:
         units.add(unit)
         stages.add(stage)
-        if len(units) * len(stages) > most_reports:
+        if len(units) * len(stages) > most_reports:  # the request is too large already, whatever follows
             break
     return len(units), len(stages) or 1
 
 
 def _criteria(covenant: cr.Covenant) -> int:
-    """Return the number of criteria, or of the usual ones that would hold so many lines or measures."""
+    """Return how many criteria a covenant counts as. With very many lines or measures, that is more than it has."""
     parts = max(len(list(covenant.lines)), len(covenant.measures))
     return max(len(list(covenant.criteria)), parts // PARTS_OF_CRITERION)
 
 
 def _registered_units(registrations: object) -> int:
+    """Return about how many units the registrations have, whether they came as YAML text or as JSON values."""
     match registrations:
         case bytes():
             return len(set(UNIT_KEY.findall(registrations)))

@@ -41,7 +41,7 @@ class StoredAnswers:
             file.writelines(response)
             size = file.tell()
             file.seek(0)
-            on_failure.pop_all()
+            on_failure.pop_all()  # all is written, so the file stays open for the response
         with self._lock:
             self._forget_closed()
             self._sizes[file] = size

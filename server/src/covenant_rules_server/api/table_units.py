@@ -32,7 +32,7 @@ def units_in(reports: Any) -> Iterator[UnitAtStage]:
     if not reports:
         return
     tables = [reports] if isinstance(reports, bytes) else reports
-    if not isinstance(tables[0], bytes):
+    if not isinstance(tables[0], bytes):  # a list of JSON rows
         yield from _in_rows(reports)
         return
     for table in tables:
@@ -44,7 +44,7 @@ def _in_rows(rows: Sequence[Mapping[str, Any]]) -> Iterator[UnitAtStage]:
     """Yield the unit and stage of each JSON row. The texts only have to differ where the values do."""
     keys = list(dict.fromkeys(chain.from_iterable(rows)))
     unit_keys = [keys[column] for column in _columns_of("unit", keys)]
-    if not unit_keys:
+    if not unit_keys:  # no column holds the units, so each unit has a column
         yield from _in_header(keys)
         return
     stage_keys = [keys[column] for column in _columns_of("stage", keys)]
@@ -80,7 +80,7 @@ def _under_header(header: list[str], rows: Iterable[list[str]]) -> Iterator[Unit
     stage_columns = _columns_of("stage", header)
     for row in rows:
         unit = _text_in(row, unit_columns)
-        if unit and row != header:
+        if unit and row != header:  # the header may be repeated further down
             yield unit, _text_in(row, stage_columns)
 
 
@@ -102,6 +102,7 @@ def _columns_of(role: str, header: Sequence[str]) -> list[int]:
     """Return the positions of the columns that hold the `unit`, or the `stage`."""
     if role in header:
         return [header.index(role)]
+    # The column may have an office's own label. Testing one is slow, so only those at both ends of the row are tested.
     labelled = [column for column, label in enumerate(header) if _may_be_label(label)]
     outer_columns = {*labelled[:MAX_ASKED_LABELS], *labelled[-MAX_ASKED_LABELS:]}
     return [column for column in sorted(outer_columns) if _is_label_of(role, header[column])]
@@ -124,4 +125,5 @@ def _is_label_of(role: str, label: str) -> bool:
         bloc = cr.load(covenant, reports=[{label: name, **row}])
     except cr.CovenantError:
         return False
+    # The library understood the label if it read the sample's unit and stage as they were meant.
     return [(report.unit, report.stage) for report in bloc.reports] == [("a", "b")]

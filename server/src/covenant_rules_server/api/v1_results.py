@@ -107,7 +107,10 @@ def _scalar_text(value: object) -> str:
 
 
 def _unit_text(result: cr.Result, fields: Json) -> str:
-    """Return as JSON the *fields* that the commands print of a unit, in this interface's form."""
+    """Return the result of one unit as the JSON text of a `UnitResult`.
+
+    *fields* is the library's own dict for that unit. Its points are replaced by this interface's form of them.
+    """
     card = result.card
     unit = {
         **fields,

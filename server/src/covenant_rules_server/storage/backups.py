@@ -88,13 +88,15 @@ def restore(source: Path, person: str = "") -> Path:
             names = [connection.ops.quote_name(table._meta.db_table) for table in emptied]
             if connection.vendor == "postgresql":  # on SQLite the transaction itself keeps writers out
                 _execute([f"LOCK TABLE {', '.join(names)} IN EXCLUSIVE MODE"])
+
+            # Keep the present data, and note each year's acts, to tell afterwards which years have changed.
             replaced = back_up(new_backup_path("before-restore"))
             digests_before = _digests_of_years()
 
             _execute(f"DELETE FROM {name}" for name in names)  # noqa: S608  (the names of our own tables)
             with sqlite_files.connect(upgraded) as database:
                 _copy_rows(tables, database.alias, connection.alias)
-            _execute(connection.ops.sequence_reset_sql(no_style(), tables))
+            _execute(connection.ops.sequence_reset_sql(no_style(), tables))  # new ids must follow the copied ones
             Year.objects.update(cache_key=new_key())  # the ids in cached keys may mean other acts now
             _announce(digests_before, person)
     return replaced
@@ -142,7 +144,10 @@ def _digests_of_years() -> dict[int, str]:
 
 
 def _announce(before: dict[int, str], person: str) -> None:
-    """Tell each year that a restore has changed, in its log and so on its first page."""
+    """Log a notice of the restore in each year whose acts no longer have their digest from *before* it.
+
+    The year's first page shows that notice, with the time of the last act that is left.
+    """
     text = _(
         "Dữ liệu của khối đã được khôi phục từ bản sao lưu. Những gì ghi sau {:%H:%M %d/%m/%Y} không còn: xin ghi lại."
     )

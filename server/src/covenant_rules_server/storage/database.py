@@ -25,6 +25,8 @@ def open_database() -> list[str]:
         )
     check_encoding()
     notices = [warning] if (warning := forgotten_postgresql()) else []
+
+    # Migrate, after a backup unless the database is empty.
     executor = MigrationExecutor(connection)
     targets = executor.loader.graph.leaf_nodes()
     is_new = not backups.applied_migrations(executor)
