@@ -125,7 +125,10 @@ class Lever:
         return min(values, key=lambda value: abs(value - self.value), default=None)
 
     def most_points(self, *, only_advisable: bool = True) -> Fraction:
-        """Return the most points at any stop that a report may give, or the present points if those are more."""
+        """Return the most points at any stop that a report may give, or the present points if those are more.
+
+        With *only_advisable*, a stop that gains in the wrong way, as by putting off a deadline, does not count.
+        """
         trials = map(self._trial, self._stops)
         points = [
             trial.roots[POINTS_ROOT]

@@ -335,7 +335,7 @@ class Scorer:
             )
 
     def _absent_zeros(self, parts: Iterable[Evidence], is_refused: Mask) -> list[Wrong]:
-        """Return warnings for the first empty cells that earn nothing where 0 would be best, and count the rest."""
+        """Return warnings for the first blanks that earn nothing where 0 would be best; count the rows with more."""
         warnings: list[Wrong] = []
         for part in parts:
             accepted = part

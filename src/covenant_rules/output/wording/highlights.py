@@ -236,7 +236,7 @@ class Highlights:
     def _slot_text(self, card: Scorecard, slot: Criterion) -> str:
         """Return a unit's own target with its results: "“Files on time” 95 % (target 90 %)".
 
-        To keep it short, only the results with a target are told, or else the rates.
+        To keep it short, only the results with a target are told, or else the rates, and any changes from last year.
         If there is nothing to tell, or each period has its own results, the slot's points stand in.
         """
         title = bare_title(card.filled.nodes[slot.id].title.in_(self.overview.language))
