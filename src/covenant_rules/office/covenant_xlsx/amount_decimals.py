@@ -34,15 +34,16 @@ def take_amount_decimals(values: dict[str, Any], at: Span | None) -> int:
 def limit_new_indicators(
     values: dict[str, Any], declared: Mapping[str, Any], most_decimals: int
 ) -> None:
-    """Lower three decimals to *most_decimals* in each indicator's measure that a typed rule has added or retitled.
+    """Give the measures that typed rules made for indicators no more decimals than the workbook allows.
 
-    *declared* are the measures as they were before the typed rules were applied.
+    A typed rule gives a figure in billions, ha or km three decimals, but an older workbook must keep its two.
+    *declared* are the measures as they were before the typed rules were applied; those keep what they state.
     """
     measures = values.get("measures") or {}
     for name in _indicator_figures(values.get("contents")):
         measure = measures.get(name, {})
-        is_new = measure.get("title") != declared.get(name, {}).get("title")
-        if is_new and measure.get("decimals") == str(FINE_DECIMALS):
+        is_added_or_retitled = measure.get("title") != declared.get(name, {}).get("title")
+        if is_added_or_retitled and measure.get("decimals") == str(FINE_DECIMALS):
             measure["decimals"] = str(most_decimals)
 
 

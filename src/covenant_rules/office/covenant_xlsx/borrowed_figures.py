@@ -20,9 +20,10 @@ OTHER_HEADING = "W983"
 def check_borrowed_figures(
     covenant: Mapping[str, Any], renumbering: Renumbering, locate: Callable[[PathKey], Span]
 ) -> Iterator[Diagnostic]:
-    """Warn of each new row that reads only the figures of an older one.
+    """Warn of each criterion that may be scored with the figures of another one.
 
-    Also warn of each row that only its heading tells from others of the same title, where that heading has changed.
+    That is a new row which reads only measures of an older row, as a copied row does. It is also a row that shares
+    its title with others and now stands under another heading, so that it may have been taken for one of those.
     """
     spans = {}
     figures = {}
@@ -34,6 +35,7 @@ def check_borrowed_figures(
     older = [number for number in figures if number not in renumbering.new]
     for number in renumbering.new:
         original = next((other for other in older if figures[number] <= figures[other]), None)
+        # A row that reads no measures is a subset of any other, but has borrowed nothing.
         if figures[number] and original is not None:
             yield diagnostic(
                 COPIED_ROW,

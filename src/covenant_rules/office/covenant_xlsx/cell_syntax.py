@@ -123,11 +123,12 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
     lines = [line.strip() for line in text.split("\n") if line.strip()]
     if key in LISTED:  # `rank: 1` on one line, `not: award: flag` on the next
         return [_nested_value(line, at) for line in lines]
+    # What remains is a mapping with a line `name: value` for each entry. In a table, a name may have a colon itself.
     line_pattern = _TABLE_LINE if key in ("with.levels", "with.table") else _LINE
     mapping: dict[str, Any] = {}
     for line in lines:
         match = line_pattern.fullmatch(line)
-        if match is None:
+        if match is None:  # a line without `name:` makes the whole cell plain text
             return text
         name, value = match.groups()
         if name in mapping:
@@ -182,7 +183,9 @@ def _parse_inline_yaml(text: str, at: Span) -> Any:
 
 
 def facts_in_lines(section: str, value: Any) -> Any:
-    """Return facts as a cell tells them, by unit; or unchanged, where lines would not read back the same.
+    """Return a *section* of the facts in the short form that people write into a cell, with a line for each unit.
+
+    The facts are returned unchanged, to be written in full, where reading those lines would not give them back.
 
     >>> facts_in_lines("ballots", {"present": "9", "votes": {"an-binh": "6"}})
     {'present': '9', 'an-binh': '6'}
@@ -194,16 +197,20 @@ def facts_in_lines(section: str, value: Any) -> Any:
         if set(votes).isdisjoint(_BALLOT_KEYS):  # no unit is called like a key of the ballot
             return {key: inner for key, inner in value.items() if key != "votes"} | votes
     if section not in BY_UNIT or not value or not isinstance(value, list):
-        return value
+        return value  # only a list of entries about units has a short form
+
+    # Try the short form, and give it up if it loses anything. Violations that have only a unit and a kind always
+    # take it.
     lines = _lines_by_unit(section, value)
     are_bare_violations = all(entry.keys() == {"unit", "kind"} for entry in value)
     read_back = [entry for line in lines for entry in facts_from_lines(section, line)]
     if not are_bare_violations and read_back != value:
         return value
+
     by_unit = {unit: words for line in lines for unit, words in line.items()}
     if len(by_unit) == len(lines):
         return by_unit
-    # Some unit has several lines, which no mapping can hold.
+    # Some unit has several lines, which no mapping can hold. So write the text of the cell here.
     text = "\n".join(map(cell_text, lines))
     return text if unit_lines(text, Span("", 1, 1)) == lines else value
 
@@ -249,11 +256,13 @@ def _ballot_result(lines: dict[str, Any]) -> dict[str, Any]:
     >>> _ballot_result({"present": "9 người", "An Bình": "6/9"})
     {'present': '9', 'votes': {'An Bình': '6'}}
     """
-    present = count_from_words(lines.get("present"), None)
+    # The number present comes first, since a count such as `6/9` is read only if it is out of all who are present.
+    present = count_from_words(lines.get("present"), present=None)
     counts = {
         key: words if key in OWN_WORDS else count_from_words(words, present)
         for key, words in lines.items()
     }
+    # A line that is no key of a ballot holds the votes of a unit. They join any that are written under `votes`.
     result = {key: count for key, count in counts.items() if key in _BALLOT_KEYS}
     votes_in_lines = {key: count for key, count in counts.items() if key not in _BALLOT_KEYS}
     votes_under_key = result.get("votes", {})
@@ -301,6 +310,7 @@ def flatten_award_parts(body: Any) -> Any:
         parts = {}
         if isinstance(value, dict):
             parts = {f"{key}/{name}": part for name, part in value.items()}
+        # A setting is split only if the workbook has a label for each of its parts, such as `quorum/share`.
         if parts and set(parts) <= set(choice_words("awards")):
             flat |= parts
         else:

@@ -43,18 +43,23 @@ def read_cell(box: Box, key: str, *, is_about_awards: bool = False) -> Any:
     Raises:
         SpecError: lines or YAML in it have a mistake, or it holds a word that is not among its choices.
     """
+    # First bring the text into the form of the YAML. A general setting `awards.X` is read like the column `X`.
     key = key.removeprefix(f"{AWARDS}.")
     text = _yaml_text(box, key)
     if key == "quota.percent":  # `20%` is 20
         text = text.rstrip("% ")
     if key not in OWN_WORDS:  # an id, a title or a note stays as it was typed
         text = canonical_number(text)
+
+    # Some cells hold a list or a mapping, not a single value.
     is_structured = key in STRUCTURED or key.startswith("facts.")
     section = key.removeprefix("facts.")
     # Facts such as violations have lines like `Hòa Lợi: late report`, and a unit may have several.
+    # One mapping could not hold those, so each line is read by itself.
     if is_structured and section in BY_UNIT and (lines := unit_lines(text, box.span)):
         lines = [words_to_ids(line, key, awards=is_about_awards) for line in lines]
         return [entry for line in lines for entry in facts_from_lines(section, line)]
+
     parsed = cell_value(text, box.span, key) if is_structured else text
     value = words_to_ids(parsed, key, awards=is_about_awards)
     if key in CLOSED and value not in choice_words(key):  # it takes only its listed words
@@ -68,7 +73,7 @@ def _yaml_text(box: Box, key: str) -> str:
     value, text = box.value, box.text
     if isinstance(value, CellNumber):
         if multiplier_of(value.unit) > 1:
-            # `1.5 tỷ` (billion) is not 1.5, whether it was typed or formatted so.
+            # `1.5 tỷ` (billion) is not 1.5, whether it was typed or formatted so. The text therefore keeps its unit.
             return str(evolve(value, shown=unambiguous_text(Fraction(value.shown)), places=None))
         if value.percent:
             return f"{value.shown}%"

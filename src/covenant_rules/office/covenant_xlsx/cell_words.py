@@ -57,11 +57,14 @@ def choice_words(key: str) -> Mapping[str, Text]:
     >>> choice_words("ranking.ties")["shared"].vi
     'đồng hạng'
     """
+    # Two kinds of choices have their words elsewhere in the catalogue: the units of measure, and what happens
+    # after a withdrawal or a disqualification.
     if key in ("unit", "slot.unit"):
         units = (unit for unit in Unit if unit is not Unit.ANY)
         return FrozenDict({str(unit): word(f"ledger.unit_{unit}") for unit in units})
     if key in ("withdrawal", "disqualification"):
         return FrozenDict({str(choice): choice_words("awards")[choice] for choice in Below})
+    # All others stand in its section `choices`, as `KEY.ID`.
     key = _SAME_CHOICES_AS.get(key, key)
     choices = {}
     for name in words("choices"):  # such as `ranking.ties.shared`
@@ -74,7 +77,8 @@ def choice_words(key: str) -> Mapping[str, Text]:
 def ids_to_words(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
     """Return *value* with words for its ids; *awards* says that the cell is about awards."""
     if key == CORRECTS:
-        return value  # its words stand for a whole correction, not for a stage
+        # Its choices are whole sentences about which stage corrects which, so none can replace the id of a stage.
+        return value
     words_by_id = {choice: label.in_(language) for choice, label in _choices(key, awards=awards)}
     # Only Vietnamese has words for a band such as `>= 90`.
     has_bands = language == "vi" and (awards or key == "with.table")
@@ -100,16 +104,22 @@ def words_to_ids(value: Any, key: str, *, awards: bool = False) -> Any:
     ('shared', {'>= 90': '5'})
     """
     ids = _ids_by_words(key, awards=awards)
-    if key == CORRECTS and isinstance(value, str):  # it names the stage that corrects the final one
+    # Three kinds of cells take phrases that stand for more than one id.
+    # Under `corrects`, the name of a stage is short for “this stage corrects the final one”.
+    if key == CORRECTS and isinstance(value, str):
         stage = ids.get(name_key(value)) or usual_stage(value)
         return value if stage is None else {stage: FINAL}
+    # A tie-breaker may be a phrase such as `ít điểm trừ hơn` (fewer penalty points).
     if key == "ranking.tie_breakers" and isinstance(value, list):
         value = list(map(tie_breaker_from_words, value))
-    if awards and isinstance(value, dict):  # a line such as `passes: quá nửa` (more than half)
+    # A share may be said in words, as in the line `passes: quá nửa` (more than half).
+    if awards and isinstance(value, dict):
         value = {
             name: share_from_words(inner) if ids.get(name_key(name), name) in _SHARE_KEYS else inner
             for name, inner in value.items()
         }
+
+    # Then each text is looked up. Awards and tables also take bands, such as `từ 90 trở lên` (90 or more).
     has_bands = awards or key == "with.table"
 
     def as_id(text: str) -> str:
@@ -119,19 +129,24 @@ def words_to_ids(value: Any, key: str, *, awards: bool = False) -> Any:
 
 
 def _ids_by_words(key: str, *, awards: bool) -> dict[str, str]:
-    """Return the id for all words that are understood under *key*: former ones, today's, and some synonyms."""
+    """Return the id for each text that a cell under *key* may hold, by the text without regard to case.
+
+    These are today's words, those that earlier releases wrote, and some synonyms that people type.
+    """
     choices = [*_choices(key, awards=awards, prefix="former."), *_choices(key, awards=awards)]
     ids = {
         name_key(text): choice
         for choice, label in choices
         for text in (label.vi, label.en)
-        if text != choice or not awards  # `Any` may be somebody's id
+        # In cells about awards, a word that is its own id is left out. Else `Any`, which may be somebody's id,
+        # would become `any`.
+        if text != choice or not awards
     }
-    if key == "with":
+    if key == "with":  # `target: theo đăng ký` (as registered)
         ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
     if key == "when_missing":  # “nothing added, nothing taken”, as the covenant to sign says it
         ids[name_key("không cộng, không trừ")] = "zero"
-    if key == "themed":
+    if key == "themed":  # a question, which may be answered in plain English
         ids |= {name_key("yes"): "true", name_key("no"): "false"}
     if key in ("merge", "slot.merge"):  # the column asks whether a figure adds up; `có` is yes
         ids |= dict.fromkeys(map(name_key, ("có", "yes")), "sum")
@@ -161,7 +176,7 @@ def rename_values(value: Any, name_of: Callable[[str], str], key: str = "") -> A
     renamed = {}
     for name, inner in value.items():
         new_name = name_of(name)
-        # Such as the names of the levels in a table under `with`.
+        # What is nested under `with` or `from` has names that people chose, such as the levels of a table.
         holds_own_names = key in SHALLOW and not isinstance(inner, str)
         if new_name in OWN_WORDS or holds_own_names:
             renamed[new_name] = inner

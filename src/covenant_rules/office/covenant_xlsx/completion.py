@@ -44,11 +44,12 @@ from covenant_rules.text.names import NameIndex, distinct_ids
 
 
 def complete_values(book: WorkbookValues) -> dict[str, Any]:
-    """Do all steps in their order, and return the values.
+    """Finish the values of a workbook once all its worksheets are read, and return them for the loader.
 
     Raises:
         SpecError: some step has found an error.
     """
+    # People call measures, units and awards by their titles, but the loader needs ids.
     id_for = _id_resolver(book.ids_by_title)
     for body in book.bodies_with_measures:
         body["from"] = rename_values(body["from"], id_for)
@@ -56,13 +57,17 @@ def complete_values(book: WorkbookValues) -> dict[str, Any]:
     _identify_former_units(units)
     policy = _complete_policy(book, units, id_for)
 
+    # Give each criterion its final rule. Slots and typed rules declare measures, whose decimals the workbook limits.
     decimals = take_amount_decimals(book.values, book.cells.get((AMOUNT_DECIMALS,)))
     _put_slots(book, decimals)
     declared_measures = dict(book.values.get("measures") or {})  # typed rules add others
     _apply_typed_rules_and_review(book)
     limit_new_indicators(book.values, declared_measures, decimals)
-    # Before the targets are put in, since their headers are judged by their words.
+
+    # Warn of cells that name a renumbered criterion. The targets are not put in yet, so that they get no such
+    # warning: the words of their headers tell which criterion they are for.
     book.warnings += _warn_of_moved_numbers(book, policy)
+    # Only the final rules show which targets the units must register.
     _put_targets(book)
     _put_links(book, policy, id_for)
     if book.errors:
@@ -84,9 +89,10 @@ def _id_resolver(ids_by_title: Mapping[str, set[str]]) -> Callable[[str], str]:
 
 
 def _identify_former_units(units: Sequence[dict[str, Any]]) -> None:
-    """Put ids in place of the names under `merged_from`, and keep the names under `former_names`.
+    """Give ids to the units that today's *units* were merged from, which people list by name under `merged_from`.
 
-    `["Xã An Bình"]` becomes `["xa-an-binh"]`, with the former names `{"xa-an-binh": "Xã An Bình"}`.
+    `["Xã An Bình"]` becomes `["xa-an-binh"]`, and the name is kept as `former_names: {"xa-an-binh": "Xã An Bình"}`.
+    What is written like an id already stays, and gets no former name.
     """
     # Anything but names in that cell, such as nested brackets, is left for the loader to refuse.
     well_formed = [
@@ -107,7 +113,11 @@ def _identify_former_units(units: Sequence[dict[str, Any]]) -> None:
 def _complete_policy(
     book: WorkbookValues, units: Sequence[dict[str, Any]], id_for: Callable[[str], str]
 ) -> dict[str, Any]:
-    """Return a copy of the policy with ids for titles and with the units' groups; also resolve each unit's post."""
+    """Return the content of `awards.yaml`, completed with what its cells refer to on other worksheets.
+
+    The rows of *units* are changed too: their groups move into the result, and their posts become ids.
+    """
+    # The cell of earlier awards had to wait until the titles of all awards were known.
     if book.earlier_awards is not None:
         as_typed = book.values[AWARDS]
         as_typed["facts"]["earlier"] = read_earlier(book.earlier_awards, as_typed, book.values)
@@ -117,6 +127,7 @@ def _complete_policy(
         join_groups(unit, policy, id_for)
         if "post" in unit:
             unit["post"] = resolve_post(unit["post"], book.values)
+    # In lines such as `An Bình: flag; a reason`, only the list of awards tells an award from a class or a reason.
     mark_decided_awards(policy)
     book.errors += complete_exclusions(policy, book.cells)
     book.warnings += check_joined_entries(policy, units, book.cells)
@@ -146,7 +157,8 @@ def _put_slots(book: WorkbookValues, most_decimals: int) -> None:
 
 def _apply_typed_rules_and_review(book: WorkbookValues) -> None:
     """Apply the rules that were typed on the worksheet Criteria, and then the edits on the review."""
-    # In a workbook without the review, as earlier releases wrote it, a typed rule is also the wording.
+    # The review has its own column for the office's wording of a rule. In a workbook without that worksheet, as
+    # earlier releases wrote it, the typed text also becomes the wording.
     has_review = book.review is not None
     review = book.review or []
     problems: list[Diagnostic] = []
@@ -155,9 +167,11 @@ def _apply_typed_rules_and_review(book: WorkbookValues) -> None:
         book.values, typed_rules, keeps_words=has_review, keeps_percents=keeps_percents(review)
     )
     if review:
+        # Criteria may have been renumbered since the review was written, so first find the one of each row.
         book.renumbering = find_renumbering(review, book.values)
         rows = spread_shared_rules(book.renumbering.rows, book.values, problems)
         Reviewer(book.values, book.cells, problems).apply(rows)
+        # The review also shows what was there before, and so which rows were copied or retitled.
         problems += check_borrowed_figures(book.values, book.renumbering, book.cell_around)
         problems += check_old_questions(book.values, book.renumbering, book.cells)
     book.report(problems)
@@ -169,6 +183,7 @@ def _warn_of_moved_numbers(book: WorkbookValues, policy: dict[str, Any]) -> Iter
     if not moved:
         return
     yield from check_moved_numbers({**book.values, AWARDS: policy}, moved, book.cell_around)
+    # The rows of slots name a criterion too, but that cell is not kept among the values.
     for row in book.slot_rules:
         if box := dict(row).get(slots.CRITERION):
             yield from warn_if_moved(box.text, moved, box.span)
@@ -177,6 +192,7 @@ def _warn_of_moved_numbers(book: WorkbookValues, policy: dict[str, Any]) -> Iter
 def _put_targets(book: WorkbookValues) -> None:
     """Give each unit the targets in its row, as `targets: {LINE: {SETTING: value}}`."""
     problems: list[Diagnostic] = []
+    # Find out once for each column which target its header means. A column that no unit filled in does not matter.
     filled = {cell.column_key: book.target_headers[cell.column_key] for cell in book.target_cells}
     reader = HeaderReader(
         headers=list(book.target_headers.values()),
@@ -192,7 +208,7 @@ def _put_targets(book: WorkbookValues) -> None:
         if column is None:  # its header was reported
             continue
         target = read_cell(cell.box, VALUE)
-        for line in column.lines:
+        for line in column.lines:  # such as a scoring line and a bonus with the same target
             unit = book.values["units"][cell.unit_index]
             keys = ("targets", line, column.setting)
             book.put(unit, ("units", cell.unit_index), keys, target, cell.box.span)
@@ -211,10 +227,15 @@ def _put_links(book: WorkbookValues, policy: dict[str, Any], id_for: Callable[[s
         value = entry.value
         if entry.lists_sources:
             value = [sources.find(name) or name for name in value]
-        if entry.name is None:  # `units` or `earlier`, to whose list of sources each row adds
+
+        # The sections `units` and `earlier` are plain lists of sources, to which each row adds.
+        if entry.name is None:
             book.cells.setdefault((LINKS, entry.section), entry.span)
             links.setdefault(entry.section, []).extend(value)
             continue
+
+        # The other sections hold named entries, so the value goes to a path such as `figures.NAME.take` or
+        # `sources.NAME.match.UNIT`.
         resolve_name = sources.find if entry.section == "sources" else id_for
         name = resolve_name(entry.name) or entry.name
         keys = [entry.section, name]
@@ -223,5 +244,6 @@ def _put_links(book: WorkbookValues, policy: dict[str, Any], id_for: Callable[[s
         if entry.matched_unit is not None:
             keys.append(id_for(entry.matched_unit))
         book.put(links, (LINKS,), keys, value, entry.span)
-        if entry.section == "groups":  # the policy has the group too, even without members
+        # Awards may refer to a linked group, so the policy declares it too, even without members.
+        if entry.section == "groups":
             groups_of(policy).setdefault(name, [])

@@ -51,7 +51,11 @@ class _Node:
 
 
 def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
-    """Read each row into *book*, under the last row that stands one step higher; report one that has none."""
+    """Build the tree of contents, criteria and lines in *book* from the flat *rows* of the worksheet.
+
+    As in an outline, a row belongs to the last row above it that is one step higher: a line to its criterion, a
+    criterion to its content, and a `– Criterion` to the criterion that is its heading. A row without one is reported.
+    """
     labels = {kind: kind_text(*kind) for kind in KINDS}
     kinds_by_label = {
         name_key(text): kind for kind, label in labels.items() for text in (label.vi, label.en)
@@ -59,6 +63,7 @@ def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
     parents = [_Node((), book.values, "contents")]  # what a row of each depth would go under
     open_criteria: list[_Node] = []  # the last criterion of each level
     for row in rows:
+        # Find out what the row is.
         _, first_cell = row[0]
         kind_cell = next((box for key, box in row if key == KIND), None)
         span = (kind_cell or first_cell).span
@@ -69,6 +74,8 @@ def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
             book.errors.append(diagnostic(UNKNOWN_WORD, span, word=label, words=allowed))
             continue
 
+        # Check that a row above can hold it: no line may follow a content directly, and no criterion may have more
+        # dashes than there are headings over it, or than are allowed.
         del parents[kind.depth + 1 :]  # this row ends the earlier ones of its depth and deeper
         list_key = parents[kind.depth].children_key if kind.depth < len(parents) else None
         lacks_heading = level > min(len(open_criteria), MAX_HEADINGS + 1)
@@ -77,6 +84,7 @@ def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
             book.errors.append(diagnostic(NO_PARENT_ROW, span, kind=orphan))
             continue
 
+        # Add it, and remember it as a possible parent of the rows below.
         parent = open_criteria[level - 1] if level else parents[kind.depth]
         node = _add_node(book, parent, list_key, kind.key, span)
         parents.append(node)
@@ -115,7 +123,11 @@ def _add_node(book: WorkbookValues, parent: _Node, list_key: str, kind: str, spa
 def _take_typed_rule(
     book: WorkbookValues, row: Row, node: _Node, parent: _Node, kind: RowKind
 ) -> Row:
-    """Keep the typed rule of a criterion, or of a line directly under one, for later; return the other cells."""
+    """Set a rule that is typed in words aside in *book*, and return the other cells of the row.
+
+    Such a rule is applied only when all worksheets are read, since it uses and declares measures. It may stand in the
+    row of a criterion, or of a line directly under one. Any other row is returned whole.
+    """
     typed = next((box for key, box in row if key == "rule" and is_typed(box)), None)
     if typed and kind.key == "criterion":
         book.typed_rules.append(TypedRule(typed, criterion=node.body, line=None))
@@ -128,6 +140,7 @@ def _take_typed_rule(
 
 def _fill_node(book: WorkbookValues, node: _Node, kind: str, row: Row) -> None:
     """Put the cells of a content, criterion or line into its body."""
+    # The one column `rule` stands for several keys of the YAML. A ready criterion goes under `use`.
     if kind == "criterion":
         row = [_as_use(key, box) for key, box in row]
     elif kind in LINES and kind not in GROUPS:
@@ -135,11 +148,12 @@ def _fill_node(book: WorkbookValues, node: _Node, kind: str, row: Row) -> None:
         # A line has its rule under its kind, as in `penalty: core.per_case`.
         row = [(kind if key == "rule" else key, box) for key, box in row]
     book.fill(node.body, node.path, row)
-    if kind in GROUPS:  # its own row may have given it its lines already
+    # A group such as `best_of` needs a list for its lines, unless a cell of its row gave it one.
+    if kind in GROUPS:
         node.body.setdefault(kind, [])
     if kind in LINES and kind not in node.body:
         node.body[kind] = None  # so that the loader reports the rule as left empty
-    if "from" in node.body:
+    if "from" in node.body:  # it may call measures by their titles, which become ids later
         book.bodies_with_measures.append(node.body)
 
 

@@ -57,6 +57,7 @@ def read_measures(book: WorkbookValues, rows: Iterator[Row]) -> None:
 def read_units(book: WorkbookValues, rows: Iterator[Row]) -> None:
     """Read the units, and keep their targets for later. A unit without an id gets one from its title."""
     units = book.values.setdefault("units", [])
+    # Set the targets aside: what their columns mean depends on the rules of the criteria.
     unit_rows: list[dict[str, Box]] = []
     for row in rows:
         own_cells = {key: box for key, box in row if key not in book.target_headers}
@@ -69,6 +70,8 @@ def read_units(book: WorkbookValues, rows: Iterator[Row]) -> None:
         book.target_cells += [
             TargetCell(unit_index, key, box) for key, box in row if key not in own_cells
         ]
+
+    # The ids are made from all titles at once, so that two similar titles do not get the same id.
     without_id = [cells for cells in unit_rows if "id" not in cells and "title.vi" in cells]
     ids = distinct_ids([cells["title.vi"].text for cells in without_id])
     for cells in without_id:
@@ -93,6 +96,7 @@ def read_policy(book: WorkbookValues, rows: Iterator[Row]) -> None:
     for row in rows:
         cells = dict(row)
         _, first_cell = row[0]
+        # If that cell is empty, the error needs another one to point at.
         sort = cells.pop(SORT, first_cell)
         section = sections_by_label.get(name_key(sort.text))
         if section is None:
@@ -105,18 +109,24 @@ def read_policy(book: WorkbookValues, rows: Iterator[Row]) -> None:
 def _read_policy_row(
     book: WorkbookValues, policy: dict[str, Any], section: str, cells: dict[str, Box]
 ) -> None:
-    """Add a row to a *section* of the policy, such as `classes`, and the cell of its result to the facts."""
+    """Add a row to a *section* of the policy, such as `classes` or `awards`.
+
+    Its column `result` tells what happened, such as who registered for an award or how a ballot went. That is no
+    part of the row's definition, so it goes under `facts`.
+    """
     points = cells.get("points")
-    # A class with a bare `90` takes exactly 90 points, and no unit that has more.
+    # A class with a bare `90` takes exactly 90 points, though the writer probably meant 90 or more.
     if section == "classes" and points and re.fullmatch(_BARE_NUMBER, points.text):
         book.warnings.append(diagnostic(EXACT_POINTS, points.span, points=points.text))
     fact = RESULTS[section]  # such as `registered` beside an award; None beside a class
     result = cells.pop(RESULT, None) if fact else None
-    if section == "elections":  # the columns of a quota hold its seats and ties
+    # An election has no columns of its own, and uses those of an award's quota for its seats and ties.
+    if section == "elections":
         cells = {ELECTION_KEYS.get(key, key): box for key, box in cells.items()}
     entries = policy.setdefault(section, [])
     entry_id = _add_entry(book, entries, (AWARDS, section), cells, id_key="id")
-    if section == AWARDS and "quota.order" in cells:  # the quota alone may pick the winners
+    # An award whose quota says in which order to pick the winners may leave its conditions empty.
+    if section == AWARDS and "quota.order" in cells:
         entries[-1].setdefault("when", [])
     if fact and result:
         _put_fact(book, fact, entry_id, result)
@@ -175,6 +185,7 @@ def read_settings(book: WorkbookValues, rows: Iterator[Row]) -> None:
             book.cells[tuple(key.split("."))] = value.span
         elif key == EARLIER and is_in_lines(value.text):
             # Lines such as `An Bình: flag; 2025` name awards, so they wait for that worksheet.
+            # Until then, an empty list holds their place.
             book.earlier_awards = value
             book.put(book.values, (), key.split("."), [], value.span)
         else:

@@ -50,9 +50,10 @@ def exclusions_from_lines(lines: Mapping[str, Any]) -> list[dict[str, str]]:
 def complete_exclusions(
     policy: dict[str, Any], cells: Mapping[PathKey, Span]
 ) -> Iterator[Diagnostic]:
-    """Take the only words of a disqualification as its reason, and report other lines that lack a part.
+    """Report the withdrawals and disqualifications that lack a reason, but mend in *policy* those that can be mended.
 
-    A unit usually declines one award but is disqualified from all, so only the latter may go without saying.
+    A line should read `unit: award; reason`. A unit is usually disqualified from all awards, so there the award may
+    be left out, as in `Hòa Lợi: fraud`. A unit usually declines just one award, so a withdrawal must name it.
     """
     facts = policy.get("facts")
     if not isinstance(facts, dict):
@@ -63,18 +64,23 @@ def complete_exclusions(
             entries = [entries]
         for entry in entries:
             if isinstance(entry, dict) and "because" in entry:
-                continue
+                continue  # it is complete
+            # A line without a semicolon has all its words under `from`, the award.
             text = str(entry.get("from", "")) if isinstance(entry, dict) else ""
             if section == "disqualified" and text and not _names_an_award(text, policy):
                 # In `Hòa Lợi: fraud`, the reason was read as the award.
                 entry["because"] = entry.pop("from")
             else:
                 yield diagnostic(INCOMPLETE, cells.get(("awards", "facts", section)))
-                break
+                break  # all lines of a section are in one cell, so one error is enough
 
 
 def _names_an_award(text: str, policy: Mapping[str, Any]) -> bool:
-    """Say whether *text* has the id of an award, or the first word of its title, such as “Cờ” (flag)."""
+    """Say whether *text* may be about an award, and so cannot safely be taken as a reason.
+
+    People shorten titles, so it is enough that *text* has an award's id or the first word of its title, such as
+    “Cờ” (flag) for “Cờ thi đua” (emulation flag).
+    """
     words = set(text.casefold().replace(",", " ").split())
     for award in (*policy.get("awards", ()), *policy.get("elections", ())):
         title = award.get("title", {})

@@ -33,7 +33,10 @@ Entry = Mapping[str, Any]
 def check_joined_entries(
     policy: Mapping[str, Any], units: Sequence[Entry], cells: Mapping[PathKey, Span]
 ) -> Iterator[Diagnostic]:
-    """Warn of each unit or award that stands in the free words of another entry as if it began its own."""
+    """Warn where somebody seems to have typed two entries on one line, so that the second is lost in a reason.
+
+    In `An Bình: late report; Hòa Lợi: fraud`, the words about Hòa Lợi count only as more words about An Bình.
+    """
     facts = policy.get("facts")
     if not isinstance(facts, dict):
         return
@@ -85,7 +88,10 @@ class _Names:
         return unit if title is None else title.vi
 
     def further_award(self, section: str, entry: Entry) -> Iterator[str]:
-        """Yield the title of another award, if it stands right after the entry's own."""
+        """Yield the title of a second class or award that stands right after the entry's own.
+
+        An entry takes only one, so the second was read as the authority or as the start of the reason.
+        """
         if section == "decided":  # `An Bình: good; flag; the council`
             title = _first_part(entry.get("authority", ""))
             if self.classes_and_awards.matches(title):
@@ -98,7 +104,10 @@ class _Names:
                 yield title
 
     def further_units(self, section: str, entry: Entry) -> Iterator[str]:
-        """Yield each unit that stands before a colon in the words of *entry*, as in `late report; Hòa Lợi: fraud`."""
+        """Yield each unit that seems to begin a second entry inside the words of *entry*.
+
+        The sign is a unit's name before a colon, as in `late report; Hòa Lợi: fraud`.
+        """
         owner = self.units.matches(str(entry.get("unit")))
         words = "; ".join(
             str(entry[key]) for key in ("from", "authority", "because") if key in entry
@@ -108,6 +117,7 @@ class _Names:
             if name is None:
                 continue
             # A decision's reason may list votes by unit, and any reason may quote its own unit.
+            # There, the name begins an entry only if a class or an award follows the colon.
             may_be_reason = section == "decided" or self.units.matches(name) == owner
             title = _first_part(after)
             is_followed_by_award = self.classes_and_awards.matches(title) or is_every_award(title)

@@ -64,9 +64,10 @@ def join_groups(unit: dict[str, Any], policy: dict[str, Any], id_for: Callable[[
 
 
 def move_groups_to_rows(groups: dict[str, list[str]], rows: Sequence[dict[str, Any]]) -> None:
-    """Move each group's members into the *rows* of those units, where that reads back as the same list.
+    """Prepare *groups* for writing: name each group in the *rows* of its members, and leave its own list empty.
 
-    The group itself stays, empty.
+    Reading gathers the members in the order of the rows. So a group keeps its list if that has another order, or a
+    member without a row.
     """
     for name, members in groups.items():
         ids = set(members)

@@ -84,7 +84,12 @@ class _Traits:
 
 
 def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering:
-    """Pair the *rows* of Review with the criteria of *covenant*, before any row is applied."""
+    """Find out which criterion of *covenant* each of the *rows* of Review was written for.
+
+    People insert, delete and renumber criteria, so the number in a row may now be another criterion's. Call this
+    before any row is applied, since that changes the titles and rules by which criteria are recognised.
+    """
+    # Describe today's criteria by hashes like those in the rows.
     criteria = {}
     heading_titles = {}
     now = {}
@@ -96,12 +101,16 @@ def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering
         else:
             criteria[number] = node
             now[number] = _traits_now(node, above, covenant.get("measures") or {})
-    if undone("renumbering-is-followed"):  # to compute as an earlier release did
+    # Records of earlier releases are verified as they were computed: a row went by its number, with no warnings.
+    if undone("renumbering-is-followed"):
         return Renumbering(list(_by_number(rows, criteria)))
 
     rows_by_number = _rows_by_number(rows)
     then = {number: _traits_then(row) for number, row in rows_by_number.items() if row.key}
     pairs, uncertain = _pair_criteria(then, now)
+
+    # Other cells may name a criterion by its number. Collect the numbers at which that needs a warning: those whose
+    # criterion was not recognised, and those that a criterion or a heading has left or taken.
     titles = _distinct_titles(nodes)
     moved = {number: {"title": titles[number]} for number in uncertain}
     moved |= _moved_numbers(pairs, titles)
@@ -186,7 +195,11 @@ def _traits_now(
 def _pair_criteria(
     then: Mapping[str, _Traits], now: Mapping[str, _Traits]
 ) -> tuple[dict[str, str], list[str]]:
-    """Return today's number for each former one, and the numbers that are paired by nothing but the number."""
+    """Recognise the former criteria among today's, from the surest sign to the weakest.
+
+    Return today's number for each former one, and the uncertain numbers: those that were paired only because the
+    number is the same, and may now hold a different criterion.
+    """
     # First, the criteria that their words, rule or title single out.
     pairs = pair_by_elimination(
         {number: traits.descriptions for number, traits in then.items()},
@@ -200,6 +213,7 @@ def _pair_criteria(
         if number not in pairs and number in unpaired:
             pairs[number] = number
             present = unpaired.pop(number)
+            # It is surely the same criterion if it kept its title, or kept its rule and got a title that is new.
             is_retitled = present.rule == former.rule and present.title not in former_titles
             # A ready criterion may take its title from its sector; its written words are then alike.
             has_its_title = present.title == former.title or present.words == former.words
@@ -219,13 +233,18 @@ def _pair_criteria(
 def _under_new_heading(
     then: Mapping[str, _Traits], now: Mapping[str, _Traits], pairs: Mapping[str, str]
 ) -> list[str]:
-    """Return the criteria that kept their title under a changed heading, and that titles alone do not pair so."""
+    """Return the numbers of the criteria that may have been mistaken for another one of the same title.
+
+    *pairs* also goes by the rule. A pair is in doubt if the criterion kept its title but stands under another heading,
+    and a person who went by titles and headings alone would not make that pair.
+    """
     by_place = pair_by_title(
         {number: traits.place for number, traits in then.items()},
         {number: traits.place for number, traits in now.items()},
     )
     numbers = []
     for old, new in pairs.items():
+        # Old workbooks did not store the headings, so no change can be seen in them.
         has_new_heading = bool(then[old].above) and then[old].above != now[new].above
         if has_new_heading and then[old].title == now[new].title and by_place.get(old) != new:
             numbers.append(new)
@@ -259,7 +278,11 @@ def _pair_headings(rows: Sequence[ReviewRow], titles: Mapping[str, str]) -> dict
 def _by_number(
     rows: Sequence[ReviewRow], criteria: Mapping[str, Values]
 ) -> Iterator[tuple[ReviewRow, str | None]]:
-    """Pair as releases up to 0.10.0 did: a row looked for its fingerprint only if its number was gone."""
+    """Yield each row with the number of its criterion as releases up to 0.10.0 found it, or with None.
+
+    A row keeps its number while any criterion has it. Only if the number is gone does the row take a criterion with
+    a new number and exactly the words and rule that it shows.
+    """
     former_numbers = {row.key.get("id") for row in rows}
     new_numbers = {
         fingerprint(body): number

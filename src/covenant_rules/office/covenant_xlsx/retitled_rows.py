@@ -25,7 +25,11 @@ Values = Mapping[str, Any]
 def check_old_questions(
     covenant: Values, renumbering: Renumbering, cells: Mapping[PathKey, Span]
 ) -> Iterator[Diagnostic]:
-    """Warn of each question that repeats a title which none of the rows that ask it has kept."""
+    """Warn where a criterion was retitled, but units would still be asked for the figure of its former title.
+
+    If “Planting forest” becomes “Building roads” and its measure is still called “Planting forest (ha)”, units
+    report the wrong thing. There is no warning while some criterion that reads the measure still fits it.
+    """
     measures = covenant.get("measures") or {}
     criteria_by_measure: dict[str, list[dict[str, Any]]] = {}
     for criterion in scored_criteria(covenant.get("contents")):
@@ -34,7 +38,8 @@ def check_old_questions(
     former_titles = _former_titles(covenant, renumbering)
     for name, criteria in criteria_by_measure.items():
         cell = cells.get(("measures", name, "title", "vi"))
-        if cell is None:  # somebody has just typed this question in a rule
+        # A measure without a cell of its own has just been typed in a rule, so it cannot be outdated.
+        if cell is None:
             continue
         question = title_of(measures[name])
         for criterion in criteria:
@@ -49,19 +54,21 @@ def check_old_questions(
                     question=question,
                     measure=name,
                 )
-                break
+                break  # one warning for a question is enough
 
 
 def _former_titles(covenant: Values, renumbering: Renumbering) -> dict[str, list[str]]:
-    """Return, by number, the other titles that a criterion or its number had when the workbook was written.
+    """Return the titles that each of today's criteria may have had before, by its number.
 
-    Titles that are typed one row further down look like new numbers, so the number counts too.
+    A row of Review tells a former title. It counts for the criterion that the row was paired with, and also for the
+    one that has the row's old number: titles that are retyped one row further down look just like a renumbering.
     """
     present_titles = {
         str(criterion.get("id")): title_of(criterion)
         for criterion in scored_criteria(covenant.get("contents"))
         if criterion.get("title")  # a ready criterion may take its title from its sector
     }
+    # A row keeps only the hash of its title, so look for a text in the workbook that has this hash.
     texts_by_hash = _possible_titles(covenant, renumbering)
     former_titles: dict[str, list[str]] = {}
     for row, present_number in renumbering.rows:

@@ -58,7 +58,10 @@ def column_head(column: str) -> Text:
 def row_key(
     criterion: Mapping[str, Any], cells: Mapping[str, str], above: Mapping[str, str], **more: str
 ) -> str:
-    """Return the hidden key of the row that shows *criterion* in *cells*, with the titles *above* it by id."""
+    """Return the hidden key for a row of Review, by which the reader later sees what people have changed.
+
+    The row shows *criterion* in *cells*, and *above* has the titles of its content and headings by their ids.
+    """
     key = {
         "id": criterion["id"],
         "shown": fingerprint(criterion),
@@ -139,6 +142,8 @@ def review_rows(grid: Grid) -> list[ReviewRow] | None:
     names_by_text = {name: name for name in REVIEW_COLUMNS}
     for name in REVIEW_COLUMNS:
         names_by_text |= dict.fromkeys((column_head(name).vi, column_head(name).en), name)
+    # Two of the top rows may name the columns: the hidden keys and the visible headers. A row counts if it names a
+    # column for the rule and about half of all columns, so that a stray word on another worksheet does not.
     columns: dict[str, int] = {}
     last_header_row = 0
     for row in islice(grid.values, MAX_TITLE_ROWS):

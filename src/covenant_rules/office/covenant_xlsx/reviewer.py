@@ -101,14 +101,16 @@ class Reviewer:
             for path, criterion in criteria_with_paths(self.covenant.get("contents"), ("contents",))
         }
         for row, criterion_id in rows:
-            if criterion_id in criteria:
+            if criterion_id in criteria:  # it is taken out, so that no second row changes it
                 path, criterion = criteria.pop(criterion_id)
                 self._apply_row(row, path, criterion)
-            elif row.edits:
+            elif row.edits:  # somebody edited a row that has no criterion to apply it to
                 self._warn_unused(row.edits[-1], "no_criterion")
-        # Only now are all rules known, of which one may pay the bonus of another.
+        # New confirmations are checked only after all rows, since the bonus that the words of one criterion promise
+        # may be paid by the rule of another.
         for criterion, row in self._confirmed:
             self._withdraw_blind_confirmation(criterion, row)
+        # The criteria that one shared rule has changed get a single message.
         for first, *others in self._changed.values():
             self._report_new_reading(first, [str(other.criterion.get("id")) for other in others])
 
@@ -116,48 +118,56 @@ class Reviewer:
         self.problems.append(unused_edit(box, reason))
 
     def _apply_row(self, row: ReviewRow, path: PathKey, criterion: Body) -> None:
-        """Apply a row's words, then its correction, then its state; remember the criterion if its rule is new."""
-        review = {**row.key[REVIEW]}
+        """Change *criterion* as a person asked in its row: first its words, then its rule, then its state."""
+        review = {**row.key[REVIEW]}  # the state as the row was written, which is updated below
         # Before this row is applied, any difference comes from an edit on the worksheet Criteria.
-        before, shown = fingerprint(criterion), row.key["shown"]
-        has_rule_edited_elsewhere = not has_same_rule(before, shown)
-        self._apply_words(row, path, criterion, is_stale=not has_same_words(before, shown))
+        on_criteria, in_row = fingerprint(criterion), row.key["shown"]
+        has_rule_edited_elsewhere = not has_same_rule(on_criteria, in_row)
+        self._apply_words(row, path, criterion, is_stale=not has_same_words(on_criteria, in_row))
 
+        # The rule.
         choice = row.choice
         correction = self._correction(row, choice, criterion)
         if correction:
             assumptions = self._apply_correction(correction, row, path, criterion, review)
-            if assumptions is None:  # it could not be read
+            if assumptions is None:  # it could not be read, which is reported
                 return
             self.problems += assumptions
+            # A correction cannot be confirmed at once if its meaning was only guessed, or its numbers differ from
+            # the office's words: whoever typed it has not yet seen the warning about that.
             is_guess = bool(assumptions) and is_only_guessed(criterion, correction.text)
             if choice == "confirmed" and (is_guess or self._has_other_figures(criterion)):
-                choice = None  # whoever typed the correction has not yet seen the warning
+                choice = None
                 _reopen(review, word("rule_review.corrected"))
 
+        # The state. A confirmation is refused where it is unclear which rule it means: the row shows a slot's rule
+        # that has been replaced on another worksheet, or it shows both a rule and a proposal.
         if _has_slot_rule(criterion) and has_rule_edited_elsewhere:
             _forget_import(review)
-            obstacle: str | None = "old_reading"
+            why_not_confirmable: str | None = "old_reading"
         else:
-            obstacle = _waiting_proposal(row, review)
-        if choice == "confirmed" and obstacle:
-            self._warn_unused(row.cells[STATE], obstacle)
+            why_not_confirmable = _waiting_proposal(row, review)
+        if choice == "confirmed" and why_not_confirmable:
+            self._warn_unused(row.cells[STATE], why_not_confirmable)
         elif choice == "open":
             _reopen(review, word("rule_review.reopened"))
-        elif choice is not None:  # `proposed` and `entered` confirm the rule that they ask for
-            self._confirm(row, criterion, review, is_seen=before == shown)
-
+        elif choice is not None:  # `proposed` and `entered` also confirm the rule that they ask for
+            self._confirm(row, criterion, review, is_seen=on_criteria == in_row)
         if review:
             criterion[REVIEW] = review
             self.cells[(*path, REVIEW)] = row.span
+
+        # The row does not show a new rule yet, so remember to tell the person how it reads.
         if correction or has_rule_edited_elsewhere:
             span = row.span if correction is None else correction.span
             rule_id = row.shared_rule or str(criterion.get("id"))
             self._changed.setdefault(rule_id, []).append(_ChangedRule(criterion, row, span))
 
     def _confirm(self, row: ReviewRow, criterion: Body, review: Body, *, is_seen: bool) -> None:
-        """Note a confirmation in *review*. What was changed on another worksheet was not seen, and gets none."""
+        """Store in *review* the fingerprint of the words and rule that a person has confirmed."""
         if not is_seen:
+            # The criterion was changed on another worksheet. The person confirmed only what the row shows, so
+            # today's criterion does not count as confirmed.
             review["confirmed"] = row.key["shown"]
             return
         review["confirmed"] = fingerprint(criterion)
@@ -168,7 +178,11 @@ class Reviewer:
     def _apply_words(
         self, row: ReviewRow, path: PathKey, criterion: Body, *, is_stale: bool
     ) -> None:
-        """Take an edited title or wording, unless the row *is_stale*: the words were also edited on Criteria."""
+        """Copy a title or wording that was edited in *row* into *criterion*.
+
+        If the row *is_stale*, the words were also edited on the worksheet Criteria. Those win, with a warning.
+        """
+        # The number, the points and the examples are only there to be read.
         for read_only in filter(None, map(row.edit, (NUMBER, POINTS, EXAMPLES))):
             self._warn_unused(read_only, "shown_only")
         for column, key in ((TITLE, "title"), (WORDING, "wording")):
@@ -181,18 +195,18 @@ class Reviewer:
                 self._warn_unused(edited, "words_twice")
                 continue
             self.cells[(*path, key)] = edited.span
-            if key == "title":
+            if key == "title":  # a title in another language stays
                 criterion[key] = {**(criterion.get(key) or {}), "vi": edited.text}
             elif edited.text:
                 criterion[key] = edited.text
-            else:
+            else:  # the cell of the wording was emptied
                 criterion.pop(key, None)
 
     def _correction(self, row: ReviewRow, choice: str | None, criterion: Body) -> Box | None:
-        """Return the new rule, or None if there is none or it only repeats the reading.
+        """Return the text of the new rule that a row asks for, with its cell; None if the rule is to stay.
 
-        The cell for corrections comes first, then an edited reading, then the rule that the state asks for.
-        A second, different rule is warned of.
+        A person can ask in three ways, of which the first wins: by typing into the cell for corrections, by editing
+        the reading, or by choosing a state that stands for a rule. A second, different rule is warned of.
         """
         rules = [
             box for box in map(row.edit, (CORRECTION, READING)) if box is not None and box.text
@@ -200,7 +214,7 @@ class Reviewer:
         proposal = row.key[REVIEW].get("proposed")
         if choice is None and row.edit(STATE):  # a word that is not in the cell's list
             self._warn_unused(row.cells[STATE], "state")
-        elif choice == "proposed" and proposal:
+        elif choice == "proposed" and proposal:  # the proposal as it was edited, or else as it is
             rules = rules or [Box(proposal, row.span)]
         elif choice == "proposed":
             self._warn_unused(row.cells[STATE], "no_proposal")
@@ -212,18 +226,26 @@ class Reviewer:
         for other in others:
             if text_hash(other.text) != text_hash(first.text):
                 self._warn_unused(other, "rule_twice")
+        # A copy of the sentences that the row already shows is no new rule.
         repeats_reading = text_hash(first.text) == row.key["cells"].get(READING)
         return None if repeats_reading else first
 
     def _apply_correction(
         self, correction: Box, row: ReviewRow, path: PathKey, criterion: Body, review: Body
     ) -> list[Diagnostic] | None:
-        """Replace the rule of a criterion and update *review*. Return its assumptions, or None if it is not read."""
+        """Replace the rule of *criterion* by the one that *correction* states, and update its *review*.
+
+        Return the warnings about what had to be assumed in reading the text. If it cannot be read, report that and
+        return None.
+        """
         if not has_same_rule(lines_fingerprint(criterion), row.key["lines"]):
             # The rule was also edited on the worksheet Criteria, and that edit loses.
-            self._warn_unused(Box(None, self.cells[path]), "overruled")
+            row_on_criteria = Box(value=None, span=self.cells[path])
+            self._warn_unused(row_on_criteria, "overruled")
+        # Under `core.graded`, a person enters the points. This must be asked before the rule is replaced.
         was_entered = all("core.graded" in line.values() for line in single_lines(criterion))
-        if is_untitled_ready(criterion) and TITLE in row.cells:  # its sector gave the title
+        # A ready criterion may have its title from its sector, and would lose it along with the sector's rule.
+        if is_untitled_ready(criterion) and TITLE in row.cells:
             criterion["title"] = {"vi": row.cells[TITLE].text}
         try:
             assumptions = replace_rule(
@@ -250,9 +272,12 @@ class Reviewer:
         self.cells |= dict.fromkeys(rule_paths, span)
 
     def _has_other_figures(self, criterion: Body) -> bool:
-        """Say whether a new rule seems to have replaced a figure of the office's words."""
+        """Say whether a new rule has another number than the office's words, and the review would warn of that.
+
+        An example is a rule that takes 2 points for each delay, under words that say 1 point.
+        """
         alone = self._compile_alone(criterion)
-        if alone is None:
+        if alone is None:  # a rule that does not compile cannot be compared
             return False
         compiled = next(alone.criteria)
         if changed_figure(compiled) is None:
@@ -260,34 +285,39 @@ class Reviewer:
         return verdict_on(compiled, criterion, alone).difference is not None
 
     def _withdraw_blind_confirmation(self, criterion: Body, row: ReviewRow) -> None:
-        """Take back a new confirmation that would hide a difference between words and rule which nobody has seen.
+        """Take back a new confirmation if the rule differs from the office's words and nobody has compared the two.
 
-        That is so where the state only follows from another choice, or a corrected target contradicts its words.
+        A confirmation silences the warning about such a difference, so it must not be given by accident. That can
+        happen in two ways. The state was not chosen in this row, but is implied by a shared row or by choosing a
+        direction. Or somebody corrected a target and confirmed it at once, though the words say otherwise.
         """
         current = fingerprint(criterion)
         # Whoever confirms the rule that the row shows, or types its words too, has compared the two.
         is_compared = has_same_rule(current, row.key["shown"]) or row.edit(WORDING)
         was_confirmed_before = row.key[REVIEW].get("confirmed") == current
         if (is_compared and not row.is_implied) or was_confirmed_before:
-            return
+            return  # the confirmation is deliberate
+
         alone = self._compile_alone(criterion)
         if alone is None:
-            return
+            return  # a rule that does not compile cannot be compared
         compiled = next(alone.criteria)
         # Another criterion may pay the bonus that the words of this one promise.
         covenant = evolve(alone, contents=(*alone.contents, *self._contents_with_bonuses))
         is_contradicted = contradicted_target(compiled, covenant) is not None
         if not (is_contradicted or row.is_implied):
-            return
+            return  # it is neither of the two accidents
         difference = guessed_difference(compiled, covenant)
         if difference is None:
-            return
+            return  # there is no warning that the confirmation could hide
+
         if UNSEEN in row.key:  # the workbook was written by 0.13.0 or later
             del criterion[REVIEW]["confirmed"]
             if not criterion[REVIEW]:
                 del criterion[REVIEW]
         elif is_contradicted and row.is_implied:
-            # An older workbook is only warned of: `review` is part of the digest on signed papers.
+            # An older workbook keeps its confirmation, since `review` is part of the digest that signed papers
+            # print. It only gets a warning, and only where both signs meet.
             self.problems.append(
                 words_differ_warning(row.span, compiled.id, current, difference, is_guess=True)
             )
@@ -307,7 +337,10 @@ class Reviewer:
         return compile_alone(criterion, measures)
 
     def _report_new_reading(self, changed: _ChangedRule, other_ids: Sequence[str]) -> None:
-        """Report the reading and examples that the worksheet does not show yet; *other_ids* changed with it."""
+        """Tell the person how a changed rule was understood, in sentences and with sample results.
+
+        The worksheet still shows the old rule. *other_ids* are the criteria that the same shared rule has changed.
+        """
         criterion = changed.criterion
         measures = measures_used_by(criterion, self.covenant.get("measures") or {})
         alone = self._compile_alone(criterion)
@@ -343,13 +376,19 @@ def _waiting_proposal(row: ReviewRow, review: Body) -> str | None:
 
 
 def _note_correction(review: Body, assumptions: Sequence[Diagnostic], *, was_entered: bool) -> None:
-    """Drop from *review* what was about the old rule, and keep it open for what the new one assumes."""
+    """Update a criterion's *review* after its rule was corrected.
+
+    *assumptions* are the warnings from reading the correction. *was_entered* says that, under the old rule, a person
+    entered the points.
+    """
     review.pop("proposed", None)
-    # That a person was to apply the words does not show that they differ from the new rule.
+    # An old confirmation usually stays, as a sign that the words meant another rule. But one that only left the
+    # points to a person says nothing about what the words mean, so it is dropped.
     lapsed_confirmation = review.pop("confirmed", None) if was_entered else None
-    if lapsed_confirmation or "open" in review:
+    if lapsed_confirmation or "open" in review:  # an earlier reason was about the old rule
         review["open"] = _by_language(word("rule_review.corrected"))
-    # A plan that is left out is only warned of: `review` is part of the digest on signed papers.
+    # What the new rule assumes keeps the row open. Other warnings, such as of a plan that is left out, are not
+    # stored, since `review` is part of the digest that signed papers print.
     reasons = [warning.values["reason"] for warning in assumptions if warning.code == RULE_ASSUMES]
     if reasons:
         review["open"] = _by_language(Text.joined("; ", reasons))

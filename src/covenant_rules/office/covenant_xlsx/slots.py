@@ -89,7 +89,9 @@ class SlotReader:
         if "registered" not in criterion:  # it becomes a slot, and loses the rule that it had
             self.warnings.extend(replaced_lines(criterion, box.span))
             remove_rule(self.values, criterion)
+            # Its points are pending for each unit that has not yet registered what to measure.
             self.put(criterion, path, ("registered", "unfilled"), "pending", box.span)
+        # The key `with` is there even if the row leaves all settings empty: it says that the slot has a rule.
         self.put(criterion, path, ("registered", "with"), {}, box.span)
         for name in RULE_SETTINGS:
             key = f"slot.{name}"
@@ -123,9 +125,9 @@ class SlotReader:
             yield ("title",), title, box
             yield ("indicator", "figure"), self._measure(title, unit, cells), box
             yield ("indicator", "better"), self.value_of(better, BETTER), better
-        if NUMBER in cells:
+        if NUMBER in cells:  # the number that the unit commits to
             yield ("with", TARGET), self.value_of(cells[NUMBER], NUMBER), cells[NUMBER]
-        if "with" in cells:
+        if "with" in cells:  # any further settings
             yield ("with",), self.value_of(cells["with"], "with"), cells["with"]
 
     def _title_and_unit(self, title: Box, unit: Box) -> tuple[str, str]:
@@ -134,43 +136,49 @@ class SlotReader:
         `Thu ngân sách` (revenue) in `triệu đồng` (million đồng) gives `("Thu ngân sách (triệu đồng)", "money")`.
         """
         kind = money_or_count_kind(unit.text)
-        if kind is None:
+        if kind is None:  # the cell names neither plain money nor a count
             # An amount such as `đồng/em/tháng` (đồng per child and month) is of the kind of its first word.
             kind = money_or_count_kind(unit.text.partition("/")[0])
             if kind is not None:
                 return f"{title.text} ({unit.text})", str(kind)
             return self._with_any_unit(title, unit)
-        # The unit has no scale, as `đồng`, or the title states it already.
+        # The title needs no addition if the unit has no scale, as `đồng`, or if the title states it already.
         if multiplier_of(unit.text) in (1, title_scale(title.text)):
             return title.text, str(kind)
-        # The title says `triệu đồng`, and the unit `tỷ đồng` (billion).
+        # The two contradict each other: the title says `triệu đồng` (million), and the unit `tỷ đồng` (billion).
         if states_denomination(title.text):
             raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
         return f"{title.text} ({unit.text})", str(kind)
 
     def _with_any_unit(self, title: Box, unit: Box) -> tuple[str, str]:
-        """Return the title and the kind of a unit that is neither money nor a count.
+        """Return the title of an indicator and its kind of unit, where that is neither money nor a count.
 
-        That is a kind from the cell's list, or a per cent. Any other word, such as `ha`, joins the title of a number.
+        People may choose a kind from the cell's list, or type any unit of measure. `Trồng rừng` (planting forest) in
+        `ha` gives `("Trồng rừng (ha)", "number")`: the model has no such kind, so the title keeps the word.
         """
         try:
             return title.text, self.value_of(unit, "unit")
-        except SpecError:
+        except SpecError:  # it is not from the list
             if is_figure(unit.value):
                 raise  # the target has slipped into this column
+        # Another way to write a per cent, which needs no conversion into one.
         if conversion_factor(unit.text, Quantity(Unit.PERCENT), "") == 1:
             return title.text, str(Unit.PERCENT)
+        # The title states thousands or millions that the unit does not.
         if title_scale(title.text) not in (1, multiplier_of(unit.text)):
             raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
         return with_unit(title.text, unit.text), str(Unit.NUMBER)
 
     def _measure(self, title: str, unit: str, cells: Cells) -> str:
-        """Return the id of the measure with this *title*, which is declared if it is new; its *unit* must agree."""
+        """Return the id of the measure for an own indicator, and declare the measure if it is new.
+
+        Units that register the same *title* share one measure, so they must agree on its *unit* of measure.
+        """
         measures = self.values.setdefault("measures", {})
         name = _measure_titled(title, measures)
         if name is None:
             name = id_of(title)
-            while name in measures:
+            while name in measures:  # a measure of another title has this id
                 name += "-2"
             measure = self._new_measure(title, unit, cells)
             self.put(measures, ("measures",), (name,), measure, cells[INDICATOR].span)
@@ -200,10 +208,10 @@ class SlotReader:
             raise SpecError(diagnostic(SUM_DISPUTED, box.span, title=_title(measure)))
 
     def _has_decimals(self, title: str, unit: str, cells: Cells) -> bool:
-        """Say whether money or a count needs decimals.
+        """Say whether a figure of money or a count, which is usually whole, may be reported with decimals.
 
-        It does if it is in billions, if the cell of its unit has a scale, or if its title has one and its target is
-        no whole number.
+        That is so where it is given in large units, as in “1.5 billion đồng”: always for billions, and wherever the
+        cell of the unit names a scale. If only the title names one, the registered target shows how the unit writes.
         """
         scale = title_scale(title)
         if scale >= BILLION or multiplier_of(cells[UNIT].text) > 1:
@@ -214,7 +222,8 @@ class SlotReader:
             target = parse_typed_number(self.value_of(cells[NUMBER], NUMBER), Quantity(unit), title)
         except NumberError:
             return False  # The loader names the cell.
-        # Under a whole target, `1.545` millions in a report are read as 1545, which decimals would put in doubt.
+        # A whole target keeps the measure whole. A report of `1.545` then clearly means 1545, with a dot between
+        # the thousands; with decimals allowed, it would be ambiguous.
         return target.denominator > 1
 
     def _criterion(self, box: Box) -> tuple[PathKey, Body]:
@@ -241,8 +250,9 @@ class SlotReader:
 def take_slot_rows(
     contents: object, units: Sequence[Body], measures: Mapping[str, Body]
 ) -> tuple[list[Body], list[Body]]:
-    """Return the rows of rules and the rows of targets to write, and remove what they hold from criteria and *units*.
+    """Return the rows to write on the two worksheets of slots: those of the rules, and those of the units' targets.
 
+    What the rows hold is removed from *contents* and *units*, so that it is not written on another worksheet too.
     A row has its cells under `slot`, such as `{"slot": {"criterion": "1.2", "below": "nothing"}}`.
     """
     rule_rows = _take_rule_rows(contents)
@@ -251,10 +261,11 @@ def take_slot_rows(
     target_rows = []
     titles = [name_key(_title(unit)) for unit in units]
     for unit in units:
+        # A row calls its unit by the title, or by the id where two units have the same title.
         has_unique_title = titles.count(name_key(_title(unit))) == 1
         unit_name = _title(unit) if has_unique_title else unit["unit"]
         fillings = unit.pop("slots", None) or {}
-        for criterion_id in rule_rows:
+        for criterion_id in rule_rows:  # a slot that is not filled yet gets a row to fill in
             row = _target_row(fillings.get(criterion_id, {}), measures)
             if row is not None:
                 fillings.pop(criterion_id, None)
@@ -280,7 +291,10 @@ def _take_rule_rows(contents: object) -> dict[str, Body]:
 
 
 def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
-    """Return the row of a filling, or None if it says more than a row can. An empty filling gets an empty row."""
+    """Return the worksheet's row for what one unit has registered in a slot; an empty row if that is nothing yet.
+
+    The result is None where reading the row would not give the same *filling* back.
+    """
     settings = dict(filling.get("with") or {})
     cells = {TARGET: settings.pop(TARGET, None)}
     keys = filling.keys() - {"with"}
@@ -298,7 +312,7 @@ def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
         cells["better"] = filling["indicator"]["better"]
         if measures[name].get("merge") in ("sum", "mean"):
             cells["merge"] = measures[name]["merge"]
-    elif keys:
+    elif keys:  # any other shape, for which the worksheet has no columns
         return None
     return {"slot": cells, "with": settings or None}
 

@@ -108,10 +108,15 @@ class HeaderReader:
         return NameIndex({name: column.header for name, column in self._columns.items()})
 
     def column_of(self, header: Header) -> TargetColumn | None:
-        """Return the target that stands under *header*; None, with a problem, if the column cannot be read."""
+        """Return the target that the column under *header* holds; None, with a problem reported, if there is none.
+
+        The number in the header is looked up first. Its words are then checked, in case the criteria were renumbered
+        or changed after the header was written.
+        """
         by_number = self._further_line_of(header) or self._by_label(header.label)
         column = by_number
-        if not undone("renumbering-is-followed"):  # undone only to compute as an earlier release
+        # Records of earlier releases went by the number alone, so this is skipped when they are verified.
+        if not undone("renumbering-is-followed"):
             column = self._follow_renumbering(header, by_number)
             if column is not None and self._refuse_other_words(header, column):
                 return None
@@ -138,16 +143,19 @@ class HeaderReader:
 
     @cached_property
     def _further_lines(self) -> list[tuple[NameIndex, TargetColumn]]:
-        """The targets of an indicator's further lines that no header has, each with the label that 0.9.0 gave it.
+        """The targets whose column may bear a label of release 0.9.0, each with an index that finds that label.
 
-        That release gave such an indicator no column of its own, so `Target 1.2` then meant the further line.
+        A criterion may have a target for its indicator and another for a further line, such as a bonus. That release
+        wrote no column for the indicator's, so `Target 1.2` meant the line's. Today it means the indicator's.
         """
+        # A target that has a column under today's label needs no old one.
         labels_in_use = {self._index.find(header.label) for header in self.headers}
         without_header = {
             (column.setting, column.lines): column
             for label, column in self._columns.items()
             if label not in labels_in_use
         }
+        # List the columns as that release did, and keep those whose label has changed since.
         lines = []
         for former in target_columns(self.values.get("contents"), has_indicators=False):
             column = without_header.get((former.setting, former.lines))
@@ -156,18 +164,19 @@ class HeaderReader:
         return lines
 
     def _further_line_of(self, header: Header) -> TargetColumn | None:
-        """Return the target of an indicator's further line, if the header is one that 0.9.0 wrote for it.
+        """Return the target of a further line, such as a bonus, if release 0.9.0 wrote *header* for it; else None.
 
-        That release gave such an indicator no column, so the line had the label that is the indicator's today.
+        Where a criterion has an indicator and such a line, `Target 1.2` meant the line's target in that release.
+        Today the same label means the indicator's, so we must find out which of the two this column holds.
         """
         line = next(
             (column for old_label, column in self._further_lines if old_label.find(header.label)),
             None,
         )
         indicator = self._by_label(header.label)
-        if line is None or indicator is None:
+        if line is None or indicator is None:  # the label has at most one meaning
             return line
-        # The line may also have been added since. Then the column is still the indicator's.
+        # If the header's words name just one of the two, it is that one.
         names_line = self._is_named(header, line)
         if names_line != self._is_named(header, indicator):
             return line if names_line else None
@@ -177,7 +186,11 @@ class HeaderReader:
         return line if stated & {indicator.criterion, f"{indicator.criterion}/1"} else None
 
     def _former_target(self, header: Header) -> _FormerTarget:
-        """Return the target that has left a header's number, and whether the header's words name it."""
+        """Find the criterion that had the header's number when the workbook was written, if it has lost that number.
+
+        Return its target under today's number, and whether the header's words name it. If they do, the header was
+        probably written for it, and its number is out of date.
+        """
         with_this_number = (
             (row, number)
             for row, number in self.renumbering.rows
@@ -185,29 +198,33 @@ class HeaderReader:
         )
         row, new_number = next(with_this_number, (None, None))
         if row is None or new_number == header.number:
-            return _FormerTarget(None, is_named=False)
+            return _FormerTarget(column=None, is_named=False)  # nothing has left this number
         column = None
-        if new_number is not None:  # its criterion still exists
+        if new_number is not None:
+            # It was renumbered, and not deleted, so look for `Target 1.3` in place of `Target 1.2`.
             column = self._by_label(header.label.replace(f" {header.number}", f" {new_number}", 1))
+        # The words may fit the titles that it had then, which Review shows, or those that it has now.
         names_row = bool(header.subjects & _subjects(_shown_titles(row)))
         return _FormerTarget(column, is_named=names_row or self._is_named(header, column))
 
     @cached_property
     def _taken(self) -> list[TargetColumn]:
-        """The targets that get their column from a header with an outdated number.
+        """The targets that already get their column from a header with an outdated number.
 
-        Rows of one title have headers of the same words, so a header may name both its former target and the one
-        that has its number now. If the latter is taken by another header, this one is outdated too.
+        This settles headers whose words fit two criteria of the same title. Say that a row was inserted, so that 1.1
+        “Roads” became 1.2, 1.2 “Forest” became 1.3, and 1.3 “Forest” became 1.4. `Target 1.2: Forest` is clearly
+        outdated, and takes 1.3. `Target 1.3: Forest` looks right, but 1.3 is taken, so it must be outdated too.
         """
         taken: list[TargetColumn] = []
-        if undone("answers-keep-their-heading"):  # to compute as an earlier release did
+        # In records of earlier releases, a header whose words fitted its number always kept that number.
+        if undone("answers-keep-their-heading"):
             return taken
         ambiguous = {}  # the former target of each header that names both, by the present label
         for header in self.filled:
             former = self._former_target(header)
             present = self._by_label(header.label)
             if former.column is None or not former.is_named:
-                continue
+                continue  # nothing suggests that this header belongs to a target that has moved
             if present is not None and self._is_named(header, present):
                 ambiguous[present.header] = former.column
             else:
@@ -220,13 +237,19 @@ class HeaderReader:
     def _follow_renumbering(
         self, header: Header, present: TargetColumn | None
     ) -> TargetColumn | None:
-        """Return the target that a header was written for; *present* is the one that has its number today."""
+        """Return the target that *header* was written for, even if that has another number now; None if it is gone.
+
+        *present* is the target that has the header's number today. It is the result, unless the header's words name
+        the criterion that had the number before.
+        """
         former = self._former_target(header)
         names_present = self._is_named(header, present)
+        # Words that name both mean the former one only if the present one gets its column from another header.
         is_outdated = former.is_named and (not names_present or present in self._taken)
         if is_outdated:
             if former.column is not None and present is not None:
-                # The file cannot show whether the numbers under the header were moved already.
+                # Somebody may have moved the units' targets between the columns by hand, which the file cannot show.
+                # So tell which criterion they were taken for.
                 self._report(
                     FOLLOWS_WORDS,
                     header,
@@ -243,12 +266,15 @@ class HeaderReader:
         return present
 
     def _refuse_other_words(self, header: Header, column: TargetColumn) -> bool:
-        """Refuse a header whose words name another target and not its own; say whether it does."""
+        """Report an error, and return True, if the number of *header* leads to *column* but its words name another.
+
+        With `Target 1.2: Forest`, where 1.2 is “Roads” and 1.3 is “Forest”, either could be meant.
+        """
         if self._measure(column) is None:
-            return False  # a sector or a formula words this one, so we cannot tell
+            return False  # its question comes from a sector or a formula, so we cannot compare it
         titles = _subjects(self._titles(column))
         if any(f" {subject} " in f" {title} " for subject in header.subjects for title in titles):
-            return False  # a title may be shortened
+            return False  # the words are this target's title, or a shortened form of it
         if header.subjects & _subjects(self._titles_on_review(column)):
             return False  # the words fit this target as the workbook was written
         for other in self._columns.values():
@@ -265,20 +291,24 @@ class HeaderReader:
         return False
 
     def _check_question(self, header: Header, column: TargetColumn) -> None:
-        """Warn where `sheet` wrote the header for another question or unit of measure."""
+        """Warn if the measure's question has changed since the header was written, so the targets may not fit it.
+
+        Targets under `Forest (ha), at least` are probably wrong once the measure asks for `Forest (km²)`.
+        """
         measure = self._measure(column)
         has_ending = len(header.questions) > 1  # such as `, at least`, which `sheet` writes
         if measure is None or not has_ending:
-            return
+            return  # there is no question to compare, or the header has a person's own words
         titles = {name_key(bare_title(title)) for title in _spellings(measure.get("title"))}
         if titles & set(map(name_key, header.questions)):
-            return
+            return  # the header has today's question
         # A rule may compare with something that it computes from the measure, and the header says so.
         if not column.is_indicator and any(title in name_key(header.words) for title in titles):
             return
         question = question_name(measure) or title_of(measure)
-        as_written = [row for row in self._review_rows(column) if row.edit(READING) is None]
-        if any(question in _quoted_questions(row) for row in as_written):
+        # An unedited rule on Review still quotes the question as the workbook was written.
+        unedited = [row for row in self._review_rows(column) if row.edit(READING) is None]
+        if any(question in _quoted_questions(row) for row in unedited):
             return  # the question is as it was, so somebody has reworded the header
         self._report(
             OTHER_QUESTION,

@@ -55,7 +55,8 @@ def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator
         model = earlier.get(str(written.get("like")), {})  # `like` copies an earlier criterion
         criterion = {**model, **written}
         earlier[name] = criterion
-        # In these, `from` only renames the measures of another criterion.
+        # In a ready criterion (`use`) or a copy, `from` only renames the measures of the original. It then does not
+        # tell which figure a target is for.
         is_borrowed = "use" in criterion or ("like" in written and "from" in criterion)
         lines = dict(_lines(criterion, name, has_indicators=has_indicators))
         yield from _columns_of(criterion, name, lines, is_borrowed=is_borrowed)
@@ -64,7 +65,11 @@ def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator
 def _columns_of(
     criterion: Values, name: str, lines: Mapping[str, Values], *, is_borrowed: bool
 ) -> Iterator[TargetColumn]:
-    """Yield a column for each registered setting of one criterion; *lines* with the same evidence share it."""
+    """Yield a column for each number that units must register for one criterion, whose id is *name*.
+
+    Lines that read the same measures and leave the same setting open, such as a scoring line and its bonus, share a
+    column. If the criterion *is_borrowed* from a sector or from another criterion, the measure is not known here.
+    """
     line_ids_by_target = defaultdict(list)
     for line_id, line in lines.items():
         evidence = str(list(_mapping(line.get("from")).values()))
@@ -74,16 +79,18 @@ def _columns_of(
     settings = [setting for setting, _ in line_ids_by_target]
     for (setting, _), line_ids in line_ids_by_target.items():
         first_id = line_ids[0]
-        # An indicator's own lines take the first numbers, so such an id may be one of those.
-        is_shifted = "indicator" in criterion and first_id.startswith(f"{name}/")
+        # The loader numbers the lines that it makes for an indicator first. So `1.2/1` may mean one of those, not
+        # the first written line, and we cannot be sure of its measure.
+        is_id_ambiguous = "indicator" in criterion and first_id.startswith(f"{name}/")
         yield TargetColumn(
             header=_header(name, first_id, setting, settings),
             title=criterion.get("title", criterion.get("use")),
             setting=setting,
             lines=tuple(line_ids),
             criterion=name,
-            figure=None if is_borrowed or is_shifted else _figure(lines[first_id]),
+            figure=None if is_borrowed or is_id_ambiguous else _figure(lines[first_id]),
             is_indicator="indicator" in lines[first_id],
+            # Only where this is the criterion's one column can it stand for the indicator's generated lines too.
             made_lines=_made_lines(criterion, name) if settings == ["target"] else (),
         )
 
@@ -115,17 +122,20 @@ def _figure(line: Values) -> str | None:
 
 
 def take_target(unit: dict[str, Any], column: TargetColumn) -> Any:
-    """Remove the target of *column* from a unit's registration, and return it for the unit's cell.
+    """Move the target of *column* out of a unit's registration, and return it to be written into the unit's cell.
 
-    Where the column's lines have no target or different ones, the registration stays, and the result is None.
+    One cell can hold only one value for all of the column's lines. Where they have no target or different ones, the
+    registration stays as it is, and the result is None.
     """
     targets = unit.get("targets") or {}
     lines = column.lines
+    # An indicator's target may stand under its criterion, `1.2`, or under its generated lines, `1.2/1`. Those win.
     if any(line in targets for line in column.made_lines):
-        lines = column.made_lines  # a line's own target outweighs that of its criterion
+        lines = column.made_lines
     value, *others = (targets.get(line, {}).get(column.setting) for line in lines)
     if value is None or any(other != value for other in others):
         return None
+    # Remove it from both places, and leave no empty mapping behind.
     for line in targets.keys() & {*lines, *column.lines}:
         targets[line].pop(column.setting, None)
         if not targets[line]:

@@ -40,6 +40,8 @@ def is_typed(box: Box) -> bool:
     is_target_sentence = bool(split_reading(box.text))
     if is_target_sentence or text_around_shared_reference(box.text) is not None:
         return True
+    # Free words count as a rule if they speak of numbers or points. A choice from the list may do so too, but it
+    # ends with the id of its rule.
     has_several_words = box.problem is None and re.search(r"[\s/]", box.text) is not None
     if not (has_several_words and _ABOUT_POINTS.search(box.text)):
         return False

@@ -64,7 +64,8 @@ class WorkbookValues:
     def fill(self, body: dict[str, Any], path: PathKey, row: Row) -> None:
         """Put the cells of a row into *body*, which stands at *path*; the column `limits.bonus` goes under `limits`."""
         for key, box in row:
-            if key == KIND or box.problem:  # the kind has placed the row; a problem is reported
+            # The column `kind` only says where the row belongs, and an unreadable cell is reported already.
+            if key == KIND or box.problem:
                 continue
             is_about_awards = AWARDS in path or key.partition(".")[0] == AWARDS
             try:
@@ -73,6 +74,7 @@ class WorkbookValues:
                 self.errors += error.diagnostics
                 continue
             if key == MORE:  # settings without a column, in lines such as `quorum/share: 2/3`
+                # Words without a colon become a key without a value, for the loader to report.
                 settings = value if isinstance(value, dict) else {str(value): None}
                 for name, setting in settings.items():
                     self.put(body, path, tuple(name.split("/")), setting, box.span)
@@ -90,13 +92,13 @@ class WorkbookValues:
         key, *inner_keys = keys
         here = (*path, key)
         existing = body.setdefault(key, {}) if inner_keys else body.get(key)
-        if inner_keys and isinstance(existing, dict):
+        if inner_keys and isinstance(existing, dict):  # go one level down
             self.cells.setdefault(here, span)
             self.put(existing, here, inner_keys, value, span)
-        elif key not in body:
+        elif key not in body:  # the place is free
             body[key] = value
             self.cells[here] = span
-        elif isinstance(existing, dict) and isinstance(value, dict):
+        elif isinstance(existing, dict) and isinstance(value, dict):  # merge them, key by key
             for name, inner_value in value.items():
                 self.put(existing, here, (name,), inner_value, span)
         else:

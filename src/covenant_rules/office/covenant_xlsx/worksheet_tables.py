@@ -47,17 +47,21 @@ def find_table(grid: Grid) -> Table | None:
         is_first_row = row == next(iter(grid.values))
         for mark, sheet in WORKSHEETS.items():
             if mark in texts.values():
-                # The hidden keys stand in the first row. Further down, a lone `unit` does not make a header.
+                # The hidden keys are written in the first row. Further down, a mark such as `unit` may be an
+                # ordinary word in a cell, so more keys must stand beside it.
                 known_keys = set(sheet.keys) & set(texts.values())
                 if is_first_row or len(known_keys) >= MIN_HEADER_KEYS:
                     return Table(grid, mark, row, texts)
-            if keys := _keys_by_header(texts, mark):
+            if keys := _keys_by_header(texts, mark):  # the hidden row may have been deleted
                 return Table(grid, mark, row, keys)
     return _table_without_mark(grid)
 
 
 def _table_without_mark(grid: Grid) -> Table | None:
-    """Return the table of a worksheet that has lost columns: by its other hidden keys, or by its name."""
+    """Recognise a worksheet from which people have deleted columns, such as that of its mark; None if we cannot.
+
+    The hidden keys that are left may fit only one of our worksheets. Otherwise the name on its tab must tell.
+    """
     marks_by_name = _marks_by_sheet_name(grid)
     for row in islice(grid.values, MAX_TITLE_ROWS):
         texts = grid.filled_texts(row)
@@ -66,9 +70,11 @@ def _table_without_mark(grid: Grid) -> Table | None:
             marks_by_keys = [
                 mark for mark, sheet in WORKSHEETS.items() if set(texts.values()) <= set(sheet.keys)
             ]
+            # Keys such as `id` and `title.vi` fit several worksheets, of which the name may pick one.
             marks = [mark for mark in marks_by_name if mark in marks_by_keys] or marks_by_keys
             if len(marks) == 1:
                 return Table(grid, marks[0], row, texts)
+        # This is no row of hidden keys, but it may hold the visible headers of the worksheet that the tab names.
         for mark in marks_by_name:
             if keys := _keys_by_header(texts, mark, is_known=True):
                 return Table(grid, mark, row, keys)
@@ -92,10 +98,11 @@ def _marks_by_sheet_name(grid: Grid) -> list[str]:
 def _keys_by_header(
     texts: Mapping[int, str], mark: str, *, is_known: bool = False
 ) -> dict[int, str]:
-    """Return the key of each column if the *texts* of a row are the visible headers for *mark*, else nothing.
+    """Return the key of each column if *texts* are the visible headers of the worksheet with this *mark*; else `{}`.
 
-    The row needs the mark's own header, and more than half of all. Where the kind of worksheet *is_known*, any of
-    them will do, if the row holds nothing else but headers of targets.
+    An office's own table may share a few headers with ours. So the row needs the mark's header, and more than half
+    of all. If it *is_known* already which worksheet this is, fewer will do, as long as every other cell of the row
+    heads a column of targets.
     """
     index = _header_index(mark)
     keys = {column: key for column, text in texts.items() if (key := index.find(text))}
@@ -151,10 +158,11 @@ def data_rows(table: Table, warnings: list[Diagnostic]) -> list[int]:
     header_row = _visible_header_row(table, rows[:MAX_TITLE_ROWS])
     kept = []
     skipped = []
-    is_in_signatures = False  # from a signature down to the next entry
+    is_in_signatures = False  # true from a signature down to the next entry, for the names under it
     for row in rows:
         columns = grid.filled_columns(row)
         first_text = grid.text(row, columns[0])
+        # A clear entry is always data. Any other row is data too, unless it looks like one of those additions.
         if _is_entry(table, columns, first_text):
             is_in_signatures = False
         else:
@@ -172,10 +180,14 @@ def data_rows(table: Table, warnings: list[Diagnostic]) -> list[int]:
 
 
 def _is_entry(table: Table, filled_columns: Sequence[int], first_text: str) -> bool:
-    """Say whether a row has an id or a cell under the mark, and more; it then counts whatever its title."""
+    """Say whether a row is clearly data, even if its title looks like that of a total or a signature.
+
+    It is if it has an id or a value in the column of the worksheet's mark, and at least one more cell.
+    """
     identifying = [column for column, key in table.keys.items() if key in (table.mark, "id")]
     first_column = filled_columns[0]
-    # “Total” in the column of ids labels a sum, but `total` is an id.
+    # People also type “Total” or “Prepared by” into those two columns, which makes no entry. But in the column of
+    # ids, `total` in small ASCII letters is a real id.
     is_id = table.keys.get(first_column) == "id" and first_text.isascii() and first_text.islower()
     may_be_label = first_column in identifying and not is_id
     if may_be_label and (is_total(first_text) or is_signature(first_text)):
@@ -184,10 +196,15 @@ def _is_entry(table: Table, filled_columns: Sequence[int], first_text: str) -> b
 
 
 def keyed_cells(table: Table, rows: Sequence[int], errors: list[Diagnostic]) -> Iterator[Row]:
-    """Yield the cells of each of *rows* but for repeated headers, and report those that cannot be read."""
+    """Yield each of *rows* as a list of its cells, each with the key of its column.
+
+    Columns without a key hold remarks and are left out, as is a row that repeats the headers. A cell that cannot be
+    read stays in its row, and its problem is added to *errors*.
+    """
     grid, keys = table.grid, table.keys
     mark_header = word(f"worksheets.{table.mark}")
-    keeps_blanks = table.mark == KEY  # a general setting that was left empty still has its cell
+    # Among the general settings, an empty cell is kept, so that the error for a missing setting can point at it.
+    keeps_blanks = table.mark == KEY
     for row in rows:
         columns = keys if keeps_blanks else grid.filled_columns(row)
         boxes = [(keys[column], grid.at(row, column)) for column in columns if column in keys]

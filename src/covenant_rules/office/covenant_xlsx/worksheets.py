@@ -126,7 +126,8 @@ def words_for_keys(file_name: str) -> Mapping[str, Text]:
         "registrations.yaml": WORKSHEETS[MERGED],
         "links.yaml": WORKSHEETS[ROW_KIND],
     }
-    sheet = worksheets_by_file.get(file_name, WORKSHEETS[SORT])
+    sheet = worksheets_by_file.get(file_name, WORKSHEETS[SORT])  # the fourth is `awards.yaml`
+    # Most keys are shown as the label of a general setting, or as the header of a column.
     general_settings = {
         key.removeprefix("settings."): label
         for key, label in words("worksheets").items()
@@ -135,10 +136,12 @@ def words_for_keys(file_name: str) -> Mapping[str, Text]:
     headers = general_settings | {key: column_heading(sheet.name, key) for key in sheet.keys}
     # A diagnostic names only the last part of a key: `bonus` for `limits.bonus`.
     headers_by_last_part = {key.rpartition(".")[2]: label for key, label in headers.items()}
+    # Others are words inside cells: those about awards, and the parameters of rules.
     award_choices = choice_words(AWARDS) if sheet.name == AWARDS else {}
     parameters = {**choice_words("with"), **choice_words("from")}
     parameters |= {name: column_heading("criteria", f"with.{name}") for name in ("table", "levels")}
-    # These two hints tell what to write in YAML. They are looked up by their Vietnamese text.
+    # Two hints of the loader tell what to write in YAML, so the workbook has its own versions. A hint has no key,
+    # and is looked up by its Vietnamese text.
     hints = {
         word(f"files.{why}").vi: word(f"worksheets.{why}") for why in ("why_quota", "why_quorum")
     }
@@ -148,5 +151,6 @@ def words_for_keys(file_name: str) -> Mapping[str, Text]:
         **hints,
         **{f"parameter.{name}": label for name, label in parameters.items()},
         **{f"choice.{name}": label for name, label in award_choices.items()},
+        # A quota has several columns, of which the first stands for it.
         "quota": column_heading(AWARDS, "quota.at_most"),
     }
