@@ -15,12 +15,15 @@ from covenant_rules.text.language import fold_for_search
 
 
 def question_added_bands(root: Item) -> Iterator[Question]:
-    """Yield a question for each run of rows that differ only in their ranges, where no printed sum decides."""
+    """Ask about neighbouring rows that are added up, although a unit can probably meet only one of them.
+
+    Such rows differ only in a range, as `Giảm từ 3% đến 5%` and `Giảm từ 6% đến 10%` (down by 3 to 5 %, by 6 to 10 %).
+    """
     for heading in root.walk():
         if any(item.points == item.parts_sum for item in (*heading.ancestry(), root)):
             continue  # a printed sum at or above the heading shows that its rows add up
         if heading.points is not None:
-            continue
+            continue  # its rows were held against its own points already
         for words, run in groupby(heading.children, key=_words_around_range):
             first, *others = run
             if words is not None and others:

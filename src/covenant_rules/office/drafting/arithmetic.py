@@ -19,25 +19,30 @@ from covenant_rules.office.rule_text.vocabulary import LEVEL, search_pattern
 
 
 def choice_runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
-    """Return the choices that *options* form under a row of these *points*; none if they are no levels.
+    """Split the rows under a heading of these *points* into sets of levels, of each of which a unit gets one.
 
-    Under 5 points, the options 5, 3, 0 are one choice. The options 3, 1, 2, 0 are two, whose best levels add up.
+    Under 5 points, rows of 5, 3, 0 are one set. Rows of 3, 1, 2, 0 are two, whose best levels add up: 3 + 2 = 5.
+    The result is empty if the rows cannot be read as levels.
     """
     # A level has no rows with points under it, and no amount for each case such as `1/lần`.
     if not options or any(
         option.scored_children or "/" in option.unread_points for option in options
     ):
         return []
+
+    # If the best row has all the points, the rows are one set. But they are criteria under a wrong sum if each has a
+    # number and its own rule, or if several numbered ones have all the points and nothing marks them as levels.
     if max(option.worth for option in options) == points:
-        # Several numbered rows with all the points are criteria under a wrong sum.
         with_all_points = [row for row in options if row.worth == points and row.is_numbered]
         have_own_rules = all(row.is_numbered and _states_points(row) for row in options)
         is_choice = not have_own_rules and (len(with_all_points) <= 1 or are_levels(options))
         return [list(options)] if is_choice else []
+
+    # Otherwise there may be several sets. Each falls from its best level, so a new one begins where they stop falling.
     runs: list[list[Item]] = []
     previous = None
     for option in options:
-        if previous is None or option.worth >= previous.worth:  # each choice begins with its best
+        if previous is None or option.worth >= previous.worth:
             runs.append([])
         runs[-1].append(option)
         previous = option
@@ -81,22 +86,27 @@ def _has_lower_levels(item: Item) -> bool:
 
 
 def is_group(item: Item) -> bool:
-    """Say whether the rows under *item* are criteria, and not ways to reach its points."""
+    """Say whether *item* is a heading whose rows are criteria of their own.
+
+    Otherwise it is one criterion, and the rows under it are its levels or rules.
+    """
     is_top = len(item.ancestry()) == 1
     rows = [child for child in item.children if not child.is_method]
     if not item.worth:
-        # Without points, it must be a top section, or a list of bonuses or penalties that prints no limit.
+        # Without standard points, it must be a top section, or a list of bonuses or penalties that prints no limit.
+        # And a list that says `một trong các trường hợp sau` (one of the following cases) is a single rule.
         is_list = is_top or (item.sign is not None and item.limit is None)
         has_criteria = any(child.is_numbered or child.limit for child in rows)
         return is_list and has_criteria and not says("choice", item.text)
     parts = [child for child in item.scored_children if child.worth]
     if not parts or any(part.is_method for part in parts):
-        return False
+        return False  # its points are not divided, or only by the words on how it is scored
     if len(item.scored_children) == 1 and not parts[0].scored_children:
         # A single row with points may only describe its heading, so it needs a number.
         return parts[0].is_numbered and (is_top or len(rows) == 1)
     if choice_runs(item.scored_children, item.worth) or _has_lower_levels(item):
-        return False
+        return False  # its rows are levels, such as good 5, fair 3, poor 0
+    # Rows that do not add up are still criteria, under a wrong sum, if they are numbered or stand in a top section.
     return is_top or item.worth == item.parts_sum or any(part.is_numbered for part in parts)
 
 
@@ -109,23 +119,26 @@ def nodes_under(item: Item) -> Iterator[Item]:
 
 
 def settle_choices(item: Item) -> None:
-    """Give each heading under *item* that prints no points those of its best row, where its rows are levels.
+    """Find the headings under *item* that print no points and whose rows are levels; give them their best level's.
 
-    Rows of 5, 3 and 1 may be worth 9 as parts, or 5 as levels. The points of *item* decide; where they cannot, the
-    words of the rows do.
+    Any other such heading is worth the sum of its rows. So rows of 5, 3 and 1 may make it worth 9, or 5 as levels.
+    We take the reading with which the points of *item* add up. If none does, the words of the rows decide.
     """
     for child in item.children:
         settle_choices(child)
-    possible = [child for child in item.children if child.points is None and _is_monotonic(child)]
-    by_words = [child for child in possible if reads_as_levels(child)]
+    may_have_levels = [
+        child for child in item.children if child.points is None and _is_monotonic(child)
+    ]
+    worded_as_levels = [child for child in may_have_levels if reads_as_levels(child)]
 
     def sum_with_levels(headings: list[Item]) -> Fraction:
+        """Return the sum under *item* if each of *headings* counts only its best row."""
         return item.parts_sum - sum(heading.worth - _best_points(heading) for heading in headings)
 
     # Which headings have levels: those whose words say so, none, or all that may.
-    attempts: list[list[Item]] = [by_words, [], possible]
+    attempts: list[list[Item]] = [worded_as_levels, [], may_have_levels]
     fitting = (headings for headings in attempts if sum_with_levels(headings) == item.points)
-    for heading in next(fitting, by_words):
+    for heading in next(fitting, worded_as_levels):
         heading.points = _best_points(heading)
 
 
@@ -159,12 +172,15 @@ def attach_rules(root: Item) -> None:
 
     So `Mỗi lần chậm trừ 1 điểm` (each delay takes 1 point) becomes the rule of the row before it, not its sibling.
     """
-    criterion = None
+    criterion = (
+        None  # the last unnumbered row with points, while only rows of words have followed it
+    )
     for row in sorted(root.walk(), key=lambda item: item.position):
         parent = row.parent
         if row.is_method or parent is None:
-            continue
+            continue  # words in another cell of a row, and the root, are no rows of the table
         if row.is_numbered or row.is_section or has_standard_points(row):
+            # A numbered row needs no help: the outline has put the rows after it under it already.
             criterion = row if row.worth and not row.is_numbered else None
         elif criterion is not None and _takes_rule(criterion, row, parent):
             parent.children.remove(row)
@@ -178,6 +194,7 @@ def _takes_rule(criterion: Item, rule: Item, rule_parent: Item) -> bool:
         return False
     if rule.unread_points and rule.label.bullet == criterion.label.bullet:
         return False  # it looks like the row above, and has points of its own
+    # The row may only move down its own branch of the outline, from the root or from a heading above the criterion.
     hangs_higher_up = rule_parent.parent is None or rule_parent in heading.ancestry()
     is_criterion = heading.parent is None or is_group(heading)  # and not a level of its heading
     return hangs_higher_up and is_criterion

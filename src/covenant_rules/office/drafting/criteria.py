@@ -1,12 +1,13 @@
-"""Turn the rows of one criterion into its lines. What the grammar does not read is *left* to a person, who *enters* it.
+"""Turn the words and cells of one criterion in an office's table into scoring lines.
 
-An `Item` is a row, and its `worth` is its standard points. In a section of bonuses or penalties it has a *sign*
-instead, and the points that it prints are its *limit*. The rows' words are parsed into *statements*: a `Clause` is a
-condition with its points (with a *rate*, for each case), a `Cap` limits several clauses, and `Unread` holds words about
-points that were not understood. The *printed* clauses come from cells for bonuses and penalties.
+A rule is applied only if all of its words were understood. Otherwise it is *left* to a person, who *enters* the points,
+and *notes* tell that person what to look at. A rule that could be made, but leaves some words unused, is a *guess*:
+it is only proposed.
 
-A `Writer` holds the resulting lines, measures and *notes*, which tell a person what to look at. A rule that leaves
-words unused is a *guess*, and is only proposed. A target's *terms* are what the words say of meeting or missing it.
+An `Item` is a row, and its `worth` is its standard points. In a section of bonuses or penalties it has a `sign`
+instead, and the points that it prints are its `limit`. Its words are parsed into *statements*, such as a `Clause`
+(a condition with its points), a `Cap`, or `Unread` words. The clauses called `printed` come from the cells for bonuses
+and penalties, not from words. A `Writer` holds the result: lines, measures and notes.
 """
 
 from __future__ import annotations
@@ -98,12 +99,14 @@ class CriterionReader:
         """Return the criterion, and what became of its rule. That is applied only when all of its words were read."""
         self._note_doubtful_points()
         item = self.item
+        # In a section of bonuses or penalties, the number beside a row is no standard points, and is read otherwise.
         if item.sign and item.limit:  # noqa: SIM108
             writer = self._read_adjustment(item.sign, item.limit)
         else:
             writer = self._read_ordinary()
-        writer.notes[:0] = self.notes
+        writer.notes[:0] = self.notes  # the reader's own notes come first
         self._note_overlooked_words(writer)
+        # A row without lines becomes no criterion. If there is something to check in it, it must become one.
         if writer.notes and not writer.lines and not item.is_method:
             self.is_left = True
             self._write_placeholder(writer)
@@ -116,7 +119,7 @@ class CriterionReader:
         origin = Origin(self.item.row)
         if phrase := self._unused_plan(writer):
             writer.note(origin, "unused_plan", phrase)
-        if not writer.notes:
+        if not writer.notes:  # any other note already makes a person read the row
             for words in points_in_words(self.item):
                 writer.notes.append(Note(origin, "requirement", (words,)))
         writer.notes += lone_bands(writer)
@@ -136,6 +139,7 @@ class CriterionReader:
         """Return the criterion without any rule: a person enters its standard points, or else its bonus or penalty."""
         writer = self._new_writer()
         item = self.item
+        # Without standard points, its section or its own cell says whether it gives or takes.
         effect = "award" if item.worth else item.sign or item.effect or "penalty"
         # A limit that is only our own sum of the levels in its words caps nothing.
         printed_limit = None if item.is_summed else item.limit
@@ -150,9 +154,11 @@ class CriterionReader:
         """
         item = self.item
         cell = item.unread_points
+        # There is no amount to enter if the cell is empty, or says `không xếp loại` (not classified).
         if not cell or says("unranked", cell):
             writer.lines = [WrittenLine(NOTHING_ASKED)]
             return
+        # `-1 đến -3` (-1 to -3), or `Trừ theo mức độ` (taken according to degree)
         is_loss = cell.startswith(("-", "–", "−")) or vocabulary.search_pattern(_LOSS_IN_CELL, cell)
         sign = item.sign or ("penalty" if is_loss else "bonus")
         cap = PATTERNS["cap"].search(cell)  # `tối đa 5 điểm` (at most 5 points)
@@ -169,7 +175,7 @@ class CriterionReader:
         """Note cells of points that are no plain number, texts that were cut, and parts that do not add up."""
         item = self.item
         for row in item.walk():
-            if row.unread_points and not row.worth:
+            if row.unread_points and not row.worth:  # such as `2 điểm/lần` (2 points each time)
                 self._note(row, "unread", row.unread_points)
             elif row.unread_points:  # beside points that were read
                 self._note(row, "more")
@@ -183,7 +189,10 @@ class CriterionReader:
             self._note(item, "parts", item.worth, item.parts_sum)
 
     def _statements(self, standard: Fraction) -> list[Statement]:
-        """Return the statements of the rows; only a `Judgement` by a person if a text is cut or points are ranges."""
+        """Return what the words of the rows state, or only that a person must judge if no rule can be made safely.
+
+        That is so where a text was too long to keep whole, or where levels or parts have ranges for points, as `1-3`.
+        """
         item = self.item
         if any(row.is_cut for row in item.walk()):
             self.is_left = True
@@ -194,31 +203,42 @@ class CriterionReader:
         return statements_of(item, standard, self.id)
 
     def _read_ordinary(self) -> Writer:
-        """Return a criterion by its words and cells; a target that the grammar misreads is written or proposed anew."""
+        """Return the lines of an ordinary criterion, from its words and from its cells for bonuses and penalties.
+
+        The grammar is tried first. It is weak on rules that compare with a plan or target, such as `Đạt chỉ tiêu
+        được đủ điểm` (meeting the target earns full points), so its result may then be replaced.
+        """
         item = self.item
         statements, printed = self._statements_and_amounts()
-        if item.worth and not self.reads_rules:
+        if item.worth and not self.reads_rules:  # the user asked for no rules to be read
             self.is_left = bool(_about_points(statements, item.worth))
             return self._by_hand(statements, printed, may_keep_levels=False)
 
-        terms = None if printed else terms_of(item, statements)
-        notes_before = len(self.notes)
+        # What the words say of meeting and missing a target. That would leave out any amounts in cells, so a
+        # criterion with those is not taken for a target.
+        target_terms = None if printed else terms_of(item, statements)
+        notes_before = len(self.notes)  # so that those of a discarded reading can be dropped
         writer = self._compose(statements, printed)
-        plan_words = self._unused_plan(writer)  # words about a plan that the lines do not use
-        if not printed and self._is_shared_target(terms, writer):
+        unused_plan_words = self._unused_plan(writer)
+
+        # Many targets share this rule. It is proposed, for a person to complete with a unit and a direction.
+        if not printed and self._is_shared_target(target_terms, writer):
             self._discard_reading(notes_before)
             self.is_left = True
-            self._propose_target(terms)
+            self._propose_target(target_terms)
             return self.entered()
-        if terms is not None and (self.is_left or plan_words):
-            writer = self._from_terms(terms, notes_before) or writer
-        elif plan_words and _pays_by_size(writer):
+
+        if target_terms is not None and (self.is_left or unused_plan_words):
+            # The grammar failed or overlooked the plan, but we know what the words say of the target.
+            writer = self._from_terms(target_terms, notes_before) or writer
+        elif unused_plan_words and _pays_by_size(writer):
             # The lines would pay for the size of a bare figure, where the words mean its per cent of the plan.
             self.is_left = True
-            self._note(item, "unused_plan", plan_words)
+            self._note(item, "unused_plan", unused_plan_words)
             writer = self._by_hand(statements, printed, may_keep_levels=False)
-        if terms is not None and terms.is_assigned:  # each unit has a target of its own
-            self._propose_target(terms)
+        # `chỉ tiêu được giao` (the assigned target): each unit has its own, so also propose a rule that asks for it.
+        if target_terms is not None and target_terms.is_assigned:
+            self._propose_target(target_terms)
         return writer
 
     def _statements_and_amounts(self) -> tuple[list[Statement], list[Clause]]:
@@ -230,20 +250,26 @@ class CriterionReader:
         statements = [*self._statements(item.worth), *amounts.caps]
         statements = self._without_other_caps(statements, printed)
         statements = self._without_lone_part(statements, printed)
-        if item.sign:
+        if item.sign:  # under `Điểm trừ` (penalty points), a bare `2 điểm` (2 points) is a penalty
             statements = [_with_default_sign(statement, item.sign) for statement in statements]
         return self._with_own_cells(statements, printed)
 
     def _is_shared_target(self, terms: TargetTerms | None, writer: Writer) -> bool:
-        """Say whether the row waits for the rule that it shares with other targets."""
+        """Say whether the row is one of many targets under one rule, which is then proposed and not applied.
+
+        *terms* are what its words say of meeting and missing the target, if that could be read. *writer* holds what
+        the grammar made of the same words.
+        """
         item = self.item
         if not item.has_shared_target_rule:
             return False
+        # The rule stands on a heading or around the table, and was not merely repeated from row to row.
         is_stated_for_many = item.rule_source in ("heading", "outside")
-        if terms is not None:
+        if terms is not None:  # a repeated rule counts only for a row that is clearly measured
             return is_stated_for_many or bool(item.unit_of_measure)
         rules = {member.get("award") for line in writer.lines for member in line.members}
-        # The sentence of a target has no bands, so those that were read stay.
+        # The terms were not read. A proposal still serves where the grammar failed too, or where the rule is for many
+        # rows. But a proposal cannot hold bands, such as “80 to 90 %: 3 points”, so those that were read stay.
         return self.is_left or (is_stated_for_many and "core.banded" not in rules)
 
     def _discard_reading(self, notes_before: int) -> None:
@@ -258,17 +284,20 @@ class CriterionReader:
         return unused_plan(writer, wording_of(self.item), writer.measures)
 
     def _from_terms(self, terms: TargetTerms, notes_before: int) -> Writer | None:
-        """Return the criterion for a target that the grammar misread, in place of that reading; None if it stands.
+        """Make the criterion anew from what its words say of a target, after the grammar has misread them.
 
-        Words that only score the per cent of the plan get lines for that. Where each unit has a target of its own, a
-        person enters the points.
+        The notes after the first *notes_before* belong to that failed reading, and are dropped. The result is None,
+        and that reading stands, if the *terms* offer nothing better.
         """
+        # The words score only the per cent of the plan, as in `đạt 100% kế hoạch` (reaches 100 % of the plan).
+        # One question asks for that.
         if terms.is_percent_of_plan and not terms.others:
             self._discard_reading(notes_before)
             self.is_left = False
             writer = self._new_writer()
             write_percent_of_plan(writer, terms, Origin(self.item.row))
             return writer
+        # Each unit has a target of its own, which the table does not hold. So a person enters the points for now.
         if terms.is_assigned:
             self._discard_reading(notes_before)
             self.is_left = True
@@ -278,14 +307,15 @@ class CriterionReader:
     def _propose_target(self, terms: TargetTerms | None) -> None:
         """Propose the sentence of a target, and note what a person must fill in or check."""
         self.proposed_target = proposal_of(self.item.title, self.item.unit_of_measure, terms)
+        # The person must always choose whether more or less is better, and perhaps also fill in the unit of measure.
         lacks_unit = say("reading.target_blank_unit", "vi") in self.proposed_target
         self._note(self.item, "target_proposed" if lacks_unit else "target_direction")
-        if terms is None:
+        if terms is None:  # the rule itself was not understood
             self._note(self.item, "target_unread")
             return
         if terms.below is None:  # the words do not say what a miss earns
             self._note(self.item, "missed_target")
-        if terms.bonus:
+        if terms.bonus:  # we assume that only whole steps above the target earn it
             self._note(self.item, "whole_steps")
 
     def _compose(self, statements: Sequence[Statement], printed: Sequence[Clause]) -> Writer:
@@ -304,9 +334,13 @@ class CriterionReader:
         return writer
 
     def _propose_if_guess(self, writer: Writer, statements: Sequence[Statement]) -> bool:
-        """Note the words that the lines leave unused. If there are any, only propose the lines, and say so."""
+        """Return True if the lines of *writer* are only a guess, since they leave some of the row's words unused.
+
+        They are then kept in `proposed`, for a person to accept. The unused words are noted in any case.
+        """
         unused = left_unused(self.item, writer, statements, self.notes)
         self.notes += unused
+        # Lines that rest on no clause, as where a person enters the points, guess nothing.
         is_read_from_words = any(line.clauses for line in writer.lines)
         if not (unused and is_read_from_words):
             return False
@@ -318,9 +352,10 @@ class CriterionReader:
     def _without_guess(
         self, guess: Writer, statements: Sequence[Statement], printed: Sequence[Clause]
     ) -> Writer:
-        """Return the criterion with the bonuses and penalties that were read whole; a person enters the others.
+        """Return what can safely be applied while the rule *guess* waits for a person to accept it.
 
-        If that still leaves words unused, a person enters the standard points too.
+        First try the same rule, but let a person enter each bonus or penalty whose words were not all used. If that
+        still leaves words unused, the person enters the standard points too.
         """
         entered = entered_instead(guess, [*statements, *printed])
         new_statements = [entered.get(statement, statement) for statement in statements]
@@ -330,32 +365,38 @@ class CriterionReader:
             compose_lines(writer, new_statements, new_printed)
             ask_for_percent_of_plan(writer)
             clauses = [clause for line in writer.lines for clause in line.clauses]
-            # Entered penalties alone need no lines of their own: they are within the points that are entered.
+            # If only entered penalties remain, the person may as well enter the criterion's points, less those.
             needs_lines = any(not clause.is_entered or clause.sign == "bonus" for clause in clauses)
             if needs_lines and not left_unused(self.item, writer, statements, self.notes):
                 return writer
         return self._by_hand(statements, new_printed, may_keep_levels=True)
 
     def _note_missing_rule(self) -> None:
-        """Note a row that states no rule, although something in it calls for one."""
+        """Add a note if a row without a rule shows signs that it should have one, so that a person checks it."""
         item = self.item
         if not item.worth:
-            if says("unranked", item.text):  # `không xếp loại` (not classified)
+            # `không xếp loại` (not classified) sounds like a veto, but none was read.
+            if says("unranked", item.text):
                 self._note(item, "not_understood")
             elif item.is_numbered and item.points is None and not (self.outer_caps or self.notes):
+                # It is numbered like a criterion, but prints no points, and no cap or other note explains that.
                 self._note(item, "no_points")
         elif any(says("threshold", row.title) for row in (item, *item.scored_children)):
-            self._note(item, "threshold")  # `đạt từ 90% trở lên` (reaches 90 % or more)
+            # A title such as `đạt từ 90% trở lên` (reaches 90 % or more) does not say what less would earn.
+            self._note(item, "threshold")
         elif item.is_per_case:  # the header says that its points are for each case
             self._note(item, "rate", item.worth)
 
     def _without_lone_part(
         self, statements: list[Statement], printed: Sequence[Clause]
     ) -> list[Statement]:
-        """Leave out a single row with all the points, which only describes what they are for."""
+        """Return *statements* without a single row under the criterion that merely repeats all of its points.
+
+        Such a row only describes what the points are for, and is no rule on how they are earned.
+        """
         about_points = _about_points(statements, self.item.worth)
         if len(about_points) != 1 or any(clause.sign == "penalty" for clause in printed):
-            return statements
+            return statements  # beside other rules or printed penalties, the row is part of a real rule
         (only,) = about_points
         # Only a clause that is a whole row has a title in its origin.
         if isinstance(only, Clause) and only.origin.title and only.points == self.item.worth:
@@ -365,13 +406,14 @@ class CriterionReader:
     def _without_other_caps(
         self, statements: list[Statement], printed: Sequence[Clause]
     ) -> list[Statement]:
-        """Return *statements* without the caps that are not the criterion's own.
+        """Return *statements* without the caps that limit something other than this criterion.
 
-        A cap that names another number is noted. One in a row that scores nothing is its section's, and goes
-        to `outer_caps`.
+        A cap that names another part of the table is only noted. A row that scores nothing, such as `Tổng điểm trừ
+        không quá 5 điểm` (the penalties total at most 5 points), caps its section, so that goes to `outer_caps`.
         """
         item = self.item
         scores_something = item.worth or printed or _about_points(statements, item.worth)
+        # An unnumbered remark speaks of the heading above it, so its cap may name that heading's number.
         is_remark = not (scores_something or item.is_numbered)
         capped = (item.parent or item) if is_remark else item
         kept: list[Statement] = []
@@ -390,21 +432,27 @@ class CriterionReader:
     def _with_own_cells(
         self, statements: list[Statement], printed: list[Clause]
     ) -> tuple[list[Statement], list[Clause]]:
-        """Add the bonus and the penalty that stand in cells beside the criterion's standard points."""
+        """Return *statements* and *printed* with the bonus and the penalty in the criterion's own row added.
+
+        Beside standard points, such a cell holds only a number. What that means depends on the rest of the criterion:
+        it is a cap, an amount for each case, or the most that a person may enter.
+        """
         item = self.item
         if not item.worth:  # `PrintedAmounts` has read the cells of such a row
             return statements, printed
         origin = Origin(item.row, self.id, item.title)
-        signs = {clause.sign for clause in (*statements, *printed) if isinstance(clause, Clause)}
+        signs_with_rules = {
+            clause.sign for clause in (*statements, *printed) if isinstance(clause, Clause)
+        }
         for sign, cell in item.adjustment_cells:
             points = number(cell)
             caps = {cap.points for cap in statements if isinstance(cap, Cap) and cap.sign == sign}
             clause = Clause(item.title, origin, item.title, points or item.worth, sign)
-            if points and sign in signs and caps <= {points} and not item.is_per_case:
+            if points and sign in signs_with_rules and caps <= {points} and not item.is_per_case:
                 # Other clauses give or take points, and no words state another cap: the cell caps them.
                 statements = [*statements, Cap(cell, origin, points, sign, is_total=True)]
-            elif points and item.is_per_case and sign not in signs:
-                # The header says “for each case”, so the cell is the rule itself.
+            elif points and item.is_per_case and sign not in signs_with_rules:
+                # The header says “for each case”, so the cell is the rule itself. It takes at most the standard points.
                 most = item.worth if sign == "penalty" else None
                 printed = [*printed, evolve(clause, rate=Rate(), at_most=most)]
             else:  # nothing explains the cell, so a person enters up to that much
@@ -428,21 +476,28 @@ class CriterionReader:
     def _by_hand(
         self, statements: Sequence[Statement], printed: Sequence[Clause], *, may_keep_levels: bool
     ) -> Writer:
-        """Return the criterion of which a person gives the points, with as much of its rule as can be kept.
+        """Return a criterion whose rule is not applied, so that a person gives the points.
 
-        These are tried in turn: the rows that were read whole; a choice among the stated levels; entered points with
-        the printed bonuses and penalties; and entered points with those entered too.
+        As much of the rule is kept as is safe, to leave the person little to work out. With *may_keep_levels*, the
+        person may choose among the levels in the words, instead of typing a number.
         """
+        # In a list of bonuses or penalties, the rows that were understood can stay rules.
         if self.reads_rules and (writer := self._with_sound_rows(statements, printed)):
             return writer
+
+        # Each attempt is a pair: the statements to keep, and the amounts from the cells. The best comes first.
         about_points = _about_points(statements, self.item.worth)
         kept = _kept_beside_entered_points(statements, printed)
         all_entered = [evolve(clause, is_entered=True) for clause in printed]
-        attempts = [(kept, printed), ([], all_entered)]
+        attempts = [
+            (kept, printed),  # a person enters the points, but the cells stay rules
+            ([], all_entered),  # a person enters the amounts of the cells too
+        ]
         if may_keep_levels and all(map(_is_level_or_remark, about_points)):
             levels = [statement for statement in about_points if isinstance(statement, Clause)]
-            if len(levels) > 1:
+            if len(levels) > 1:  # `Tốt: 5 điểm; khá: 3 điểm` (good: 5 points; fair: 3 points)
                 attempts.insert(0, ([*levels, *kept], printed))
+
         for words, amounts in attempts:
             writer = self._new_writer()
             try:
@@ -450,21 +505,21 @@ class CriterionReader:
             except NotUnderstoodError:
                 continue
             if amounts is printed and (entered := entered_instead(writer, printed)):
-                # Some printed amount was misread. Begin again, with that one entered by a person.
+                # The words beside some cell were misread. Begin again, with that amount entered by a person.
                 self.notes += unused_in_cells(writer, printed)
                 new_printed = [entered.get(clause, clause) for clause in printed]
                 return self._by_hand(statements, new_printed, may_keep_levels=may_keep_levels)
             self._add_entered_adjustments(writer, about_points)
             return writer
-        return self.entered()
+        return self.entered()  # nothing of the rule can be kept
 
     def _with_sound_rows(
         self, statements: Sequence[Statement], printed: Sequence[Clause]
     ) -> Writer | None:
-        """Return a list of bonuses or penalties with the rows that were read whole; a person enters the others.
+        """Return a list of bonuses or penalties in which only the rows with unread words are left to a person.
 
-        Each such row is a rule of its own. That is not so, and the result is None, under standard points or a
-        common cap, or where the list's own row was not read.
+        The other rows stay rules, since each row of such a list stands by itself. The result is None where that is
+        not so: standard points, a common cap or unread words in the list's own row bear on all of its rows.
         """
         unread_rows = {
             statement.origin.row for statement in statements if isinstance(statement, Unread)
@@ -480,7 +535,7 @@ class CriterionReader:
         except NotUnderstoodError:
             return None
         if unused_word_notes(writer, "\n".join(row.text for row in self.item.walk())):
-            return None
+            return None  # even the rows that seemed understood leave some words unused
         self._add_entered_adjustments(writer, others)
         return writer
 
@@ -493,6 +548,8 @@ class CriterionReader:
         if item.worth:
             return
         signs = [clause.sign or item.sign for clause in unapplied if isinstance(clause, Clause)]
+        # Unread words count if they stand in a section of bonuses or penalties, or name an amount such as
+        # `trừ 2 điểm` (less 2 points). Outside such a section, the word `trừ` (subtract) marks a penalty.
         for statement in unapplied:
             if isinstance(statement, Unread) and (item.sign or says("amount", statement.text)):
                 is_loss = vocabulary.search_pattern(_LOSS_IN_WORDS, statement.text)
@@ -502,22 +559,28 @@ class CriterionReader:
             writer.lines.append(WrittenLine(line))
 
     def _read_adjustment(self, sign: Sign, limit: Fraction) -> Writer:
-        """Return a row that prints *limit* in a section of bonuses or penalties.
+        """Return the lines of a row in a section of bonuses or penalties, beside which the table prints *limit*.
 
-        That is the most that the row gives or takes, unless its words or its header make it the amount for each case.
+        That number is usually the most that the row gives or takes. But the row's words or the column's header may
+        make it the amount for each case.
         """
         item = self.item
         statements = self._statements(limit)
-        for row in item.walk():  # further cells for bonuses and penalties are not applied here
+        # Only that one number is applied. Point out any further cell with a bonus or penalty.
+        for row in item.walk():
             if row.adjustment_cells and (has_cells(row) or row is item):
                 self._note(row, "more")
+
         about_points = _about_points(statements, limit)
         if not about_points:
-            # `Mỗi lần vắng họp` (each absence from a meeting), beside a 2
+            # The words name no amount but say “each”: `Mỗi lần vắng họp` (each absence from a meeting), beside a 2.
             if item.is_per_case or vocabulary.search_pattern(vocabulary.EACH, item.text):
                 return self._per_case(sign, limit, Rate(), statements)
         elif rate := _rate_of_same_amount(about_points, sign, limit):
+            # The words repeat the number: `Mỗi lần vắng trừ 2 điểm` (each absence takes 2 points), beside a 2.
             return self._per_case(sign, limit, rate, statements)
+
+        # The number caps what the words give: `Mỗi lần vắng trừ 1 điểm` (each absence takes 1 point), beside a 5.
         writer = self._new_writer()
         try:
             compose_limited(writer, statements, sign, limit)
@@ -530,13 +593,15 @@ class CriterionReader:
     def _per_case(
         self, sign: Sign, points: Fraction, rate: Rate, statements: Sequence[Statement]
     ) -> Writer:
-        """Return a row whose points are for each case. A bonus needs a cap for that, its own or a heading's."""
+        """Return the line of a row that gives or takes *points* for each case, such as each absence."""
         item = self.item
         caps = [statement.points for statement in statements if isinstance(statement, Cap)]
         headings = item.ancestry()[1:]
+        # Without a cap in the row or on a heading above it, a bonus could grow without end. A person enters it.
         if sign == "bonus" and not (caps or any(heading.limit for heading in headings)):
             self._note(item, "rate", points)
             return self.entered()
+        # The line only counts cases, so any further condition in the words is pointed out.
         for statement in statements:
             if isinstance(statement, Requirement | Exemption):
                 self.notes.append(Note(statement.origin, "requirement", (statement.text,)))
@@ -546,7 +611,7 @@ class CriterionReader:
         writer = self._new_writer()
         writer.lines = list(adjustment_lines(writer, [clause]))
         if self._propose_if_guess(writer, statements):
-            return self._without_guess(writer, [], [clause])
+            return self._without_guess(writer, statements=[], printed=[clause])
         return writer
 
 
@@ -585,6 +650,8 @@ def _rate_of_same_amount(
     (clause,) = statements
     if not isinstance(clause, Clause) or clause.rate is None:
         return None
+    # A step such as `mỗi 5%` (each 5 %) counts no cases. A rate is only implied, and so not plain, where a mere
+    # number suggests it, as in `vắng 01 buổi` (absent from 1 session).
     counts_cases = not (clause.rate.is_step or clause.rate.is_implied)
     is_same_amount = clause.points == points and clause.sign in (None, sign)
     return clause.rate if counts_cases and is_same_amount and not clause.at_most else None

@@ -112,10 +112,13 @@ class DefinitionBuilder:
 
     def contents(self) -> list[Noted]:
         """Return a content for each printed section; a table without sections is one content."""
+        # Printed numbers become ids. Where one repeats, as under `I` and `II`, the id must include its heading's.
         nodes = [node for node in nodes_under(self.root) if node.label.id]
         counts = Counter(node.label.id for node in nodes)
         self.with_repeated_numbers = {node.parent for node in nodes if counts[node.label.id] > 1}
+        # What the outline has left open becomes comments at the top.
         self.notes += map(_open_note, self.questions)
+
         sections = self.root.children
         contents = []
         if not any(is_group(section) for section in sections if section.worth):
@@ -126,9 +129,10 @@ class DefinitionBuilder:
         for section in sections:
             if is_group(section):
                 contents += self._group(section)
-            else:
+            else:  # a top row that is a single criterion still needs a content around it
                 contents += self._plain_content([section], section.title)
-        if contents:  # no entry follows the last notes
+        # Comments wait for the next entry, so those that are left must join the last content.
+        if contents:
             contents[-1] = Noted(contents[-1].body, [*contents[-1].notes, *self._take_notes()])
         return contents
 
@@ -152,7 +156,10 @@ class DefinitionBuilder:
         ]
 
     def _passage_criterion(self, passage: Passage, name: str) -> Noted:
-        """Return a criterion without standard points that keeps a passage; a person enters its bonus or penalty."""
+        """Return a criterion that holds words which could not be applied, so that they are reviewed and not lost.
+
+        It has no standard points. If the words give or take points, a person enters those.
+        """
         title = shorten(passage.text, MAX_QUOTE, placeholder="…")
         item = Item(name, title)
         writer = Writer(self._claim_id(name), item.title, Fraction(), self.measures)
@@ -160,10 +167,13 @@ class DefinitionBuilder:
             writer.entered(effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title))
             for effect in passage.effects
         ]
+        # A criterion needs a line, so words that change no points get one that asks nothing.
         writer.lines = [WrittenLine(line) for line in lines or [NOTHING_ASKED]]
         body = _body(item, writer)
         if title != passage.text:  # it was shortened
             body["wording"] = passage.text[:MAX_WORDING]
+
+        # Count it in like any other criterion, with a question that keeps it open.
         self.measures |= writer.measures
         self.line_count += len(writer.lines)
         self.drafted.append(Drafted(item, body))
@@ -171,7 +181,11 @@ class DefinitionBuilder:
         return Noted(body, [f"{say('drafting.open', 'vi')}: {passage.reason.vi}."])
 
     def mark_criteria(self, column_questions: Sequence[tuple[str, Text]]) -> None:
-        """Give each criterion its `review`, from all questions and those about unread columns, which are by row."""
+        """Give each criterion its `review`, which lists the questions that a person must settle for it.
+
+        *column_questions* adds those about cells in columns that were not read, each with the name of its row.
+        Such a cell beside a heading concerns all criteria under it.
+        """
         items = _first_items_by_row(self.root)
         questions = [
             Question(items[row], reason, governs=items[row] if is_group(items[row]) else None)
@@ -181,7 +195,11 @@ class DefinitionBuilder:
         self.marks = add_reviews(self.drafted, [*self.questions, *questions])
 
     def _plain_content(self, items: Sequence[Item], title: str) -> list[Noted]:
-        """Return a content around top rows that are criteria themselves; none if they only remark something."""
+        """Make up a content for top rows that are criteria themselves, since every criterion needs one.
+
+        The result is a list of that one content, or empty if the rows are mere remarks.
+        """
+        # A cap in a remark among top rows limits the whole covenant.
         criteria = self._criteria(items, self.limits)
         if not criteria:
             return []
@@ -189,38 +207,46 @@ class DefinitionBuilder:
         content_id = self._claim_id(f"muc-{first.label.id or len(self.taken_ids)}")  # `mục`: part
         points = sum((item.worth for item in items), Fraction())
         limits = {}
+        # A lone row such as `Điểm thưởng` (bonus points) beside a 5 caps the bonus of its content.
         if len(items) == 1 and first.sign == "bonus" and first.limit:
             limits["bonus"] = first.limit
         body = {"id": content_id, "title": title, "points": points, "limits": limits}
         return [Noted({**body, "criteria": criteria})]
 
     def _group(self, item: Item) -> list[Noted]:
-        """Return a content or heading with its criteria.
+        """Return the content or heading for the row *item*, with its criteria, as a list of one entry.
 
-        That is nothing if its rows only remark something, and the bare criteria if it is nested too deeply.
+        The list is empty if its rows are mere remarks. If it is nested deeper than a covenant allows, the list holds
+        its criteria without it.
         """
         depth = len(item.ancestry())
         is_content = depth == 1
         group_id = self._id_of(item)
+
+        # Ask about whatever in the heading's own row cannot be applied.
         limits = self._printed_limits(item)
         if item.worth != item.parts_sum:
             self._ask(question_about(item, "sum", item.worth, item.parts_sum))
         if _has_words_for_points(item):
             self._ask(question_about(item, "unread", item.unread_points, governs=item))
         self._account_for_heading(item)
-        notes = self._take_notes()
-        criteria = self._criteria(item.children, limits)
-        if limits and not is_content:  # a heading within a content gets no limits
+        notes = self._take_notes()  # held back, or they would stand above its first criterion
+
+        criteria = self._criteria(item.children, limits)  # a remark among them may add to `limits`
+        # Only a content gets limits, so those of a heading within it are questioned.
+        if limits and not is_content:
             self._ask(question_about(item, "heading_limit", governs=item))
             limits = {}
-        if not criteria:
+        if not criteria:  # the heading is dropped, and its comments go to the next entry
             self.notes += notes
             return []
         self.roles.setdefault(item.row, Role.HEADING)
-        if depth > MAX_HEADINGS + 1:
+        if depth > MAX_HEADINGS + 1:  # the content itself is one level more
             self.notes += notes
             return criteria
-        # Unless the total contradicts them, the points of a section are the most that its rows can give.
+
+        # A section may print 20 points over criteria that add up to 25. If the table's total counts it as 20, that
+        # is a ceiling on what they can give.
         if is_content and self.root.worth == self.root.parts_sum and leaves_sum(item) > item.worth:
             limits["ceiling"] = item.worth
             self.ceilings.append(item)
@@ -233,9 +259,12 @@ class DefinitionBuilder:
         A cell that is no number, or that no row under the heading has a bonus or penalty for, is questioned.
         """
         limits: dict[str, Fraction] = {}
-        if item.sign and item.limit:
+        if item.sign and item.limit:  # `Điểm thưởng` (bonus points), with 5 in the column of points
             limits[item.sign] = item.limit
-        for effect, cell in item.adjustment_cells:
+        for (
+            effect,
+            cell,
+        ) in item.adjustment_cells:  # its cells in the columns for bonuses and penalties
             points = number(cell)
             rows = [row for child in item.children for row in child.walk()]
             if points and any(
@@ -247,7 +276,11 @@ class DefinitionBuilder:
         return limits
 
     def _account_for_heading(self, item: Item) -> None:
-        """Question each rule that a heading states, since only criteria have lines; keep its words for the next one."""
+        """Make sure that a rule in the words of a heading is not lost, although only criteria can have lines.
+
+        Each such rule becomes a question for all criteria under the heading, and its words go into the wording of the
+        next criterion.
+        """
         points = item.worth or item.limit or Fraction()
         statements = parse_rule_text(item.text, points, Origin(item.row, is_title=True))
         # A cap or a clause that only repeats the heading's points is no rule.
@@ -260,10 +293,13 @@ class DefinitionBuilder:
                 isinstance(statement, Clause) and not only_states_standard_points(statement, points)
             )
         ]
+        # The grammar passes over two things, so look for them where it found nothing: points that are spelt out, as
+        # `trừ hai điểm` (takes two points), and exemptions, as `không đánh giá đối với cấp xã` (not for communes).
         for words in unapplied or points_in_words(item):
             self._ask(question_about(item, "requirement", words, governs=item))
         if not unapplied and says("not_for_all", item.text):
             self._ask(question_about(item, "exempt", governs=item))
+        # The title is stored anyway, so only further words need a place.
         has_more_than_title = item.text != item.title
         if (unapplied and has_more_than_title) or _has_words_for_points(item):
             self.waiting_words.append(printed_words(item))
@@ -278,17 +314,19 @@ class DefinitionBuilder:
             if is_group(item):
                 criteria += self._group(item)
                 continue
+
             reader = CriterionReader(item, self._id_of(item), self.measures, self.reads_rules)
             writer, state = self._read_loadable(reader)
             self._ask_notes(item, writer)
             caps += [(item, cap) for cap in reader.outer_caps]
-            if writer.lines:
+            if writer.lines:  # the row is a real criterion
                 body = self._criterion(reader, writer, state)
                 criteria.append(Noted(body, self._take_notes()))
             elif writer.notes or reader.outer_caps:  # a remark that bears on points
                 self._store_remark(item)
-            elif item.is_method and item.parent:
+            elif item.is_method and item.parent:  # words on scoring, in a cell beside the heading
                 self._account_for_method(item, item.parent)
+        # Only now is it known whether the criteria have any bonus or penalty for a cap to limit.
         self._apply_caps(caps, criteria, limits)
         return criteria
 
@@ -347,17 +385,18 @@ class DefinitionBuilder:
             self.last_criterion["wording"] = wording[:MAX_WORDING]
 
     def _criterion(self, reader: CriterionReader, writer: Writer, state: RuleState) -> Body:
-        """Return the body of a criterion that was read, and add its measures and rows to what the builder gathers."""
+        """Return the plain values of a criterion that was read, and record it and its measures in the builder."""
         item = reader.item
         self._record_roles(reader, writer, state)
         self.measures |= writer.measures
         self.line_count += sum(len(line.members) for line in writer.lines)
         body = _body(item, writer)
+        # Its wording also keeps the words of headings and remarks above it, which have no place of their own.
         wording = "\n".join([*self.waiting_words, wording_of(item)]).strip()
         self.waiting_words.clear()
         body["wording"] = wording[:MAX_WORDING] or None
         body["lines"] = [self._line(line) for line in writer.lines]
-        self.last_criterion = body
+        self.last_criterion = body  # remarks below it will be added to its wording
         # A rule that was only guessed is proposed in words, for a person to accept.
         guess = reader.proposed
         proposed = None if guess is None else reading_of(_body(item, guess), guess.measures)
@@ -369,20 +408,23 @@ class DefinitionBuilder:
         item = reader.item
         if not writer.measures and not item.worth:  # it scores nothing, and only keeps its words
             self.roles[item.row] = Role.UNUSED if item.has_figure else Role.NOTE
-        elif not item.is_method:
+        elif not item.is_method:  # words beside a heading share its row, which stays a heading
             has_rule = _has_rule(writer, is_left=reader.is_left)
             self.roles[item.row] = Role.CRITERION if has_rule else Role.ENTERED
             self.rules[item.row] = state
+        # The rows under it are its levels or rules. A cell on scoring in its own row is no further row.
         for row in item.walk():
             is_beside_title = row.is_method and row.row == item.row
             if not is_beside_title:
                 self.roles.setdefault(row.row, Role.DETAIL)
 
     def _line(self, line: WrittenLine) -> Noted:
-        """Return a line with a comment on the rows that it was read from; add those to `once` if it counts no cases."""
-        if not line.clauses:
+        """Return a line with a comment for the YAML that names the rows which it was read from."""
+        if not line.clauses:  # it was made from no words, as where a person enters the points
             return Noted(line.body)
         rows = ", ".join(dict.fromkeys(clause.origin.row for clause in line.clauses))
+        # `Nộp chậm trừ 1 điểm` (a late report takes 1 point) lacks “each”, so it takes the point only once. The office
+        # may have meant otherwise, so such rows are listed for the user.
         is_once = line.body.get("penalty") == "core.if_any"
         if is_once:
             self.once.append(rows)
@@ -406,10 +448,10 @@ class DefinitionBuilder:
         has no number.
         """
         parent = item.parent
-        if parent is None:
+        if parent is None:  # the root adds nothing to the ids under it
             return ""
         if item not in self.ids:
-            if not item.label.id:
+            if not item.label.id:  # at the top, `muc` (part) stands in for the heading
                 name = f"{self._id_of(parent) or 'muc'}-{parent.children.index(item) + 1}"
             elif parent in self.with_repeated_numbers:
                 name = f"{self._id_of(parent)}.{item.label.id}".strip(".")
@@ -450,7 +492,10 @@ def _entered_title(passage: Passage, effect: Effect, title: str) -> str:
 
 
 def _has_rule(writer: Writer, *, is_left: bool) -> bool:
-    """Say whether some line is computed from figures. Of a criterion that *is_left*, a person enters the standard."""
+    """Say whether some line of a criterion is computed from figures, and not entered by a person.
+
+    If the criterion *is_left* to a person, that person gives its standard points, so only its other lines can count.
+    """
     if is_left:  # the bonuses and penalties of its cells may still be rules
         return any(
             clause.sign and not clause.is_entered

@@ -49,18 +49,21 @@ def add_documents(candidate: Candidate, criteria: Sequence[Drafted]) -> None:
 
 def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[str, list[Item]]:
     """Return the criteria that each row speaks of: the one that it belongs to, or all under a heading."""
+    # A criterion is concerned by the headings above it, by its own row, and by the rows under it.
     by_item: dict[Item, list[Item]] = defaultdict(list)
     for drafted in criteria:
         for item in {*drafted.item.ancestry(), *drafted.item.walk()}:
             by_item[item].append(drafted.item)
     by_row: dict[str, list[Item]] = {}
-    # A section in a column of its own shares the row of its first criterion, which comes later and wins.
+    # Several items may share a printed row. A section in a column of its own shares that of its first criterion,
+    # which comes later and wins. The words on how a row is scored never override the row itself.
     for item in candidate.outline.root.walk():
         if item in by_item and not (item.is_method and item.row in by_row):
             by_row[item.row] = by_item[item]
     previous: list[Item] = []
     for name, row in candidate.rows.items():
         # Any other row, such as one that holds only a further document, goes on with the row above.
+        # A total belongs to no criterion.
         previous = by_row.setdefault(name, [] if row.is_total else previous)
     return by_row
 
@@ -68,12 +71,17 @@ def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[
 def _filled_rows(
     candidate: Candidate, criteria: Sequence[Drafted], criteria_by_row: Mapping[str, Sequence[Item]]
 ) -> set[str]:
-    """Return the rows that speak of a criterion which a unit has scored. They hold that unit's own evidence."""
+    """Return the names of the rows whose column of evidence a unit has probably filled in itself.
+
+    Those are all rows about a criterion that somebody has given a score. Their cells list what that unit handed in,
+    and not what all units are asked for.
+    """
     rows_of_criteria = {item.row for drafted in criteria for item in drafted.item.walk()}
     scored: set[Item] = set()
     for name, row in candidate.rows.items():
         scores = list(_scores(row))
-        if name not in rows_of_criteria:  # the subtotals of an empty form show 0
+        # Beside a heading or a total, 0 is no sign of a score: the sums of an empty form show it too.
+        if name not in rows_of_criteria:
             scores = [score for score in scores if re.search("[1-9]", score)]
         if scores:
             scored.update(criteria_by_row[name])
@@ -85,7 +93,7 @@ def _scores(row: PrintedRow) -> Iterator[str]:
     table = row.table
     for column, cell in table.body.get(row.number, {}).items():
         if column in table.columns.read or table.hint(column) not in (Hint.SCORE, Hint.POINTS):
-            continue
+            continue  # the column belongs to the covenant itself, or holds no points
         score = cell.partition("\n")[0]  # a reason may follow it
         if match_points(score) or score in _TICKS:
             yield score
@@ -104,10 +112,11 @@ def _requested_documents(
                 above[column] = ""
                 continue
             if (ditto := search_pattern(AS_ABOVE, text)) and column in above:
+                # Whatever follows the words “as above” is kept.
                 text = f"{above[column]}{text[ditto.end() :]}".strip()
             elif not text and merged_from_above(row, column):
                 text = above.get(column, "")
-            if _WORD.search(text):
+            if _WORD.search(text):  # a dash or an `x` names no document
                 above[column] = text
                 yield name, text
 

@@ -167,16 +167,22 @@ def draft(
         if path.suffix.lower() not in (*SUFFIXES, *KINDS):
             raise ReportError(diagnostic(UNKNOWN_FORMAT, file=name, kinds=", ".join(KINDS)))
         source = read_data(path, name)
-    name = clean_name(name or "") or "bang-diem"
+    name = clean_name(name or "") or "bang-diem"  # “scoring table”
+
+    # Find the table, and the rules that stand in the paragraphs around it.
     grids, picture_pages = _read_file(source, name)
     grids = _chosen_grids(grids, tables, name)
     candidate, skipped = _find_candidate(grids, tables, columns, name)
     carried = carry_rules(candidate) if rules else set()  # paragraphs that became the rules of rows
     outside = [rule for rule in rules_outside(candidate.tables) if rule.text not in carried]
+
+    # Loading each criterion alone is slow, so it is done only if the whole covenant fails.
     try:
         result = _build_draft(candidate, outside, skipped, name, rules=rules)
     except SpecError:  # some rule does not load: find it, and leave it to a person
         result = _build_draft(candidate, outside, skipped, name, rules=rules, checks_each=True)
+
+    # Point out what may hold further rules: other sentences about points, and pages that are only pictures.
     diagnostics = list(result.diagnostics)
     accounted_for = carried | {rule.text for rule in outside}
     for text, location in mentions_of_points(candidate.tables).items():
@@ -209,14 +215,17 @@ def _find_candidate(
         join_all=bool(positions),
         columns_chosen=bool(columns.points),
     )
+
+    # A table that is too large is an error only if it may be the wanted one: the user chose it, or there is no other.
     if oversized and (candidate is None or positions):
         raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MAX_LINES))
     if candidate is None:
+        # The user may have given us the year's results in place of the scoring table, which gets its own message.
         if any(table.hint(table.columns.points) in ABOUT_POINTS for table in results):
             raise ReportError(diagnostic(LIST_OF_RESULTS, results[0].grid.span(1, 1)))
         raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
     if unread := set(positions) - {table.position for table in candidate.tables}:
-        # The chosen grids stand in the order of their positions.
+        # The user chose a table that is no scoring table. *grids* has just the chosen ones, in ascending order.
         first_unread = grids[sorted(set(positions)).index(min(unread))]
         raise ReportError(diagnostic(NO_SCORING_TABLE, first_unread.span(1, 1)))
     skipped = [table.grid for table in (*others, *results)]
@@ -263,15 +272,17 @@ def _build_draft(
     title = document_title(candidate.tables[0].preamble) or stem
     questions = [*outline.questions, *question_added_bands(outline.root)]
     loads = loads_alone if checks_each else None
-    builder = DefinitionBuilder(outline.root, title, rules, questions, loads)
+    builder = DefinitionBuilder(
+        outline.root, title, reads_rules=rules, questions=questions, loads=loads
+    )
     contents = _build_contents(candidate, builder, outside, name)
-    printed = outline.total.worth if outline.total else None
+    printed_total = outline.total.worth if outline.total else None
     body = {
         "covenant": id_of(stem)[:60] or "bang-diem",
         "edition": year_of(title) or "1",
         "title": title,
         "source": name,
-        "scale": printed,
+        "scale": printed_total,
         **DEFAULT_SETTINGS,
         "limits": builder.limits,
         "contents": contents,
@@ -279,22 +290,29 @@ def _build_draft(
     }
     text = f"{say('drafting.intro', 'vi', name)}\n{yaml_text(body)}"
 
-    perfect, highest = score_perfect_unit(text, body)
+    # The table was read rightly if a perfect unit gets the printed total, which may include the bonuses. It does not
+    # count if that is only so because a section's ceiling cuts off the surplus of its criteria.
+    without_bonus, with_bonus = score_perfect_unit(text, body)
     surplus = _surplus(builder)
-    total_includes_bonus = printed == highest and outline.root.points == perfect
-    agrees = (printed in (None, perfect) or total_includes_bonus) and not (surplus and printed)
+    total_includes_bonus = printed_total == with_bonus and outline.root.points == without_bonus
+    reaches_total = printed_total in (None, without_bonus) or total_includes_bonus
+    agrees = reaches_total and not (surplus and printed_total)
+
     rows = tuple(_row_accounts(candidate, builder))
     diagnostics = list(_warnings(candidate, rows, outside, skipped))
     if outline.total and not agrees:
         location = next(row.location for row in rows if row.row == outline.total.row)
         diagnostics.insert(
-            0, diagnostic(TOTAL_DIFFERS, location, printed=printed, perfect=perfect + surplus)
+            0,
+            diagnostic(
+                TOTAL_DIFFERS, location, printed=printed_total, perfect=without_bonus + surplus
+            ),
         )
     return Draft(
         covenant=text,
-        printed_total=printed,
-        perfect_total=perfect,
-        highest_total=highest,
+        printed_total=printed_total,
+        perfect_total=without_bonus,
+        highest_total=with_bonus,
         agrees=agrees,
         tables=tuple(table.position for table in candidate.tables),
         columns=_columns_read(candidate.tables[0]),
@@ -315,6 +333,7 @@ def _build_contents(
         ReportError: they have too many lines, or the table itself scores nothing.
     """
     contents = builder.contents()
+    # This is asked before the words outside the table add measures of their own.
     table_scores_something = builder.asks_anything
     contents += builder.further_content(list(_passages(candidate, builder, outside)))
     add_documents(candidate, builder.drafted)
@@ -360,7 +379,8 @@ def _unread_columns(candidate: Candidate) -> dict[ScoringTable, list[int]]:
     unread = {table: set(table.unread_columns) for table in candidate.tables}
     for row in candidate.rows.values():
         for column in unread_rules(row):
-            # A filled table may end with its classes, which stand in the columns of scores.
+            # A filled table may end with a list of classes, whose words stand in the columns of scores. Those are
+            # no rules, so in such a column only rows with points count.
             is_score = row.table.hint(column) is Hint.SCORE
             if row.points is not None or not is_score:
                 unread[row.table].add(column)
@@ -382,7 +402,9 @@ def _questions_about_columns(candidate: Candidate) -> Iterator[tuple[str, Text]]
 
 
 def _row_accounts(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAccount]:
-    """Yield what became of each row. One that the builder did not take is a total, unused, or without points a note."""
+    """Yield what became of each printed row, so that the user can check that none was lost."""
+    # Each line overrides the one before. A row that the builder did not take is a total, or else is unused if it
+    # prints points, and a mere note if it does not.
     roles = {item.row: Role.UNUSED for item in candidate.items if item.has_figure}
     roles |= {item.row: Role.TOTAL for item in candidate.items if item.is_total}
     roles |= builder.roles

@@ -30,7 +30,11 @@ from covenant_rules.office.rule_text.writer import Writer
 def left_unused(
     item: Item, writer: Writer, statements: Sequence[Statement], earlier_notes: Sequence[Note]
 ) -> list[Note]:
-    """Return a note for each word or figure in the rows of *item* that a right rule would use, and its lines do not."""
+    """Return a note for each sign that the lines of *writer* miss a part of the rule in the rows of *item*.
+
+    The signs are words and numbers that the lines do not use, and conditions that were only listed for a person
+    although they hold a comparison, a per cent or points.
+    """
     rows = list(item.walk())
     text = "\n".join(row.text for row in rows)
     # Points are accounted for if a statement has them, a row prints them, or a note quotes them.
@@ -69,8 +73,10 @@ def disordered_bands(writer: Writer) -> Iterator[Note]:
 def unread_exemptions(item: Item, writer: Writer) -> list[Note]:
     """Return a note for each row that leaves some units out, in words that the grammar passes over.
 
-    The grammar also reads the rules that are typed in stored workbooks, so it must not learn them.
+    An example is `không đánh giá đối với cấp xã` (not assessed for communes). The grammar also reads the rules that
+    are typed in stored workbooks, so teaching it such words would change their points.
     """
+    # An exemption is applied or noted already.
     if writer.not_applicable or any(note.key == "exempt" for note in writer.notes):
         return []
     return [Note(Origin(row.row), "exempt") for row in item.walk() if says("not_for_all", row.text)]
@@ -92,7 +98,10 @@ def _has_terms(text: str) -> bool:
 
 
 def entered_instead(guess: Writer, statements: Sequence[Statement]) -> dict[Statement, Clause]:
-    """Return, for each bonus or penalty with a figure that *guess* does not use, a clause that a person enters."""
+    """Return a safe replacement for each bonus or penalty among *statements* that *guess* has misread.
+
+    A clause is misread if its words have a number that its line does not use. A person enters its replacement.
+    """
     # The lines hold copies of the clauses, so those are found by their row, words and sign.
     misread = {
         (clause.origin.row, clause.text, clause.sign)

@@ -46,6 +46,8 @@ def document_title(lines: Sequence[str]) -> str:
         match = _TITLE.fullmatch(line.strip()) if len(line) <= MAX_TITLE else None
         if match is None or line.rstrip().endswith((":", ".")):  # a sentence is no title
             continue
+        # Drop a lead such as `Phụ lục 1:` (annex 1). The title may go on in the next lines, until one that is plainly
+        # something else, such as `Đơn vị: …` (unit).
         title = [match[1]]
         for following in lines[index + 1 : index + MAX_TITLE_LINES]:
             if _AFTER_TITLE.match(following) or len(following) > MAX_TITLE:
@@ -68,10 +70,10 @@ def lists_results(table: ScoringTable) -> bool:
     text_header = fold_for_search(" ".join(table.headers.get(columns.text, ())))
     if table.hint(columns.text) is Hint.TEXT:  # a header such as `Tiêu chí` (criterion)
         return False
-    if re.match(_HEADER_OF_NAMES, text_header):
+    if re.match(_HEADER_OF_NAMES, text_header):  # `Tên đơn vị` (name of the unit)
         return True
     all_headers = (fold_for_search(" ".join(texts)) for texts in table.headers.values())
-    if any(re.search(_HEADER_OF_RANKS, header) for header in all_headers):
+    if any(re.search(_HEADER_OF_RANKS, header) for header in all_headers):  # `Xếp hạng` (rank)
         return True
     # No header decides, so more than half of the rows must begin like the name of a unit.
     texts = [cells[columns.text] for cells in table.body.values() if columns.text in cells]

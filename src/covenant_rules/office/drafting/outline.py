@@ -1,13 +1,12 @@
-"""A first outline of a scoring table, as the numbers of its rows suggest it. `regrouping` holds it to the sums.
+"""Arrange the flat rows of a scoring table into a tree, as their numbers and bullets suggest.
 
-An `Item` is a row, and its *label* is its number or bullet. `2.1` *extends* `2`, and `3` *follows* `2`. A label's
-*style* is its kind of number, such as `1.1` or `I`. The *open rows* are the last placed row and those above it,
-innermost first; the next row goes under one of them, or under the root.
+This is a first outline, which `regrouping` later checks against the printed sums. Rows are placed from the top down.
+The *open rows* are the last placed row and those above it, innermost first; the next row goes under one of them, or
+under the root. A parent of None means the root.
 
-A *section* is a top row without a number. A *wide* row begins in the column of numbers. A *running* number counts
-criteria through the whole table, across its headings. A row with a *group level* is a heading in a column of its own,
-beside its rows. A *method* item holds words on how its row is scored. `sign_of` finds “bonuses” or “penalties” in a
-title.
+An `Item` is a row, and its `label` is its number or bullet: `2.1` *extends* `2`, and `3` *follows* `2`. A *section* is
+a top row without a number. A *wide* row begins in the column of numbers, as a merged cell does. A *running* number
+counts criteria through the whole table, across its headings. `sign_of` finds “bonuses” or “penalties” in a title.
 """
 
 from __future__ import annotations
@@ -35,19 +34,22 @@ class Total:
 
 def outline_by_numbers(items: Sequence[Item]) -> tuple[Item, list[Total]]:
     """Return the root under which all *items* stand, and the totals among them."""
-    root = Item("")
-    placer = _Placer(root, root)
+    root = Item(row="")
+    placer = _Placer(root, last=root)
     totals = []
     rows = [item for item in items if not item.is_method]
     following = dict(zip_longest(rows, rows[1:]))
     for item in items:
         if item.is_total:
-            totals.append(Total(item, placer.last))
-        elif item.is_method:
+            # It stays out of the tree, since it is not yet known what it is the sum of.
+            totals.append(Total(item, after=placer.last))
+        elif item.is_method:  # words on how the last row is scored, from another of its cells
             placer.last.add(item)
         else:
+            # No row has been placed since the last total, so this one stands directly under it.
             after_total = bool(totals) and totals[-1].after is placer.last
             item.is_section |= placer.begins_section(item, following[item], after_total=after_total)
+            # A section may have its points in its title: `XÂY DỰNG ĐẢNG (20 điểm)` (party building, 20 points).
             if item.is_section and not item.has_figure:
                 item.points = points_in_title(item.text)
             if after_total and _is_about_the_whole(item):  # it is no part of the last criterion
@@ -102,13 +104,16 @@ class _Placer:
         return open_rows[running[-1] + 1 :] if running else open_rows
 
     def _parent_of(self, item: Item, open_rows: list[Item]) -> Item | None:
+        """Return the one of *open_rows* that *item* belongs under; None for the top."""
+        # A number that counts through the whole table says nothing of the row's place.
         if item.is_running:
             return _innermost_heading(open_rows)
         if item.is_section:
             return None
-        if item.group_level:
+        if item.group_level:  # a heading that stands in a column of its own, beside its rows
             return _parent_of_group(item, open_rows)
-        # A row never leaves the group beside it, nor the heading above its table.
+        # Whatever its number, a row stays under such a heading beside it, and under the caption of its table.
+        # So only the open rows inside that are searched.
         enclosing = next((row for row in open_rows if _encloses(row, item)), None)
         inside = open_rows[: open_rows.index(enclosing)] if enclosing else open_rows
         if item.is_numbered:
@@ -116,7 +121,10 @@ class _Placer:
         return self._parent_of_unnumbered(item, inside) or enclosing
 
     def begins_section(self, item: Item, following: Item | None, *, after_total: bool) -> bool:
-        """Say whether a row without a number or bullet opens a top section, by its looks and the *following* row."""
+        """Say whether *item* is the title of a top section, although it has no number or bullet to show that.
+
+        The signs are its capitals, its place under a total, a merged cell, and what the *following* row looks like.
+        """
         if item.is_numbered or item.label.bullet or item.group_level or _is_note(item):
             return False
         before_brackets, _, _ = item.title.partition("(")
@@ -126,10 +134,11 @@ class _Placer:
             return True
         # A row that states points outside brackets, or prints a bonus or a penalty, is a rule.
         states_points = says("figure", item.text.partition("(")[0]) or item.adjustment_cells
-        if following is None or states_points:
+        if following is None or states_points:  # and the last row has nothing to be the title of
             return False
         if item.is_wide and not following.is_wide and not self.last.is_wide:
-            # A merged row between ordinary ones, unless the table numbers such headings.
+            # A merged row between ordinary ones is a title. But where the merged title above has a number, this
+            # one is something smaller within that section.
             return not any(row.is_wide and row.is_numbered for row in self.last.ancestry())
         if self._is_bare_heading(item, following):
             return True
@@ -139,15 +148,21 @@ class _Placer:
         """Say whether an unnumbered row opens a section, of which the numbered *following* row is the first."""
         if self.last is self.root:  # it is the first row of the table
             return True
-        top = self.last.ancestry()[-1]
+        top = self.last.ancestry()[-1]  # the top row under which the table has gone on so far
         if top.is_section and top.children and top.children[0].label.style == following.label.style:
-            # The list of the section before begins again, or goes on after that section is full.
+            # That is an unnumbered section too, with rows numbered in the same style. A new one begins if the numbers
+            # start again at 1, or if this row has points and the rows so far have used up those of the section.
             is_full = top.points == top.parts_sum
             return following.label.is_first or (bool(item.points) and is_full)
+        # Otherwise only a title such as `Điểm thưởng` (bonus points) does, above a list that starts at 1.
         return bool(sign_of(item.title)) and following.label.parts == ("1",)
 
     def _is_bare_heading(self, item: Item, following: Item) -> bool:
-        """Say whether a row of words alone opens a section, in a table that begins with such a row."""
+        """Say whether a row with neither number nor points is the title of a section, as `Công tác Đảng` (party work).
+
+        Such a row could also be a remark. So it counts only above a row with points, and only in a table whose first
+        section has a title just as plain.
+        """
         is_title = item.title[0].isupper() and not says("amount", item.text)
         if item.has_figure or not is_title or not following.points or following.is_total:
             return False
@@ -155,34 +170,39 @@ class _Placer:
             return True
         first = self.root.children[0]
         if not (first.is_section and first.children) or first.points or first.is_numbered:
-            return False
+            return False  # this table marks its sections in another way
         # The rows under both must be labelled alike, and the first heading must not stand out more than this one.
         opening, label = first.children[0].label, following.label
         is_alike = (opening.style, opening.bullet) == (label.style, label.bullet)
         return is_alike and not (first.is_wide or first.title.isupper())
 
     def _parent_of_numbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
-        """Return the parent that a row's number suggests; None for the top."""
+        """Return the parent that a row's number suggests, trying the surest signs first; None for the top."""
         label = item.label
         for row in open_rows:
             if label.extends(row.label):  # `2.1` under `2`
-                # A bonus or penalty belongs to the unnumbered criterion directly above it.
+                # But if `2.1` only prints a bonus or penalty, and an unnumbered row with points stands between the
+                # two, it belongs to that row.
                 previous = row.children[-1] if row.children else row
                 is_criterion = previous.points and not (previous.is_numbered or previous.is_method)
                 return previous if is_criterion and item.effect and item.points is None else row
-            if label.follows(row.label) and label.word == row.label.word:  # `3` after `2`
+            # `3` is the sibling of `2`, and `Phần 3` (part 3) that of `Phần 2`.
+            if label.follows(row.label) and label.word == row.label.word:
                 return row.parent
-        if sibling := _sibling(label, open_rows):  # `5` after `2`
+        if sibling := _sibling(label, open_rows):  # numbers were skipped, as with `5` after `2`
             return sibling.parent
         if not label.is_first:  # it does not begin a new list, as `1` or `a` does
             for row in open_rows:
                 if label.follows(row.label, any_case=True):  # `C` after `b`
                     return row.parent
+            # It goes to the top if it continues one of the last top rows, which a few stray rows may have followed.
+            # So does the number of a major part, unless it stands directly under the title of another.
             continues_top = any(label.follows(row.label) for row in self.root.children[-3:])
             is_in_section = self.last.is_section or self.last.label.style in ("I", "A")
             is_major = label.word or label.style in ("I", "A")  # `Phần 2` (part 2), `II`, `B`
             if continues_top or (is_major and not is_in_section):
                 return None
+        # It begins a new list, or fits nowhere, so it goes under the nearest heading.
         return _innermost_heading(open_rows)
 
     def _parent_of_unnumbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
@@ -191,7 +211,7 @@ class _Placer:
             headings = (row for row in open_rows if row.is_numbered or row.is_section)
             return next((row for row in headings if row.worth or row.parent is self.root), None)
         for row in open_rows:
-            if row in self.amount_rows:
+            if row in self.amount_rows:  # a single bonus or penalty is no heading
                 continue
             if row.is_numbered or row.is_section or _introduces(row, item):
                 return row
@@ -203,7 +223,10 @@ def _innermost_heading(open_rows: Sequence[Item]) -> Item | None:
 
 
 def _is_part_of_running(item: Item, open_rows: Sequence[Item]) -> bool:
-    """Say whether a row is the `3a` of the running number 3, and not the next heading after `3.a`."""
+    """Say whether a numbered row is a part of the open criterion that has a running number, as `3.1` is of 3.
+
+    It is not if its number also follows that of a heading above: under the heading `3.1`, `3.2` is the next heading.
+    """
     if item.is_running:
         return False
     running = next((row for row in open_rows if row.is_running), None)
@@ -229,13 +252,16 @@ def _encloses(row: Item, item: Item) -> bool:
 
 
 def _parent_of_group(group: Item, open_rows: Sequence[Item]) -> Item | None:
-    """Return the parent of a heading in a column of groups: that of the one before it in its column, if there is one.
+    """Return the parent of a heading that stands in a column of its own, beside its rows; None for the top.
 
-    Otherwise it is a group further left, or an ordinary row that does not have both points and rows of its own.
+    A table may have several such columns, and `group_level` counts them from the left; an ordinary row has 0.
     """
+    # It is the sibling of the previous heading in its column.
     for row in open_rows:
         if row.group_level == group.group_level:
             return row.parent
+    # The first in its column goes under a heading further left, or under an ordinary row. But an ordinary row that
+    # has both points and rows of its own is passed over.
     outer = (row for row in open_rows if row.group_level < group.group_level)
     return next(
         (row for row in outer if row.group_level or not row.points or not row.children), None
@@ -247,4 +273,5 @@ def _introduces(row: Item, item: Item) -> bool:
     order = ("", "*", "-", "+")  # the bullets, from the outermost
     if order.index(item.label.bullet) <= order.index(row.label.bullet):
         return False
+    # A lesser bullet is not enough: one of the two needs points, or the row must read like the title of a list.
     return bool(row.points or row.text.endswith(":") or sign_of(row.title) or item.points)

@@ -68,7 +68,7 @@ class OutsideRule:
 
 
 def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
-    """Yield each rule around *tables* once."""
+    """Yield each paragraph above or below *tables* that states a rule, once even if it stands between two of them."""
     headings = [heading.text for heading in captions(tables) if heading is not None]
     seen = set()
     for table in tables:
@@ -76,7 +76,8 @@ def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
             if text in seen:
                 continue
             seen.add(text)
-            effects = _effects(text)
+            effects = _effects(text)  # `nộp chậm trừ 1 điểm` (a late report takes 1 point)
+            # `Tổng điểm trừ không quá 5 điểm` (the penalties total at most 5 points)
             is_cap = says("cap", text) and says("cap_of_all", text)
             if text.endswith(tuple(headings)):
                 is_cap = False  # the outline reads the limit in the heading of a table
@@ -93,7 +94,8 @@ def mentions_of_points(tables: Sequence[ScoringTable]) -> dict[str, Span]:
             is_short = len(text.split()) < MIN_SENTENCE_WORDS
             is_heading = text.endswith(headings) and not text.endswith(".")
             if text.isupper() or is_short or is_heading:
-                continue
+                continue  # a title, and no sentence
+            # Phrases that state no rule, such as `thang điểm` (scale), are removed before looking for “points”.
             if search_pattern(_POINTS, re.sub(_NO_RULE, "", text, flags=re.IGNORECASE)):
                 mentions.setdefault(text, table.grid.span(1, 1))
     return mentions
@@ -127,12 +129,14 @@ def is_rule_of_targets(text: str) -> bool:
     is_formula = search_pattern(_POINTS, text) and search_pattern(_FORMULA, text)
     if is_formula and search_pattern(PERCENT_OF_PLAN, text):
         return True
+    # Any other such rule must say what is earned, as `đủ điểm` (full points) or `theo tỷ lệ` (in proportion) do.
     if not search_pattern(_GIVES_POINTS, text):
         return False
-    if search_pattern(AGAINST_PLAN, text):
+    if search_pattern(AGAINST_PLAN, text):  # `so với kế hoạch` (compared with the plan)
         return True
+    # If it only names a target, it must also speak of meeting it, or of a proportion.
     names_outcome = search_pattern(rf"{_IN_PROPORTION}|{_MET_OR_MISSED}", text)
-    is_qualitative = search_pattern("định tính", text)  # such a target has no figure
+    is_qualitative = search_pattern("định tính", text)  # a “qualitative” target has no figure
     return bool(search_pattern(TARGET, text) and names_outcome and not is_qualitative)
 
 
@@ -147,6 +151,7 @@ def rule_of_targets(paragraphs: Sequence[str]) -> list[str]:
             passages[-1].append(text)
         else:
             passages.append([text])
+    # A passage is judged whole, since its lead may name the targets and only its items the points.
     rule = []
     for passage in passages:
         if is_rule_of_targets("\n".join(passage)):

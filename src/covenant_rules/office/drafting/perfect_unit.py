@@ -32,6 +32,7 @@ EXAMPLE_UNITS = 2
 
 def loads_alone(criterion: Body, measures: Body) -> bool:
     """Say whether a covenant of nothing but this criterion and its measures loads and can be scored."""
+    # The ids and titles are mere placeholders: `noi-dung` is “content”, and `thu` is “trial”.
     content = {
         "id": "noi-dung",
         "title": "…",
@@ -59,11 +60,12 @@ def example_registrations(body: Body) -> Body:
 def score_perfect_unit(text: str, body: Body) -> tuple[Fraction, Fraction]:
     """Load *text*, the very YAML that is written for *body*, and return its best total without and with bonuses."""
     bloc = load(text.encode(), registry=Registry.of(), registrations=example_registrations(body))
-    bloc = evolve(bloc, registrations=bloc.registrations[:1])
+    bloc = evolve(bloc, registrations=bloc.registrations[:1])  # one unit is enough
     highest = _best_total(bloc)
     if all(line.effect is not Effect.BONUS for line in bloc.covenant.lines):
         return highest, highest
-    # Each content's bonus is limited to 0. A limit on the whole would count again what a section's ceiling has cut.
+    # Score again with the bonuses capped at 0. The cap goes on each content, since one on the whole covenant would
+    # also take off a bonus that a content's ceiling has already cut.
     contents = tuple(
         evolve(content, limits=evolve(content.limits, bonus=Fraction()))
         for content in bloc.covenant.contents

@@ -34,26 +34,32 @@ _UP_TO_THE_PLAN = {"target": FULL_PERCENT, "exceed": "stop"}
 
 
 def terms_of(item: Item, statements: Sequence[Statement]) -> TargetTerms | None:
-    """Return the terms of a criterion's target, if its words are only about one."""
+    """Return what a criterion's words say that meeting, missing and exceeding a target earn.
+
+    The result is None if the criterion has no standard points, or its words are not simply the rule of one target.
+    """
     if not item.worth:
         return None
     if not statements:
-        # Beside the points, `Đạt chỉ tiêu được giao` (meets the assigned target) means `…: đủ điểm` (full points).
+        # The words name no points. But beside the standard points, `Đạt chỉ tiêu được giao` (meets the assigned
+        # target) means that this earns them, so read it again with `đủ điểm` (full points) added.
         statements = parse_rule_text(f"{wording_of(item).rstrip('.')}: đủ điểm", item.worth)
     terms = read_terms(item.title, statements, item.worth)
     if terms is not None and item.rule_source in ("heading", "outside"):
         # In a rule for many rows, a further penalty or a cap may be for each, or for all of them together.
+        # We cannot tell which, so such a rule is not taken.
         has_cap = any(isinstance(statement, Cap) for statement in statements)
         return None if terms.others or has_cap else terms
     return terms
 
 
 def ask_for_percent_of_plan(writer: Writer) -> None:
-    """Let each question about a per cent of the plan say so in its title, and accept more than 100.
+    """Adapt the measures of *writer* that ask for a per cent of a plan, as in `đạt 90% kế hoạch` (90 % of the plan).
 
-    Its words are like `đạt 90% kế hoạch` (reaches 90 % of the plan).
+    The title of each then says that it is about the plan. And since a unit can exceed its plan, the measure accepts
+    more than 100 %, where the lines can score that.
     """
-    if has_registered_target(writer):
+    if has_registered_target(writer):  # units report the figure itself, and no per cent of the plan
         return
     for name, measure in writer.measures.items():
         clauses = [
@@ -64,6 +70,7 @@ def ask_for_percent_of_plan(writer: Writer) -> None:
             continue
         high = measure["high"]
         if high == FULL_PERCENT:
+            # Try the lines with 120 % earning what 100 % does, and keep them if such a figure makes sense.
             opened_lines = [_open_above(line, name) for line in writer.lines]
             members = [member for line in opened_lines for member in line.members_scoring(name)]
             if may_exceed_100_percent(members, words):
@@ -73,11 +80,16 @@ def ask_for_percent_of_plan(writer: Writer) -> None:
 
 
 def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) -> None:
-    """Write *terms* as the lines of one question, the per cent of the plan."""
+    """Give *writer* a measure that asks which per cent of its plan a unit has reached, and the lines that score it.
+
+    *terms* say what a miss earns, and whether each step above the plan earns a bonus.
+    """
     measure = writer.declare(writer.id, writer.title, percent_quantity(MAX_PERCENT_OF_PLAN))
     title = _against_plan(writer.measures[measure]["title"])
     writer.measures[measure] = {**writer.measures[measure], "title": title}
-    if terms.below == "proportion":
+
+    # The standard points.
+    if terms.below == "proportion":  # 80 % of the plan earns 80 % of the points
         award = _in_proportion(measure)
     else:  # all or nothing
         table = {f">= {FULL_PERCENT}": writer.points, "otherwise": Fraction(0)}
@@ -86,6 +98,8 @@ def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) ->
         writer.note(origin, "missed_target")
     clause = Clause(terms.met or terms.missed, origin, terms.met, writer.points)
     writer.lines = [WrittenLine(award, (clause,))]
+
+    # `Cứ vượt 5% cộng 1 điểm` (each 5 % above adds 1 point). We assume that only whole steps count, and note that.
     if terms.bonus:
         step = evolve(terms.bonus, rate=Rate(step_of(terms.bonus), "%", "above"))
         bonus = step_line("bonus", "core.exceed_points", step, FULL_PERCENT, measure)
@@ -113,11 +127,13 @@ def _open_above(line: WrittenLine, measure: str) -> WrittenLine:
 
 
 def _member_open_above(member: Body, measure: str) -> Body:
-    """Return a single line whose points stop rising at 100 %, and whose band `90 .. 100` has become `>= 90`."""
+    """Return a single line so that a *measure* above 100 % earns what 100 % does; unchanged if it reads another."""
     if measure not in member.get("from", {}).values():
         return member
+    # A line that pays the per cent itself becomes one that pays in proportion, but stops at the plan.
     if member.get("award") == "core.percentage":
         return {**member, **_in_proportion(measure)}
+    # In a table of bands, the one that ends at 100 loses its end: `90 .. 100` becomes `>= 90`.
     table: Mapping[str, Fraction] = (member.get("with") or {}).get("table") or {}
     opened = {
         band.written(unambiguous_text): evolve(band, high=None).written(unambiguous_text)

@@ -65,10 +65,14 @@ class PrintedAmounts:
                 self.notes.append(Note(Origin(row.row), "more"))
 
     def _clauses_of_row(self, row: Item) -> Iterator[Clause]:
-        """Yield the clauses of a row's own cells, then those of the rows under it; account for all other words."""
+        """Yield a clause for each bonus or penalty that *row* prints, and for those of the rows under it.
+
+        Words without a cell beside them become no clauses. They are kept as caps or noted, so that none is lost.
+        """
         yield from self._clauses_of_cells(row)
         standard = self.criterion.worth
-        # “One of the following” and “if the standard points are reached” are applied by `_under_heading`.
+        # A row without cells is the heading of a list of amounts, and is parsed as one, with a colon. Headings such as
+        # “one of the following” and “if the standard points are reached” are applied below, and need no note.
         if not (row.adjustment_cells or says("choice", row.text) or says("if_full", row.text)):
             as_heading = row.text.rstrip(":") + ":"
             self._account_for(parse_rule_text(as_heading, standard, self._origin(row)))
@@ -76,7 +80,7 @@ class PrintedAmounts:
         for child in row.children:
             if has_cells(child):
                 clauses += self._clauses_of_row(child)
-            else:
+            else:  # a row of mere words in the list
                 text = "\n".join(inner.text for inner in child.walk())
                 self._account_for(parse_rule_text(text, standard, Origin(child.row)))
         yield from self._under_heading(row, clauses)
@@ -94,9 +98,11 @@ class PrintedAmounts:
                 self.notes.append(Note(statement.origin, "requirement", (statement.text,)))
 
     def _under_heading(self, heading: Item, clauses: list[Clause]) -> Iterator[Clause]:
-        """Yield *clauses* with what the row above them says of all.
+        """Yield *clauses*, each with the conditions that their *heading* states for all of them.
 
-        They may count only at full standard points, only one of them may count, or each may be for each case.
+        `Trường hợp đạt điểm chuẩn` (if the standard points are reached) lets them count only at full points.
+        `Một trong các trường hợp sau` (one of the following cases) lets only one count.
+        `Mỗi trường hợp` (each case) lets each count as often as it happens.
         """
         # A heading that repeats the title of the level with all the points is taken to require that level.
         best_levels = (row for row in self.criterion.children if row.points == self.criterion.worth)
@@ -104,7 +110,7 @@ class PrintedAmounts:
             row.title.partition(" (")[0].casefold() in heading.text.casefold()
             for row in best_levels
         )
-        if clauses and names_best_level:
+        if clauses and names_best_level:  # that is our assumption, so a person should check it
             self.notes.append(Note(Origin(heading.row), "condition"))
         only_if_full = names_best_level or says("if_full", heading.text)
         is_choice = says("choice", heading.text)
@@ -133,12 +139,15 @@ class PrintedAmounts:
         if not row.adjustment_cells:
             return
         origin = self._origin(row)
+        # The words may repeat the amount, say that it is for each case, or cap it.
         statements = parse_rule_text(row.text, self.criterion.worth, evolve(origin, is_title=True))
         in_words = [clause for clause in statements if isinstance(clause, Clause) and clause.points]
         caps = [cap for cap in statements if isinstance(cap, Cap)]
         cells = [self._with_true_sign(origin, sign, cell) for sign, cell in row.adjustment_cells]
         self._note_words_without_cell(statements, origin, [sign for sign, _ in cells])
+
         for sign, cell in cells:
+            # An amount in the words that says neither “add” nor “take” has the sign of the cell.
             of_this_sign = [
                 evolve(clause, origin=origin, sign=sign)
                 for clause in in_words
@@ -149,11 +158,12 @@ class PrintedAmounts:
                 # `tối đa 3 điểm` (at most 3 points) beside a cell of 1: it is 1 for each case, up to 3.
                 (clause,) = clauses
                 clauses = [evolve(clause, at_most=caps.pop().points, rate=clause.rate or Rate())]
+            # Each clause remembers the row above it, in whose list of amounts it stands.
             heading = (
                 None if row is self.criterion or row.parent is None else self._origin(row.parent)
             )
             yield from (evolve(clause, list_of=heading) for clause in clauses)
-        self.caps += caps
+        self.caps += caps  # those that no single clause has taken limit the criterion
 
     def _note_words_without_cell(
         self, statements: list[Statement], origin: Origin, signs: list[Sign]
@@ -185,16 +195,19 @@ class PrintedAmounts:
         origin = self._origin(row)
         points = number(cell)
         printed = Clause(row.title, origin, row.title, points or Fraction(), sign)
-        if says("unranked", cell):  # `không xếp loại` (not classified)
+        # `không xếp loại` (not classified) in place of a number is a veto.
+        if says("unranked", cell):
             return [evolve(printed, is_veto=True)]
-        rate_of_cell = Rate() if row.is_per_case or says("per", cell) else None  # `-1 điểm/lần`
+        # The header or the cell itself may say “for each case”, as `-1 điểm/lần` (1 point less each time) does.
+        rate_of_cell = Rate() if row.is_per_case or says("per", cell) else None
         if points and not in_words:  # only the cell has an amount
-            if says("up_to", cell):  # `tối đa 10` (at most 10)
+            if says("up_to", cell):  # `tối đa 10` (at most 10) leaves the amount to a person
                 return [evolve(printed, is_entered=True)]
             rate = read_rate(row.text) or rate_of_cell
             return [evolve(printed, rate=rate, threshold=read_threshold(row.title))]
 
-        # The words repeat the cell's amount, and either all of them count cases or none does.
+        # The words repeat the cell's amount: `Nộp chậm trừ 1 điểm` (a late report takes 1 point) beside a 1. If they
+        # do so several times, all for each case or all once, that is still one rule, named by the row's title.
         are_alike = len({clause.rate is None for clause in in_words}) == 1
         if points and are_alike and {clause.points for clause in in_words} == {points}:
             last = in_words[-1]
@@ -208,6 +221,7 @@ class PrintedAmounts:
         if points and only and only.points < points and only.at_most in (None, points):
             return [evolve(only, at_most=points, rate=only.rate or Rate())]
 
+        # The words contradict the cell, or the cell holds no single number.
         self.notes.append(Note(origin, "differs", (cell,)))
         most = points or self.criterion.worth or NO_MAXIMUM
         return [evolve(printed, points=most, is_entered=True)]

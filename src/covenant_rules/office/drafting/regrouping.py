@@ -55,21 +55,28 @@ class Regrouper:
     regrouped: list[Item] = field(factory=list)
 
     def repair(self, item: Item) -> bool:
-        """Regroup the rows under *item* where that is needed, the deepest first; say whether all its sums hold."""
+        """Move the rows under *item* between headings until the printed sums hold; say whether they now do.
+
+        The deepest headings are repaired first. Where no arrangement adds up, the rows of *item* stay as they are.
+        """
         unproved = [child for child in item.children if not self.repair(child)]
         is_root = item.parent is None
+        # The rows under a criterion may also be its levels, but the sections of the whole table must add up.
         holds = item.worth == item.parts_sum if is_root else is_proved(item)
         # A flat table without a total has no sum that could fail, but may still have sections.
         is_flat = not any(row.scored_children for row in item.children)
         may_hide_sections = is_root and item.points is None and is_flat
         if holds and not unproved and not may_hide_sections:
             return True
+
+        # First leave alone the branches whose sums hold. Only if that fails, take those apart too.
         for is_thorough in (False, True):
             rows = list(_movable_rows(item, is_thorough=is_thorough))
             forest = self._search([row for row in rows if has_standard_points(row)], item.points)
             if forest is not None and not _only_hides_rows(forest):
                 former_parents = [row.parent for row in rows]
                 _rebuild(item, forest.trees, rows)
+                # If any row has moved, remember the place, so that a person is asked to check it.
                 if former_parents != [row.parent for row in rows]:
                     self.regrouped.append(forest.trees[0].item)
                 return True
@@ -84,28 +91,36 @@ class Regrouper:
                 for by_end in trees
             ]
         for end, forest in self._forests(trees, 0, total):
+            # All rows must be used. Without a total, a single section over all of them would show nothing.
             if end == len(rows) and (total or len(forest.trees) > 1):
                 return forest
         return None
 
     def _possible_trees(self, rows: Sequence[Item]) -> list[dict[int, _Tree]]:
-        """Return the trees that each row may head: `trees[start][end]` covers `rows[start:end]`.
+        """Return all ways in which each row could be the heading of the rows that follow it.
 
-        They are built from the last row upwards, since the parts of a tree are trees of later rows.
+        `trees[start][end]` is the best tree with `rows[start]` over the rest of `rows[start:end]`. For rows of 10, 6
+        and 4 points, `trees[0]` is `{1: the 10 alone, 3: the 10 over 6 and 4}`. The table is filled from the last row
+        upwards, since the parts of a tree are trees of later rows.
         """
         movable = set(rows)
         trees: list[dict[int, _Tree]] = [{} for _ in rows]
         for start in reversed(range(len(rows))):
             row = rows[start]
-            trees[start][start + 1] = _Tree(row)
+            trees[start][start + 1] = _Tree(row)  # any row can stand alone
+            # A row that keeps parts of its own, such as `2.1` under `2`, takes no further ones.
             has_fixed_parts = not movable.issuperset(row.scored_children)
             if start + 1 == len(rows) or has_fixed_parts or not _may_head(row, rows[start + 1]):
                 continue
+
+            # The following rows may be its levels, as 5, 3, 0 under a 5.
             if levels := _levels_after(rows, start):
                 end = start + 1 + len(levels)
                 trees[start][end] = _Tree(row, levels, score=len(levels), depth=1)
+            # Or they may be parts that add up to its points. The more parts do, the less likely that is by chance.
             for end, forest in self._forests(trees, start + 1, row.worth):
                 depth = 1 + max(tree.depth for tree in forest.trees)
+                # A row with a mere `-` is no heading of numbered rows.
                 is_bullet_over_numbers = row.label.bullet and not row.is_numbered and forest.style
                 if depth < MAX_DEPTH and not is_bullet_over_numbers:
                     count = len(forest.trees)
@@ -116,23 +131,27 @@ class Regrouper:
     def _forests(
         self, trees: Sequence[dict[int, _Tree]], start: int, total: Fraction | None
     ) -> Iterator[tuple[int, _Forest]]:
-        """Yield each end that siblings from *start* can reach while adding up to *total*, with the best such forest.
+        """Yield the ways to line up sibling trees, from the row *start* on, so that their points add up to *total*.
 
-        `trees[start][end]` covers the rows from `start` to before `end`. Without a *total*, any sum will do.
+        `trees[start][end]` covers the rows from `start` to before `end`. Each result is the position after the last
+        row used, with the best-scoring forest that ends there. Without a *total*, any sum will do.
         """
-        # The best forest so far, by the position of the next row and then by the sum that it has reached.
+        # Dynamic programming: forests that end at the same row with the same sum can go on in the same ways, so only
+        # the best is kept. It stands under the position of the next row, and then under the sum reached.
         pending = {start: {Fraction(): _Forest()}}
         while pending and self.steps < MAX_STEPS:
             position = min(pending)
             for reached, forest in pending.pop(position).items():
                 if forest.trees and total in (None, reached):
                     yield position, forest
-                if position == len(trees):
+                if position == len(trees):  # no rows are left to add
                     continue
                 for end, tree in trees[position].items():  # each tree that could come next
                     self.steps += 1
                     style = tree.item.label.style or forest.style
+                    # Without a total, the sum does not matter and stays 0.
                     new_sum = reached if total is None else reached + tree.item.worth
+                    # Siblings are numbered in one style: `II` cannot stand beside `1`.
                     has_other_style = forest.style not in ("", style)
                     if new_sum > (total or 0) or has_other_style:
                         continue
@@ -172,11 +191,12 @@ def _movable_rows(item: Item, *, is_thorough: bool) -> Iterator[Item]:
     The rows under a child whose sums all hold stay too, unless the search *is_thorough*.
     """
     for child in item.children:
-        if child.is_method:
+        if child.is_method:  # words on how a row is scored stay with that row
             continue
         yield child
         parts = child.scored_children
         are_fixed = all(part.is_method or part.label.extends(child.label) for part in parts)
+        # A child without printed points has no sum that its rows could fail.
         if child.points is None or are_fixed:
             continue
         if is_thorough or not all(map(is_proved, child.walk())):
@@ -195,7 +215,7 @@ def _may_head(row: Item, following: Item) -> bool:
 def _levels_after(rows: Sequence[Item], start: int) -> tuple[_Tree, ...]:
     """Return the rows after *start* that are its levels: alike, and falling from its points, as 5, 3, 0 after 5."""
     first = rows[start + 1]
-    if first.worth != rows[start].worth:
+    if first.worth != rows[start].worth:  # the best level must earn all the points
         return ()
     options = [first]
     for before, row in pairwise(rows[start + 1 : start + MAX_DEPTH]):
@@ -203,12 +223,14 @@ def _levels_after(rows: Sequence[Item], start: int) -> tuple[_Tree, ...]:
         if row.worth >= before.worth or not is_alike:
             break
         options.append(row)
-    is_choice = len(options) > 1 and reads_as_levels(Item("", children=options))
+    # Falling points may be chance, so the rows must also read like levels. A heading without words lets us ask that.
+    is_choice = len(options) > 1 and reads_as_levels(Item(row="", children=options))
     return tuple(map(_Tree, options)) if is_choice else ()
 
 
 def _rebuild(item: Item, trees: Sequence[_Tree], rows: Sequence[Item]) -> None:
     """Hang *rows* under *item* as the *trees* of the search have them; a row without points keeps its parent."""
+    # Start from today's parents, and overwrite that of each row in the trees.
     parents = {row: row.parent or item for row in rows}
     pending = [(item, tree) for tree in trees]
     while pending:

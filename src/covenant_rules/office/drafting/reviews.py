@@ -31,7 +31,11 @@ class Drafted:
 
 
 def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> dict[str, list[str]]:
-    """Give each criterion its `review`. Return, by row, the ids of the criteria that its questions mark."""
+    """Give each criterion its `review`, with the *questions* that concern it as the reasons why it is still open.
+
+    Questions are about rows, but only criteria can be confirmed, so each question is passed to at least one criterion.
+    Return the ids of those criteria by the row of the question.
+    """
     if not criteria:
         return {}
     criteria_under: dict[Item, list[Drafted]] = {}
@@ -39,7 +43,8 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> d
         for heading in _headings_above(drafted.item):
             criteria_under.setdefault(heading, []).append(drafted)
     owners = {row.row: drafted for drafted in criteria for row in drafted.item.walk()}
-    # The inner dicts keep their keys in order, and each once.
+
+    # The inner dicts serve as ordered sets.
     reasons: dict[str, dict[Text, None]] = {drafted.body["id"]: {} for drafted in criteria}
     marks: dict[str, dict[str, None]] = {}
     for question in questions:
@@ -49,6 +54,7 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> d
             marked = criteria_under[question.governs]
         else:
             marked = [owner or _neighbour(question.item, criteria)]
+        # A criterion that gets the question of some other row is told which row that is.
         title = shorten(question.item.title, MAX_TITLE, placeholder="…")
         reason_with_row = word("rule_review.of_row").filled(row, title, question.reason)
         for drafted in marked:
@@ -80,7 +86,11 @@ def _headings_above(item: Item) -> Iterator[Item]:
 
 
 def _neighbour(item: Item, criteria: Sequence[Drafted]) -> Drafted:
-    """Return the criterion to mark for a row that is part of none: the first after a heading, else the last before."""
+    """Return the criterion that takes the question of a row which belongs to no criterion.
+
+    For a heading, that is the first criterion after it. For any other row, such as a total, it is the last one before.
+    Where there is none on that side, the nearest on the other side serves.
+    """
     # Criteria for the words outside the table have no place in the outline.
     in_table = [drafted for drafted in criteria if drafted.item.parent is not None] or criteria
     before = [drafted for drafted in in_table if _position(drafted.item) < _position(item)]

@@ -42,13 +42,14 @@ def items_of(rows: Sequence[tuple[str, PrintedRow]]) -> list[Item]:
     positive = [row for _, row in rows if (row.points or 0) > 0]
     # `+2`, or `cộng 2` (add 2)
     with_plus = {row for row in positive if row.points_text.casefold().startswith(("+", "cộng"))}
-    plus_is_bonus = 2 * len(with_plus) < len(positive)  # some tables write it before all points
+    # A plus marks a bonus only if most rows have none: some tables write it before all points.
+    plus_is_bonus = 2 * len(with_plus) < len(positive)
     items = []
     for name, row in rows:
         if row.points is None and not row.label.number and is_signature(row.points_text):
-            continue
+            continue  # `Người lập biểu` (prepared by) in the column of points
         items += _row_items(name, row, is_bonus=plus_is_bonus and row in with_plus)
-    while items and not _belongs_to_table(items[-1]):
+    while items and not _belongs_to_table(items[-1]):  # the names of those who sign
         items.pop()
     return items
 
@@ -60,45 +61,59 @@ def _belongs_to_table(item: Item) -> bool:
         return False
     if item.has_figure or item.is_method or says("unranked", item.text):
         return True
+    # A row of mere words stays if it states a rule, or has a number in a cell of its own.
     states_rule = bool(parse_rule_text(item.text, Fraction()))
     return states_rule or (bool(item.label.number) and not item.is_wide)
 
 
 def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
-    """Return the item of a row, then its method items. With *is_bonus*, the points that it prints are a bonus."""
+    """Return the items of one printed row: one for its title and points, then those for how it is scored.
+
+    With *is_bonus*, the number in its column of points is a bonus, and no standard points.
+    """
     item = _item_as_printed(name, row)
     if item.is_total:
         return [item]
+
+    # Sort out what its cells hold. The two `_take` calls also clear from `item` what they return.
     item.is_per_case = _header_says_per_case(row)
     printed_points = match_points(row.points_text)
-    item.is_rough = bool(printed_points and printed_points["range"])  # `1-3`
+    item.is_rough = bool(printed_points and printed_points["range"])  # a range such as `1-3`
     method_cell = row.cell(row.table.columns.method)[:MAX_RULE_TEXT]
     method = "\n".join(filter(None, [method_cell, *_take_rules_in_cells(item, row)]))
     stacked = _take_stacked_points(item, row)
     _move_other_points(item, row, is_bonus=is_bonus)
 
     if method and _has_levels_beside(row):
-        # The text is merged downwards beside several levels, each with its points.
+        # The title is merged downwards beside several levels, such as `Tốt` (good) 5 and `Khá` (fair) 3. So the points
+        # in this row are those of its level, and only the first of the rows has the title.
         level = Item(name, method, points=item.points, penalty=item.penalty, bonus=item.bonus)
         level.is_method = True
         return [Item(name, item.text, item.label), level] if item.text else [level]
 
+    # Some tables have a second column of points, for what the words on scoring in this row are worth.
     details = []
-    if row.detail is not None and method:  # the second column of points belongs to the method
+    if row.detail is not None and method:
         details = [_detail_item(name, method, row)]
         method = ""
-    elif row.detail is not None and row.detail != item.points:  # no words say what it is for
+    elif row.detail is not None and row.detail != item.points:
+        # No words say what that number is for, so a person will be asked.
         item.unread_points = _figure(row.cell(row.table.columns.detail))
 
-    passages = dict.fromkeys([method, *_remarks(row), *_header_rules(row)])  # columns may repeat it
+    # Gather all other words on scoring, each once, since several columns may repeat them.
+    passages = dict.fromkeys([method, *_remarks(row), *_header_rules(row)])
     rules = "\n".join(filter(None, passages))[:MAX_RULE_TEXT]
     if item.points is None and item.effect and not details:
-        # The row prints only a bonus or a penalty. Its text and its rules both say what one case gives or takes.
+        # The row prints only a bonus or a penalty. Its text and its rules both say what one case gives or takes,
+        # so they are read together.
         item.text = f"{item.text}\n{rules}".strip()
         rules = ""
-    elif item.text and not (item.has_figure or stacked or details):  # no cell prints points
+    elif item.text and not (item.has_figure or stacked or details):
+        # No cell prints points, so take them from words such as `Tốt: 5 điểm; khá: 3 điểm` (good: 5; fair: 3).
         item.points = _points_in_words(method)
         item.is_summed = item.points not in (None, *figures_about_points(method))
+
+    # A row without title and points only continues the words on scoring of the row above.
     items = [item] if item.text or item.has_figure else []
     items += stacked or details
     if rules:
@@ -107,6 +122,7 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
 
 
 def _item_as_printed(name: str, row: PrintedRow) -> Item:
+    """Return the item of a row with its cells as they stand, before anything in them is interpreted."""
     columns = row.table.columns
     return Item(
         name,
@@ -120,7 +136,7 @@ def _item_as_printed(name: str, row: PrintedRow) -> Item:
         is_cut=max(len(row.text), len(row.cell(columns.method))) > MAX_RULE_TEXT,
         is_total=row.is_total,
         is_wide=row.is_wide,
-        is_section=row.number == 0,  # the heading above a table
+        is_section=row.number == 0,  # row 0 is the caption above a table
     )
 
 
@@ -146,6 +162,7 @@ def _take_rules_in_cells(item: Item, row: PrintedRow) -> Iterator[str]:
     columns = row.table.columns
     for effect, column in (("bonus", columns.bonus), ("penalty", columns.penalty)):
         cell = row.cell(column)[:MAX_RULE_TEXT]
+        # A mere amount such as `-2 điểm` (2 points less) stays a cell. It is a rule if it says “each”, or more.
         if row.points and says("amount", cell) and (says("per", cell) or not match_points(cell)):
             setattr(item, effect, "")
             yield cell
@@ -203,13 +220,16 @@ def _bears_on_points(text: str, header: str, points: Fraction | None) -> bool:
     """Say whether *text*, under a *header* without accents, may change how a row of these *points* is scored."""
     statements = parse_rule_text(text, points or Fraction())
     is_evidence = re.search(_EVIDENCE, header)
-    if is_evidence:  # there only an exemption counts, or an amount such as `2 điểm` (2 points)
+    # A column of evidence lists documents, whose titles may look like rules. So there only an exemption counts, or
+    # an amount such as `2 điểm` (2 points).
+    if is_evidence:
         statements = [
             statement
             for statement in statements
             if isinstance(statement, Exemption)
             or search_pattern(rf"\d{POINTS_UNIT}", statement.text)
         ]
+    # `Mỗi lần chậm trừ 1 điểm` (each delay takes 1 point), or other words about points, understood or not.
     if any(isinstance(statement, Clause | Cap | Exemption | Unread) for statement in statements):
         return True
     if figures_about_points(text) - {points}:  # it names other points than the standard
@@ -217,18 +237,20 @@ def _bears_on_points(text: str, header: str, points: Fraction | None) -> bool:
     # `chỉ tính mức cao nhất` (only the highest level counts), `không áp dụng đối với cấp xã` (not for communes)
     if not is_evidence and (search_pattern(CHOICE, text) or says("not_for_all", text)):
         return True
-    return bool(statements and re.search(_NOTES, header))  # in a note, any statement counts
+    # Under the header `Ghi chú` (notes), even a condition that names no points counts.
+    return bool(statements and re.search(_NOTES, header))
 
 
 def _header_rules(row: PrintedRow) -> Iterator[str]:
     """Yield each header that states a rule for all rows: `Điểm (mỗi lỗi trừ 1 điểm)`, each fault takes 1 point."""
-    if not row.points:
+    if not row.points:  # such a rule is for the criteria, which print standard points
         return
     columns = row.table.columns
     for column in (columns.points, columns.method, columns.bonus, columns.penalty):
         for header in row.table.headers.get(column, ()):
             statements = parse_rule_text(header, row.points)
             clauses = (statement for statement in statements if isinstance(statement, Clause))
+            # It must add, take or give a share; a header such as `Thang 100 điểm` (scale of 100) only names points.
             if any(clause.sign or clause.share for clause in clauses):
                 yield header
 
@@ -250,6 +272,7 @@ def _points_in_words(method: str) -> Fraction | None:
     ]
     if not levels:
         return None
+    # The words may have several parts, each with its own levels. The best levels of all parts add up.
     return sum(map(highest_clause_points, likely_parts(levels)), Fraction()) or None
 
 
@@ -264,7 +287,9 @@ def _take_stacked_points(item: Item, row: PrintedRow) -> list[Item]:
     if len(figures) <= 1 or len(figures) != len(matches):  # each line must be a plain number
         return []
     item.unread_points = ""
-    item.is_rough = True
+    item.is_rough = True  # which number goes with which line is only a guess, so no rule is made
+
+    # The first number is the row's own if it is the sum of the others, and each of those has a listed line.
     lines = item.text.splitlines()
     lines_with_label = [line for line in lines[1:] if split_label(line)[0] != Label()]
     first_label, _ = split_label(row.cell(row.table.columns.text))
@@ -272,6 +297,7 @@ def _take_stacked_points(item: Item, row: PrintedRow) -> list[Item]:
     if len(lines_with_label) == len(others) and first == sum(others) and not first_label.bullet:
         item.points = first  # it stands beside the title
         figures = others
+    # The parts are the last lines of the text. If there are too few, they stay without words.
     texts = lines[-len(figures) :] if len(lines) >= len(figures) else ["…"] * len(figures)
     return [
         Item(item.row, text, points=points, is_method=True)
@@ -295,5 +321,6 @@ def _has_levels_beside(row: PrintedRow) -> bool:
     """Say whether a row's points are those of one level: it, or the row below, has points but no text of its own."""
     columns = row.table.columns
     below = row.table.body.get(row.number + 1, {})
+    # The row below has words on scoring and points, but no cell in or before the column of titles.
     next_is_level = {columns.method, columns.points} <= below.keys() and min(below) > columns.text
     return row.points is not None and (next_is_level or not row.text)

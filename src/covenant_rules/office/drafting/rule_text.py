@@ -37,7 +37,7 @@ _DEPTHS = {"+": 3, "-": 2}  # how far each bullet indents its line
 def wording_of(item: Item) -> str:
     """Return all that the table says under and beside the title of *item*."""
     rest = item.text.removeprefix(item.title).strip()
-    lines = [rest, _with_figures("", item, None), *map(printed_words, _below(item))]
+    lines = [rest, _with_figures("", item, points=None), *map(printed_words, _below(item))]
     text = "\n".join(filter(None, lines))
     return text if len(text) <= MAX_WORDING else f"{text[:MAX_WORDING]}…"
 
@@ -87,9 +87,14 @@ def statements_of(item: Item, standard: Fraction, name: str) -> list[Statement]:
 
 
 def _read_row(parser: Parser, row: Item, *, is_limited: bool) -> None:
-    """Add the statements of a row and of those under it. A criterion that *is_limited* is itself a bonus or penalty."""
-    if has_cells(row):
+    """Add to *parser* what a row under a criterion states, and then what the rows under that state.
+
+    *is_limited* says that the criterion is itself a bonus or penalty with a printed limit. Its rows are then read as
+    its levels, and not as further bonuses or penalties.
+    """
+    if has_cells(row):  # it prints a bonus or penalty in a cell, which is read elsewhere
         return
+    # Words on scoring may stand beside a title, in another cell of the same printed row.
     is_beside = row.is_method and row.parent is not None and row.parent.row == row.row
     origin = Origin(row.row, row.label.id, is_beside=is_beside)
     points = row.limit if row.points is None else row.points
@@ -106,7 +111,10 @@ def _read_row(parser: Parser, row: Item, *, is_limited: bool) -> None:
 
 
 def _adjustment(row: Item, sign: Sign, points: Fraction, standard: Fraction) -> list[Statement]:
-    """Return the statements of a row under a criterion that prints *points* as a bonus or penalty."""
+    """Return the statements of a row in a list such as `Điểm trừ` (penalty points) within a criterion.
+
+    The row prints *points* in the column of points, and its words may or may not repeat that amount.
+    """
     origin = Origin(row.row, row.label.id, row.title)
     statements = parse_rule_text(row.text, standard, evolve(origin, is_title=True))
     if any(child.limit for child in row.children):  # it heads other amounts, and caps their sum
@@ -116,9 +124,12 @@ def _adjustment(row: Item, sign: Sign, points: Fraction, standard: Fraction) -> 
     if any(clause.points != points or clause.sign not in (None, sign) for clause in in_words):
         # The words say another amount than the cell. They count, and the row is listed for a person.
         return [*statements, Requirement(printed_words(row), origin)]
+
+    # Words and cell agree, so they make one clause. The words may add “each”, as in `Mỗi lần vắng` (each absence).
     rate = in_words[0].rate if in_words else read_rate(row.text)
     choice = None
-    if row.parent and says("choice", row.parent.text):  # only one of the rows there counts
+    # Under `một trong các trường hợp sau` (one of the following cases), only one of the rows counts.
+    if row.parent and says("choice", row.parent.text):
         choice = Origin(row.parent.row, "", row.parent.title)
     # Where nothing says how the points are given, they are the most that a person may enter.
     is_entered = not (rate or in_words or choice)
@@ -129,10 +140,8 @@ def _adjustment(row: Item, sign: Sign, points: Fraction, standard: Fraction) -> 
 
 
 def _level(row: Item, points: Fraction, standard: Fraction, origin: Origin) -> list[Statement]:
-    """Return the statements of a row that prints the *points* of its own condition.
-
-    If its words give no other points, its title is the condition, as `Đạt từ 90% trở lên` (90 % or more) beside 5.
-    """
+    """Return the statements of a row under a criterion that prints *points* of its own, such as a level."""
+    # Parse its words, but drop a clause that only repeats the printed points.
     statements = [
         evolve(statement, origin=origin)
         for statement in parse_rule_text(row.text, standard, evolve(origin, is_title=True))
@@ -142,7 +151,9 @@ def _level(row: Item, points: Fraction, standard: Fraction, origin: Origin) -> l
         clause for clause in statements if isinstance(clause, Clause) and clause.sign != "penalty"
     ]
     if not awards:
-        before_basis, _, _ = row.title.partition("Căn cứ")  # “Based on …” names the evidence
+        # The words give no points themselves. So the title is the condition for the printed ones, as
+        # `Đạt từ 90% trở lên` (reaches 90 % or more) beside a 5.
+        before_basis, _, _ = row.title.partition("Căn cứ")  # “Based on …” only names the evidence
         level = Clause(
             row.title,
             evolve(origin, title=row.title),

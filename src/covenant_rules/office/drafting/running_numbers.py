@@ -16,7 +16,11 @@ MIN_RUN = 3
 
 
 def running_rows(items: Sequence[Item]) -> Iterator[set[str]]:
-    """Yield the names of the rows of each possible run. The sums have to prove one."""
+    """Yield up to two guesses at which rows are numbered through the whole table, each as a set of their names.
+
+    The guesses differ in how they tell a heading from a criterion of the same number. The caller keeps one only if
+    the printed sums then hold.
+    """
     # Only plain numbers such as `3`: not `3.1`, `III` or `Mục 3` (part 3).
     numbered = [
         item
@@ -33,16 +37,18 @@ def running_rows(items: Sequence[Item]) -> Iterator[set[str]]:
 
 
 def _longest_run(numbered: Sequence[Item], *, by_points: bool) -> list[Item]:
-    """Return the rows that count up from 1. Of two rows in turn with one number, one is a heading.
+    """Return the rows whose numbers count up 1, 2, 3 through the table, leaving out the headings among them.
 
-    *by_points*, that is the first if its points can hold the other's. Otherwise it is the first only for the number 1.
+    Where the same number comes twice, one of the two rows is a heading. With *by_points*, that is the first if it
+    prints no points or at least as many as the second. Otherwise it is the first for the number 1, since the table
+    begins with a heading, and the second for any other number.
     """
     run: list[Item] = []
     for item in numbered:
         number = int(item.label.parts[0])
         if number == len(run) + 1:
             run.append(item)
-        elif run and number == len(run):
+        elif run and number == len(run):  # the last number comes again
             first = run[-1]
             can_hold = first.points is None or first.worth >= item.worth
             first_is_heading = can_hold if by_points else number == 1
@@ -52,14 +58,17 @@ def _longest_run(numbered: Sequence[Item], *, by_points: bool) -> list[Item]:
 
 
 def _inserted(items: Sequence[Item], run: Sequence[Item]) -> Iterator[Item]:
-    """Yield each `3a` that was put in after the running number 3, and is no part of it."""
+    """Yield the criteria that were inserted into *run* without renumbering it, such as `3a` between 3 and 4.
+
+    Rows `3a` and `3b` could also be the parts of 3, but then their points would add up to its own.
+    """
     rows = [item for item in items if item.is_numbered]
     running = set(run)
     for position, item in enumerate(rows):
         if item not in running or item.points is None:
             continue
         lettered = [*takewhile(partial(_is_lettered, item), rows[position + 1 :])]
-        if sum(row.worth for row in lettered) != item.points:  # its parts would add up to it
+        if sum(row.worth for row in lettered) != item.points:
             yield from lettered
 
 

@@ -46,10 +46,10 @@ class Candidate:
 def select_tables(
     tables: Sequence[ScoringTable], *, join_all: bool, columns_chosen: bool
 ) -> tuple[Candidate | None, list[ScoringTable]]:
-    """Return the best candidate, and the other tables that have points.
+    """Pick the scoring table among the *tables* of a file. Return it, or None, and the others that have points.
 
-    The user may have chosen the tables (*join_all*) or the columns. Otherwise a candidate needs a header that speaks
-    of points, or sums that hold. A much longer table of the same total is preferred to its summary.
+    With *join_all*, the user has chosen these tables, and they are read as one. With *columns_chosen*, the user has
+    named the column of points.
 
     Raises:
         ReportError: the only scoring table is larger than a covenant may be.
@@ -61,9 +61,10 @@ def select_tables(
     for run in runs[:MAX_CANDIDATES]:
         try:
             candidate = _candidate(run, regrouper)
-        except ReportError as error:
+        except ReportError as error:  # it matters only if no other table will do
             too_large = error
             continue
+        # Unless the user vouches for it, a table needs a header that speaks of points, or sums that hold.
         if join_all or columns_chosen or _names_points(run[0]) or _proves_itself(candidate):
             candidates.append(candidate)
     if too_large is not None and not candidates:
@@ -71,6 +72,8 @@ def select_tables(
     best = max(candidates, key=_rank, default=None)
     if best is None:
         return None, []
+
+    # A file may print a summary beside the full table. Prefer a much longer table with the same total.
     for candidate in candidates:
         is_detailed = len(candidate.rows) >= DETAIL_FACTOR * len(best.rows)
         if is_detailed and candidate.outline.root.worth == best.outline.root.worth:
@@ -112,11 +115,13 @@ def _runs(tables: Sequence[ScoringTable]) -> Iterator[list[ScoringTable]]:
 
 def _continues(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
     """Say whether a table is the next part of *run*, and not another form."""
-    if table.is_continuation:
+    if table.is_continuation:  # it was recognised as the rest of the table before it
         return True
     caption = caption_row(table)
-    if caption is not None and sign_of(caption.title):  # `Điểm thưởng` (bonus points)
+    # A table under `Điểm thưởng` (bonus points) adds to the one before it, whatever its columns.
+    if caption is not None and sign_of(caption.title):
         return True
+    # Any other part must have its points in the same column.
     if table.columns.points != run[-1].columns.points or not _names_points(table):
         return False
     previous_caption = caption_row(run[-1])
@@ -129,23 +134,27 @@ def _continues(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
         # `II.` after `I.` is the next section, unless it is another `bảng` (table), or `đối với` (for) other units.
         title = caption.title.casefold()
         return "bảng" not in title and "đối với" not in title
+    # Without such captions, it must repeat the headers with no text above it, or begin with a numbered row. And its
+    # numbers must not start over.
     is_next_page = table.headers == run[-1].headers and not table.preamble
     begins_anew = first_row.label == first_of_run.label
     return (is_next_page or bool(first_row.label.parts)) and not begins_anew
 
 
 def caption_row(table: ScoringTable) -> PrintedRow | None:
-    """Return the caption of a table as its row 0, or None.
+    """Return the line above a table that serves as its heading, as a row with the number 0; None if there is none.
 
-    It is one of the two lines above the table: numbered, as `II. Xây dựng Đảng` (party building), or about bonuses or
-    penalties. A table that has only those takes no other caption, and gets one if it lacks it.
+    It is one of the last two lines above: a numbered one, as `II. Xây dựng Đảng` (party building), or one about
+    bonuses or penalties, as `Điểm thưởng` (bonus points).
     """
+    # If the column of points is headed as bonuses or penalties, the caption must say so, or the rows would count as
+    # standard points. Such a table takes no merely numbered caption, and gets this one if it has no other.
     default_caption = _ADJUSTMENTS.get(table.hint(table.columns.points))
     for line in reversed(table.preamble[-2:]):
         label, text = split_label(" ".join(line.split()))
         if sign_of(text) or (label.parts and not default_caption):
             return PrintedRow(table, 0, label, text, points_in_title(text))
-    if default_caption and not table.is_continuation:
+    if default_caption and not table.is_continuation:  # a continuation stays under the earlier one
         return PrintedRow(table, 0, Label(), default_caption)
     return None
 
@@ -166,7 +175,7 @@ def captions(tables: Sequence[ScoringTable]) -> list[PrintedRow | None]:
 
 
 def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidate:
-    """Return a run of tables with its outline; where the sums fail, try numbers that run through the headings.
+    """Read *tables* as one scoring table, and work out the outline of its rows.
 
     Raises:
         ReportError: the tables have too many rows, or too much text.
@@ -179,10 +188,14 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
         raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
     rows = _named_rows(tables)
     items = items_of(rows)
-    if len(items) > 2 * MAX_LINES:
+    if len(items) > 2 * MAX_LINES:  # one row can give several items
         raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
-    possible_running_rows = list(running_rows(items))  # before the outline changes its items
+
+    # Building an outline changes its items. So this is looked up first, and each further attempt gets fresh ones.
+    possible_running_rows = list(running_rows(items))
     outline = build_outline(items, regrouper)
+    # If the sums fail, the table may number its criteria 1, 2, 3 straight through headings that have numbers of their
+    # own. Such a reading is taken only if it makes all sums hold.
     if not outline.is_proved:
         for running in possible_running_rows:
             fresh_items = items_of(rows)

@@ -23,54 +23,63 @@ def sign_mixed_sections(root: Item, questions: list[Question]) -> None:
     for heading in headings:
         for row in heading.children:
             if row.is_method or sign_of(row.title) or not row.worth:
-                continue
+                continue  # it is no row of its own, its title tells already, or it has no points
             text = "\n".join(inner.text for inner in row.walk())
             signs = {
                 statement.sign
                 for statement in parse_rule_text(text, row.worth)
                 if isinstance(statement, Clause | Cap) and statement.sign
             }
-            if len(signs) == 1:
+            if len(signs) == 1:  # its words only add (`cộng`), or only take (`trừ`)
                 _give_sign(row, signs.pop())
             else:
                 questions.append(question_about(row, "which_sign"))
 
 
 def mark_adjustments(parent: Item, printed_sums: Collection[Fraction | None]) -> None:
-    """Give its sign to each section of bonuses or penalties under *parent*, for which the table has *printed_sums*.
+    """Find the sections under *parent* whose titles say “bonuses” or “penalties”, and give them that sign.
 
-    A bonus that the printed sum counts among the standard points stays there: it must not count twice.
+    Their numbers then no longer count as standard points. *printed_sums* are the totals that the table prints for
+    *parent*.
     """
     _settle_signs(parent)
     signs = {child: sign_of(child.title) for child in parent.children if not child.is_method}
     standard = sum(child.worth for child, sign in signs.items() if sign is None)
     with_bonus = sum(child.worth for child, sign in signs.items() if sign != "penalty")
+    # If the printed total is reached only with the bonuses, the office counts them as standard points.
     sum_counts_bonus = with_bonus in printed_sums and standard not in printed_sums
     # A section that has nothing else is earned by the rows under `Điểm cộng` (added points).
     has_only_bonus = not standard and 0 < (parent.points or 0) <= with_bonus
     for child, sign in signs.items():
         if sign is None or (sign == "bonus" and has_only_bonus):
+            # It holds standard points, but may have bonuses or penalties further down.
             mark_adjustments(child, [child.points])
         elif sign == "penalty" or not (sum_counts_bonus and all(map(is_proved, child.walk()))):
+            # A bonus that the total counts, and whose own sums hold, stays standard, or it would count twice.
             _give_sign(child, sign)
 
 
 def _settle_signs(parent: Item) -> None:
-    """Let the points of *parent* say what a plus, or a missing minus, means in the rows under it."""
+    """Correct the rows under *parent* whose printed sign misleads, where the points of *parent* show that.
+
+    A number with a plus was taken for a bonus, but may be standard points. One without a minus was taken for standard
+    points, but may be a penalty.
+    """
     for row in parent.children:
         # `Điểm cộng: +20` (added points) above all rows of a section of 20 says how its points are earned.
         repeats_section = row.plus_points == parent.points and row.worth == parent.parts_sum
         if row.children and row.plus_points and repeats_section:
             _count_as_standard(row)
     if not parent.points or parent.points == parent.parts_sum:
-        return
+        return  # there is no sum to go by, or it holds already
     # In a section of 10 with rows of `6` and `+4`, the 4 are needed to reach its points.
     with_plus = [row for row in parent.walk() if row.plus_points]
     plus_sum = sum(row.plus_points or 0 for row in with_plus)
     if parent.parts_sum < parent.points <= parent.parts_sum + plus_sum:
         for row in with_plus:
             _count_as_standard(row)
-    # Rows that speak of a loss are penalties if the others alone reach the section's points, or there are none.
+    # Rows such as `Nộp chậm trừ 2 điểm` (a late report takes 2 points) beside a plain 2 are penalties, if the other
+    # rows alone reach the section's points, or there are no others.
     losses = [row for row in parent.scored_children if not row.children and _names_own_loss(row)]
     if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
         for row in losses:
@@ -99,13 +108,15 @@ def _names_own_loss(row: Item) -> bool:
 def _give_sign(item: Item, sign: Effect) -> None:
     """Make *item* a bonus or a penalty, and so the rows under it, unless their own titles say the other."""
     item.sign = sign
+    # What it prints is no standard points any more, but the most that it gives or takes.
     item.limit = item.points or _limit_in_title(item, sign)
     item.points = None
-    if sign == "penalty" and "/" in item.unread_points:  # `2 điểm/lần` (2 points each time)
+    if sign == "penalty" and "/" in item.unread_points:
+        # `2 điểm/lần` (2 points each time) could not be standard points, but can be read as a penalty.
         item.penalty = item.unread_points
         item.unread_points = ""
     elif sign == "penalty" and item.unread_points.startswith("-") and item.parent:
-        # Of several amounts in one cell a person enters those that apply, up to the common cap.
+        # The cell lists several amounts, such as `-1 -2`. A person enters those that apply, up to the heading's cap.
         item.limit = item.parent.limit or number(item.parent.penalty)
     for child in item.children:
         _give_sign(child, sign_of(child.title) or sign)

@@ -47,17 +47,21 @@ _NO_UNIT = (
 
 
 def carry_rules(candidate: Candidate) -> set[str]:
-    """Give the rows their units of measure, and the rules stated elsewhere. Return the paragraphs that were used.
+    """Copy each rule that the table states only once into all rows that it is meant for.
+
+    Return the paragraphs around the table that were used so, which the caller then need not report as unapplied.
 
     The nearest rule wins: that of the row above, then of the innermost heading, then of the text around the table.
     """
     nodes = [node for node in nodes_under(candidate.outline.root) if not node.is_method]
     criteria = [node for node in nodes if node.worth and not is_group(node)]
+    # A unit of measure marks a row as measured, and so as one that a rule about targets is meant for.
     units = _units_of_measure(candidate)
     for criterion in criteria:
         criterion.unit_of_measure = units.get(criterion.row, "")
     _carry_down(nodes, candidate.rows)
 
+    # Headings are taken from the last to the first, so that an inner one comes before the one around it.
     closing_notes = _closing_notes(candidate)
     without_rule = [row for row in criteria if not _has_rule(row, closing_notes)]
     for heading in filter(is_group, reversed(nodes)):
@@ -65,6 +69,7 @@ def carry_rules(candidate: Candidate) -> set[str]:
         # A table without a column of units does not show which rows are measured, so all of them get the rule.
         _carry_from_heading(heading, _measured(below) if units else below, closing_notes)
 
+    # A rule around the table is only for the remaining rows that are measured, or else look like targets.
     without_rule = [row for row in without_rule if not row.rule_source]
     targets = _measured(without_rule) if units else list(filter(_seems_a_target, without_rule))
     used_paragraphs = _carry_from_outside(candidate, targets, closing_notes)
@@ -89,11 +94,13 @@ def _units_of_measure(candidate: Candidate) -> dict[str, str]:
     for name, row in candidate.rows.items():
         column = columns[row.table]
         cell = " ".join((row.cell(column) or merged_from_above(row, column)).split())
-        if search_pattern(AS_ABOVE, cell):
+        if search_pattern(AS_ABOVE, cell):  # `Như trên` (as above)
             cell = above
         above = cell or above
         unit = re.sub(r"[()\[\]]", "", cell)
+        # The column also holds words that are no unit, such as `Đạt/không đạt` (pass or fail).
         if not search_pattern(_NO_UNIT, unit):
+            # A capital at the start is only the cell's style, but other capitals belong to the unit.
             units[name] = unit.lower() if unit == unit.capitalize() else unit
     return units
 
@@ -132,16 +139,19 @@ def _carry_down(nodes: Sequence[Item], rows: Mapping[str, PrintedRow]) -> None:
             rule = rules_above.get(column, "")
             is_merged = bool(merged_from_above(row, column))
             if (ditto := search_pattern(AS_ABOVE, cell)) and rule:
+                # `Như trên, tối đa 2 điểm` (as above, at most 2 points): the rule above, with whatever follows.
                 _remove_cell(node, cell)
                 _give_rule(node, rule + cell[ditto.end() :], "above")
             elif (ditto or search_pattern(_AS_ELSEWHERE, cell)) and column == columns.method:
-                node.rule_source = "unknown"  # no rule stands above, or it names another row
-            elif cell:
+                # No rule stands above, or it says `Chấm như mục 2` (scored like item 2). A person will be asked.
+                node.rule_source = "unknown"
+            elif cell:  # the row has words of its own, which the next rows may refer to
                 rules_above[column] = cell if _states_rule(node, cell) else ""
-            elif is_merged and rule and not is_group(node):
+            elif is_merged and rule and not is_group(node):  # a merged rule; a heading takes none
                 _give_rule(node, rule, "above")
             elif is_merged and column in (columns.bonus, columns.penalty):
-                node.rule_source = "unknown"  # the amount may be for each row, or for all together
+                # A bare amount is merged over several rows. It may be for each of them, or for all together.
+                node.rule_source = "unknown"
 
 
 def _states_rule(node: Item, cell: str) -> bool:
@@ -209,7 +219,11 @@ def _seems_a_target(criterion: Item) -> bool:
 def _carry_from_heading(
     heading: Item, criteria: Sequence[Item], closing_notes: Sequence[Item]
 ) -> None:
-    """Move a heading's rule of targets to *criteria*: from brackets in its title, from under that, or from a remark."""
+    """If *heading* states how targets are scored, move that rule from it into each of *criteria*.
+
+    The rule may stand in brackets in its title, in the lines under its title, or in a row of mere words below it.
+    The notes at the end of the table do not count: they only happen to follow the last heading.
+    """
     remarks = [row for row in heading.children if _is_remark(row) and row not in closing_notes]
     _, _, under_title = heading.text.partition("\n")
     in_brackets = re.findall(r"\((.+)\)", heading.title)
@@ -219,7 +233,8 @@ def _carry_from_heading(
     rule = "\n".join(paragraphs)
     for criterion in criteria:
         _give_rule(criterion, rule, "heading")
-    # The heading loses the rule once some row has it, be it through a cell that is merged downwards.
+    # Once some row has the rule, from here or through a merged cell, remove it from the heading. There it would be
+    # reported as a rule that is not applied.
     if any(node.rule_source and rule in wording_of(node) for node in nodes_under(heading)):
         _detach([remark for remark in remarks if remark.text in paragraphs])
         for paragraph in paragraphs:
@@ -262,6 +277,7 @@ def _carry_from_outside(
         if row is not None and rules[row.table]:
             _give_rule(criterion, "\n".join(rules[row.table]), "outside")
             used.update(rules[row.table])
+    # A note that became a rule leaves the outline, or it would also be read as a part of the last row.
     _detach([note for note in closing_notes if note.text in used])
     return used
 

@@ -58,6 +58,8 @@ class Outline:
 def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     """Arrange the rows of a table by their numbers and their sums. This changes the *items*."""
     root, totals = outline_by_numbers(items)
+
+    # Tell the subtotals from the grand totals. For now, the largest of those is the points of the whole.
     # Only a cell that begins with a digit is questioned: a formula that Excel did not save is no fault of the table.
     unread = [total.item for total in totals if total.item.unread_points[:1].isdigit()]
     questions = [question_about(item, "unread", item.unread_points) for item in unread]
@@ -66,7 +68,8 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     printed_sums = {total.item.worth for total in grand_totals}
     root.points = max(printed_sums, default=None)
 
-    # Which rows are levels, bonuses or penalties, or stand below the total, and so do not add up.
+    # Take out of the sums what does not add up: levels, bonuses, penalties, and rows below the total. The levels of
+    # the top rows are settled only after the bonuses are out, since they are judged by the sum of the whole.
     for section in root.children:
         settle_choices(section)
     sign_mixed_sections(root, questions)
@@ -74,14 +77,15 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     settle_choices(root)
     _cut_after_total(root, grand_totals)
 
-    # The standard points of the whole, which the rows must reach.
+    # Now fix the standard points of the whole. A printed 105 over rows of 100 and a bonus of 5 means 100.
     total = _whole_total(root, [total.item for total in grand_totals])
     if total is not None:
         bonus = sum(section.limit or 0 for section in root.children if section.sign == "bonus")
         includes_bonus = total.worth == root.parts_sum + bonus
         root.points = root.parts_sum if includes_bonus else total.worth
 
-    regrouper.regrouped.clear()
+    # Where sums still fail, move rows between headings, and ask a person to check each such place.
+    regrouper.regrouped.clear()  # it may have served another table
     regrouper.repair(root)
     for section in root.children:
         _bound_rates(section)
@@ -91,15 +95,16 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
 
 
 def _bound_rates(heading: Item) -> None:
-    """Let a criterion that prints `2 điểm/lần` (2 points each time) reach the points of its section.
+    """Give standard points to each criterion under *heading* that prints only `2 điểm/lần` (2 points each time).
 
-    The section caps them all. One whose other rows reach its points already is left alone.
+    It prints no maximum of its own, so it may earn up to the points of *heading*, which cap all its rows together.
+    If the other rows already add up to those points, there is no room for it, and it gets none.
     """
     if not heading.points or not is_group(heading):
         return
     is_full = heading.points == heading.parts_sum
     for row in heading.children:
-        if row.points == heading.points:
+        if row.points == heading.points:  # a subheading with all the points shares that cap
             _bound_rates(row)
         elif row.is_numbered and _is_rate(row) and not is_full:
             row.points = heading.points
@@ -129,8 +134,9 @@ def _place_subtotals(root: Item, totals: Sequence[Total], questions: list[Questi
     closed: set[Item] = set()  # the headings that have had their subtotal
     for total in totals:
         sum_row = total.item
-        # The open headings above it, innermost first; those that it names, as `Cộng mục II`; those of its points.
+        # It can only be the subtotal of a heading above it that has had none yet; these are innermost first.
         headings = [row for row in total.after.ancestry() if row.children and row not in closed]
+        # It may name its heading, as `Cộng mục II` (sum of part II) does, or have the same points.
         named = [row for row in headings if row.label.number == section_of_total_row(sum_row.title)]
         equal = [row for row in headings if row.worth == sum_row.worth]
         section = headings[-1] if headings and headings[-1].parent is root else None
@@ -140,6 +146,8 @@ def _place_subtotals(root: Item, totals: Sequence[Total], questions: list[Questi
         if not (named or is_subtotal):
             grand_totals.append(total)
             continue
+
+        # The name decides, or else the equal points. Among several headings, the outermost takes it.
         owner = (named or equal or headings)[-1]
         closed.add(owner)
         if owner.points is None:
@@ -161,10 +169,12 @@ def _looks_like_subtotal(
 
     *standard_sections* are all sections with standard points, and *closed* the headings that had a subtotal before.
     """
-    if sign_of(section.title):  # it follows the bonuses or penalties
+    # After a section of bonuses or penalties, a sum that is less than the standard points is that section's own.
+    if sign_of(section.title):
         return sum_row.worth < sum(row.worth for row in standard_sections)
-    if re.search(_SEVERAL_SECTIONS, sum_row.title):
+    if re.search(_SEVERAL_SECTIONS, sum_row.title):  # `Cộng I + II` (sum of I and II)
         return False
+    # More sections follow, and the sum is too small to cover even two, or is just that of a heading above it.
     is_below_first_two = sum_row.worth < sum(row.worth for row in standard_sections[:2])
     is_before_last_section = section in standard_sections[:-1]
     if is_before_last_section and (is_below_first_two or equals_a_heading):
@@ -174,12 +184,16 @@ def _looks_like_subtotal(
 
 
 def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
-    """Remove the standard points below a total that the rows above it reach, such as a table of classes."""
+    """Remove from the outline the rows with points below the grand total, if the rows above already reach it.
+
+    Such rows are no criteria. They are, for example, a table of classes: `Loại tốt` (good) beside 90.
+    """
     for total in totals:
         if total.after is root or total.item.worth != root.points:
             continue  # it stands above all rows, or is not the largest total
         position = total.item.position
         later = [row for row in root.walk() if row.position > position]
+        # It is enough to remove the topmost of them, since each takes its own rows along.
         outermost = [row for row in later if row.parent and row.parent.position < position]
         surplus = [row for row in outermost if row.worth]
         # A row under a heading that prints its own points has not raised the sum of the root.
@@ -189,21 +203,25 @@ def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
         if root.parts_sum - sum(row.worth for row in in_root_sum) == root.points:
             for row in surplus:
                 (row.parent or root).children.remove(row)
-        return
+        return  # only the first such total counts
 
 
 def _remove_title_row(root: Item, total: Item | None) -> Item | None:
-    """Where one unnumbered title stands above all sections, put those in its place. Return the row of the total.
+    """Remove a row that is only the title of the whole table, so that the sections under it become the top rows.
 
-    The title's points are the total if the table prints no other.
+    Return the row that prints the total of the table: *total*, or else that title if it has points, as
+    `BẢNG ĐIỂM THI ĐUA` (scoring table of the emulation) beside 100.
     """
+    # Such a title is the only top row with points, and has no number.
     sections = root.scored_children
     if len(sections) != 1 or sections[0].is_numbered or not sections[0].is_section:
         return total
     title = sections[0]
+    # It stands over several sections that have rows of their own. Otherwise it is a real section.
     inner_sections = title.scored_children
     if len(inner_sections) <= 1 or not all(section.scored_children for section in inner_sections):
         return total
+
     index = root.children.index(title)
     root.children[index : index + 1] = title.children
     for section in title.children:

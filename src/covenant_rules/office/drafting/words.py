@@ -133,6 +133,8 @@ def sign_of(title: str) -> Effect | None:
     """
     if not says("adjustments", title):
         return None
+    # Look only at the words that name the section: the last brackets if they do, or else the start of the title.
+    # Words further on may describe a rule, and so speak of adding or taking too.
     if "(" in title and says("adjustments", "(" + title.rpartition("(")[2]):
         in_last_brackets = title.casefold().rpartition("(")[2]
         words = re.findall(r"\w+", in_last_brackets)

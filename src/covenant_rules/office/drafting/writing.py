@@ -68,11 +68,11 @@ def _mapping_lines(body: Mapping[str, object], indent: str) -> Iterator[str]:
         if value is None or value == {}:
             continue
         start = f"{indent}{_flow(key)}: "
-        if isinstance(value, str) and _is_block(value):
+        if isinstance(value, str) and _is_block(value):  # a text of several lines
             yield f"{start}|-"
             yield from (inner_indent + text for text in value.split("\n"))
         elif _fits(value, start) or not isinstance(value, Mapping | list | tuple):
-            yield start + _flow(value)
+            yield start + _flow(value)  # a single value stays on its line even if it is too long
         elif isinstance(value, Mapping):
             yield start.rstrip()
             yield from _mapping_lines(value, inner_indent)
@@ -120,7 +120,7 @@ def _fits(value: object, before: str) -> bool:
     # The last value of a flat mapping, such as a long title, may run past the end of the line.
     is_flat_mapping = isinstance(value, Mapping) and parts and not nested
     overhang = len(_flow(parts[-1])) if is_flat_mapping else 0
-    if not all(_fits(part, "") for part in nested):
+    if not all(_fits(part, before="") for part in nested):
         return False
     return len(before + _flow(value)) - overhang <= WIDTH
 
