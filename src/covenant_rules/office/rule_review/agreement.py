@@ -81,38 +81,42 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
     worded_covenant, is_assumed = compiled
     (worded_criterion,) = worded_covenant.criteria
     worded = scorer_of(worded_criterion, worded_covenant)
+    # Both get the same rounding, so that only the rules can differ.
     applied = scorer_of(criterion, evolve(covenant, rounding=worded_covenant.rounding))
-    if worded is None or applied is None:
+    if worded is None or applied is None:  # its points depend on other units or a registration
         return None
     try:
         difference = _difference(_Side.of(worded), _Side.of(applied))
     except _IncomparableError:
         return None
-    # Words without `mỗi` (each) do not say whether points are taken once.
+    # A penalty without `mỗi` (each) is read as taken once, but the office may mean it for each case. A difference
+    # that may come from that, or from another assumption, is not certain.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
     is_certain = not (is_assumed or is_once)
     return Comparison(difference, is_certain, is_complete=_kinds(worded) == _kinds(applied))
 
 
 def _compile_words(criterion: Criterion, covenant: Covenant) -> tuple[Covenant, bool] | None:
-    """Return a covenant of the one criterion that the wording gives, and whether that rests on an assumption.
+    """Compile the office's wording of *criterion* into a rule, so that it can be scored beside the applied one.
 
-    It is None where the words cannot be read, or their rule would only be a guess.
+    Return a covenant with just that criterion, and whether something had to be assumed to read the words.
+    The result is None where they cannot be read, or their rule would only be a guess.
     """
     wording = criterion.wording or ""
     if say("drafting.amended", "vi", "") in wording:  # `Sửa đổi: …` (amended)
         return None  # such words state one rule, and then overrule a part of it
     body: dict[str, Any] = {"id": "1", "title": criterion.title.vi, "points": criterion.points}
     values: dict[str, Any] = {"contents": [body]}  # of a covenant, which gets the new measures
-    terms = _terms_of(criterion)
-    target = _target_of(criterion)
+    terms = _terms_of(criterion)  # what the words say of meeting or missing a target
+    target = _target_of(criterion)  # the target in the applied rule
     try:
         if terms is not None and target is not None:  # both the words and the rule have a target
+            # A separate criterion of bonuses may pay the bonus in these words, so its lack here is no difference.
             if not has_bonus(criterion) and has_row_of_bonuses(covenant):
-                terms = evolve(terms, bonus=None)  # that row may pay the bonus
+                terms = evolve(terms, bonus=None)
             _write_terms(values, body, terms, target)
-            is_assumed = True
-        else:
+            is_assumed = True  # what the words leave open was taken from the applied target
+        else:  # read them like a rule that is typed in a workbook
             warnings = replace_rule(values, body, wording)
             is_assumed = any(warning.code == RULE_ASSUMES for warning in warnings)
             if is_assumed and is_only_guessed(body, wording):
@@ -144,11 +148,14 @@ def _target_of(criterion: Criterion) -> Target | None:
 def _write_terms(
     covenant: dict[str, Any], body: dict[str, Any], terms: TargetTerms, target: Target
 ) -> None:
-    """Write *terms* as the rule of the criterion *body*, by way of the fixed sentence for a target.
+    """Give the criterion *body* the rule that the words state for a target, whose *terms* were read from them.
 
-    What an office's words leave open is taken from the applied *target*: its unit, direction and number, and a miss.
+    Words seldom give the unit of measure, the direction or the target's number, and may not say what a miss earns.
+    Those are taken from the applied *target*, so that they cannot show up as differences. The rule is put together as
+    the sentence that a person would type for a target, and is read from that.
     """
     line = target.line
+    # The applied rule's id tells what a miss earns there.
     below_by_rule = {"core.target_met": "nothing", "core.target_ratio": "ratio"}
     defaults = {"below": below_by_rule.get(line.rule.id, "proportion")}
     unit = {Unit.PERCENT: "%", Unit.MONEY: "đồng"}.get(target.quantity.unit, "số")  # `số`: number
@@ -160,9 +167,10 @@ def _write_terms(
 
 
 def _kinds(scorer: Scorer) -> Counter[tuple[bool, bool, frozenset[Node]]]:
-    """Count the questions by what their points do not show.
+    """Count a rule's questions by their kind, since two rules may give the same points and yet ask different things.
 
-    That is whether each is a choice, whether it is a per cent, and the constants in its formula if it is computed.
+    The kind is whether a question is a choice, whether it is a per cent, and, if it is computed from other figures,
+    the constants in its formula.
     """
     kinds: Counter[tuple[bool, bool, frozenset[Node]]] = Counter()
     for question in scorer.questions:
@@ -173,14 +181,16 @@ def _kinds(scorer: Scorer) -> Counter[tuple[bool, bool, frozenset[Node]]]:
 
 
 def _adopt_counting_of_steps(body: dict[str, Any], criterion: Criterion) -> None:
-    """Count parts of a step where the applied rule does: an office's words do not decide that.
+    """Make *body*, the rule read from the words, count steps in the same way as the applied *criterion*.
 
-    Nor do they decide whether the excess over the target of a rate is counted in percentage points.
+    Words such as “each 5 % above the target adds 1 point” leave two things open, so neither may show as a difference.
     """
+    # Whether a part of a step earns its part of the point, or only whole steps count.
     if any(line.bound.get("steps_of") == "part" for line in criterion.lines):
         for line in (body, *single_lines(body)):
             if "steps_of" in line.get("with", ()):
                 line["with"]["steps_of"] = "part"
+    # Whether the 5 % are of the target itself, or are percentage points.
     is_relative = any(line.rule.id == "core.exceed_relative" for line in criterion.lines)
     if is_relative and "each" in body.get("with", ()):
         body["with"]["counted"] = "relative"
@@ -251,7 +261,9 @@ def _difference(worded: _Side, applied: _Side) -> Text | None:
         and all(question.is_entered for question in questions)
         and worded.compared_questions
     ):
-        raise _IncomparableError  # a person applies the words
+        # A person enters all points by applying the words, so there is no rule that could differ from them.
+        raise _IncomparableError
+    # An exemption that the words state must be applied. One that only the rule has is no difference.
     exemption = worded.scorer.criterion.not_applicable
     if exemption not in (None, applied.scorer.criterion.not_applicable):
         return word("rule_review.exemption_differs")
@@ -259,7 +271,8 @@ def _difference(worded: _Side, applied: _Side) -> Text | None:
     if worded_count != applied_count:
         lines = applied.scorer.criterion.lines
         if any(len(line.sources) > 1 or not line.rule.id.startswith("core.") for line in lines):
-            raise _IncomparableError  # such a rule may compute the words' figure from several
+            # A sector's rule, or a line with several measures, may compute one figure of the words from several.
+            raise _IncomparableError
         return word("rule_review.questions_differ").filled(worded_count, applied_count)
     pairs = _pair_questions(worded, applied)
     if isinstance(pairs, Text):  # some answer is scored differently
@@ -268,11 +281,15 @@ def _difference(worded: _Side, applied: _Side) -> Text | None:
 
 
 def _difference_at_extremes(worded: _Side, applied: _Side, pairs: list[_Pair]) -> Text | None:
-    """Return how the rules differ when all answers are bad, or all are good. Only there does a shared cap show."""
+    """Return how the rules differ for a unit with all the worst answers, or with all the best; None if they do not.
+
+    Rules that agree on each single answer may still differ in a cap on their sum, which only such a unit reaches.
+    """
     for choose, key in ((min, "at_worst"), (max, "at_best")):
         worded_answers = {}
         applied_answers = {}
         for pair in pairs:
+            # Of this question's answers, take the one for which the words give the least, or the most.
             rated = [(worded.result({pair.worded: same.worded}), same) for same in pair.answers]
             _, extreme = choose(rated)
             worded_answers[pair.worded] = extreme.worded
@@ -284,7 +301,11 @@ def _difference_at_extremes(worded: _Side, applied: _Side, pairs: list[_Pair]) -
 
 
 def _pair_questions(worded: _Side, applied: _Side) -> list[_Pair] | Text:
-    """Pair each question with the one of the most similar title that scores alike; or return a difference in words."""
+    """Match each question of the words with one of the applied rule, which may ask them in another order.
+
+    Its partner is the question with the most similar title; of several equally similar, the first that gives the same
+    points. If that partner gives other points, the result is that difference, in words, in place of the pairs.
+    """
     pairs = []
     unpaired = applied.compared_questions
     for position, question in worded.compared_questions.items():
@@ -315,7 +336,7 @@ def _try_pair(
     applied_question = applied.scorer.questions[applied_position]
     figures = [*worded.answers(worded_position), *applied.answers(applied_position)]
     answers = _same_answers(worded_question, applied_question, figures)
-    if answers is None:
+    if answers is None:  # the two take different kinds of answers, such as a level and a number
         return _try_pair_by_results(worded, worded_position, applied, applied_position)
     for answer in answers:
         by_words = worded.result({worded_position: answer.worded})
@@ -329,13 +350,17 @@ def _try_pair(
 def _same_answers(
     worded: Question, applied: Question, figures: list[Fraction]
 ) -> list[_SameAnswer] | None:
-    """Return answers that mean the same to both questions, or None where only their results can be compared.
+    """Return sample answers that mean the same to the question of the words and to that of the applied rule.
 
-    They are yes and no, the levels by their names, or those of *figures* that both questions accept.
+    The result is None if they have no answers in common, but the points that they can give may still be compared.
+    Where even that would say nothing, `_IncomparableError` is raised.
     """
     units = {worded.quantity.unit, applied.quantity.unit}
+    # “Yes” means the same only under the same title: the other question may ask the opposite.
     if units == {Unit.YES_NO} and worded.title.vi == applied.title.vi:
         return [_SameAnswer(answer, answer) for answer in (Fraction(0), Fraction(1))]
+
+    # Other choices, and entered points, match only if both have levels of the same names, in whatever order.
     if worded.is_choice or applied.is_choice or worded.is_entered or applied.is_entered:
         worded_levels = list(map(name_key, worded.quantity.names))
         applied_levels = list(map(name_key, applied.quantity.names))
@@ -345,8 +370,11 @@ def _same_answers(
             _SameAnswer(Fraction(level), Fraction(applied_levels.index(name)))
             for level, name in enumerate(worded_levels)
         ]
-    if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:  # only one of them is a rate or a date
-        # A count of cases is no rate, but it may stand for the steps of one.
+
+    # Both are numbers. If only one is a rate or a date, the same number means different things to them.
+    if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:
+        # A count against a rate is still compared by its results. But under a rule such as “1 point for each 5 %”,
+        # the count may be the number of those steps, and we cannot tell.
         has_steps = any(
             "each" in line.settings
             for line in (*worded.lines, *applied.lines)
@@ -355,6 +383,8 @@ def _same_answers(
         if units == {Unit.COUNT, Unit.PERCENT} and not has_steps:
             return None
         raise _IncomparableError
+
+    # Numbers of one kind: use those of *figures* that both questions accept.
     common = reportable(reportable(figures, worded.quantity), applied.quantity)
     if not common:
         raise _IncomparableError
@@ -364,8 +394,12 @@ def _same_answers(
 def _try_pair_by_results(
     worded: _Side, worded_position: int, applied: _Side, applied_position: int
 ) -> _Pair | Text:
-    """Return two unlike questions as a pair if they can give the same results; else one that only one side gives."""
-    # An answer for each result.
+    """Compare two questions that have no answers in common by the results that each can give.
+
+    If both can give just 5, 3 or 0 points, say, they are a pair. Otherwise return, in words, a result that only one
+    of them gives.
+    """
+    # For each side, map every result to one answer that gives it.
     by_words = {
         worded.result({worded_position: answer}): answer
         for answer in worded.answers(worded_position)
@@ -374,7 +408,8 @@ def _try_pair_by_results(
         applied.result({applied_position: answer}): answer
         for answer in applied.answers(applied_position)
     }
-    # The grammar adds a level for a unit that is in none; the words do not state it, so the rule need not have it.
+    # In reading levels from words, we add one called “none of them”. The words do not state it, so it is no
+    # difference if the applied rule lacks its result.
     levels = worded.scorer.questions[worded_position].quantity.names
     added_level = say("drafting.none_of_them", "vi")
     by_words = {

@@ -123,10 +123,14 @@ class Scorer:
 
 
 def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> Covenant | None:
-    """Return the covenant of one written criterion with rules of `core`, or None where it has an error."""
+    """Compile the plain values of one criterion into a covenant of its own, so that its rule can be tried out.
+
+    The result is None if it has an error. Only the core rules are known here, so a sector's rule gives None too.
+    """
     content = {"id": "_", "title": "-", "points": criterion.get("points"), "criteria": [criterion]}
     values = {**_BARE_COVENANT, "contents": [content], "measures": dict(measures)}
     try:
+        # These are the loader's steps for a file, here without a real one.
         document = parse_yaml(to_yaml_text(values), "-")
         problems = Problems(document.places)
         written = structure(document, WrittenCovenant, problems)
@@ -143,13 +147,21 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
 
 
 def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
-    """Return the scorer of *criterion*, or None where its points depend on other units or on a registration."""
+    """Return a `Scorer`, which computes the points of *criterion* for made-up answers with the engine's own formula.
+
+    The result is None where the answers alone do not decide the points, since they depend on other units or on what
+    a unit registers. A registered target that is a number gets a sample value.
+    """
     if not criterion.items:  # it has no lines, as a slot that each unit fills
         return None
+
+    # Build the formula of a covenant with only this criterion. Tie-breakers would name criteria that are gone.
     content = Content("", criterion.title, criterion.points, (criterion,))
     ranking = evolve(covenant.ranking, tie_breakers=())
     only_criterion = evolve(covenant, contents=(content,), periods=(), ranking=ranking)
     formula = build_whole_formula(only_criterion)
+
+    # A computed figure, such as a ratio, is answered directly. So a single symbol replaces its formula.
     stand_ins, questions = _questions(criterion, covenant)
 
     def with_stand_ins(root: Node) -> Node:
@@ -171,6 +183,7 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
             target = _SAMPLE_RATE if symbol.quantity.unit is Unit.PERCENT else _SAMPLE_TARGET
             switches[symbol.name] = target
         elif role in _USUAL_SWITCHES:
+            # The sample unit has reported everything, and is exempt from nothing.
             switches[symbol.name] = _USUAL_SWITCHES[role]
         else:  # such as the mean of the bloc, or a registered date
             return None
@@ -181,7 +194,11 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
 def _questions(
     criterion: Criterion, covenant: Covenant
 ) -> tuple[dict[Node, Node], tuple[Question, ...]]:
-    """Return the stand-in for each computed figure, and a question for each figure that the lines take."""
+    """Return a question for each figure that the lines of *criterion* take, after a mapping of stand-ins.
+
+    A figure that is computed, such as files on time over all files, is one question. The mapping leads from its
+    formula to a new symbol, by which it can be given a value directly.
+    """
     stand_ins: dict[Node, Node] = {}
     questions: dict[Node, Question] = {}
     for line in criterion.lines:

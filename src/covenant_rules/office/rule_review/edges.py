@@ -40,16 +40,20 @@ def thresholds_of(scorer: Scorer, question: Question) -> list[Fraction]:
 
 
 def telling_answers(scorer: Scorer, question: Question) -> list[Fraction]:
-    """Return possible answers to *question*, first those that show most about its rule."""
+    """Return sample answers to *question* with which to try its rule, the most revealing first.
+
+    For a number, those are its thresholds and the values around them.
+    """
     low, high = ends_of(question.quantity)
     if question.is_choice:  # every level by its number, the highest first
         return [Fraction(level) for level in range(int(high), int(low) - 1, -1)]
     if question.is_entered:  # all points, none, and half
         most = min(high, *(line.points for line in question.lines))
-        if most == NO_MAXIMUM:
+        if most == NO_MAXIMUM:  # without a limit, “all” and “half” mean nothing
             return reportable([Fraction(0), Fraction(1)], question.quantity)
         return reportable([most, Fraction(0), most / 2], question.quantity)
     answers = reportable(_candidates(scorer, question), question.quantity)
+    # A single answer shows no change, so then add the least and the greatest that can be reported.
     return answers if len(answers) > 1 else reportable([*answers, low, high], question.quantity)
 
 
@@ -70,11 +74,12 @@ def _candidates(scorer: Scorer, question: Question) -> Iterator[Fraction]:
     )
     for threshold in thresholds_of(scorer, question):
         yield threshold
-        for step in steps:
+        for step in steps:  # the second step shows that each further one counts too
             yield from (threshold - step, threshold + step, threshold + 2 * step)
         if not (has_table or steps) and question.quantity.unit is not Unit.DATE:
             # The points may be in proportion, which shows at a tenth less and a tenth more.
             yield from (threshold * Fraction(9, 10), threshold * Fraction(11, 10))
+        # Its nearest neighbours show on which side the threshold itself falls.
         yield from (threshold - grain, threshold + grain)
     is_rate = question.quantity.unit is Unit.PERCENT
     yield from map(Fraction, _USUAL_RATES if is_rate else _USUAL_COUNTS)
@@ -114,6 +119,7 @@ def flawless_answers(scorer: Scorer) -> Answers:
         [*telling_answers(scorer, question), *ends_of(question.quantity)]
         for question in scorer.questions
     ]
+    # Start from any answers, and replace them one by one with the best.
     answers = tuple(min(possible) for possible in candidates)
     # A floor or a cap hides what one answer does, so each question is judged by its own lines.
     for position, possible in enumerate(candidates):
@@ -133,18 +139,19 @@ def _merit(
             standard += min(points, scorer.criterion.points)
         elif line.effect is Effect.BONUS:
             bonus += points
-        else:
+        else:  # a penalty or a veto
             standard -= points
     return standard, -bonus
 
 
 def capped_answers(scorer: Scorer, position: int, others: Answers) -> list[Fraction]:
-    """Return, towards each end of a figure, the answer beyond which the points change no more.
+    """Return the answers to the question at *position* at which its points hit a cap or a floor.
 
-    Where each case takes 2 of 10 points, that is 5 cases. The questions but that at *position* keep the *others*.
+    Where each case takes 2 of 10 points, that is 5 cases. There is at most one such answer for rising figures, and one
+    for falling figures. All other questions keep their answers in *others*.
     """
     question = scorer.questions[position]
-    if question.is_choice or question.is_entered:
+    if question.is_choice or question.is_entered:  # only a measured number can run into a cap
         return []
     grain = _grain(question.quantity)
     low, high = ends_of(question.quantity)
@@ -154,7 +161,8 @@ def capped_answers(scorer: Scorer, position: int, others: Answers) -> list[Fract
         return scorer.result(with_answer(others, position, low + grains * grain))
 
     caps = []
-    # Upwards, then downwards, each with a probe shortly before its end.
+    # Go upwards, then downwards. There is a cap if the result at the end is already reached shortly before it:
+    # a tenth of the range below the top, or one grain above the bottom.
     for start, end, before_end in ((0, top, top - top // 10), (top, 0, 1)):
         final = result_at(end)
         if final == result_at(start) or final != result_at(before_end):

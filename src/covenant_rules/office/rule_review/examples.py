@@ -43,14 +43,19 @@ class Example:
 
 
 def examples_of(scorer: Scorer) -> list[Example]:
-    """Return the examples of a criterion. With several questions: the flawless case, some variants, and the worst."""
+    """Return a few sample cases that let a person check the rule of a criterion.
+
+    With several questions, these are the flawless case, some in which just one answer differs from it, and the worst.
+    """
     flawless = flawless_answers(scorer)
     if len(flawless) == 1:
         return _of_one_question(scorer, flawless)
     first = Example(flawless, scorer.result(flawless), "flawless")
     if not flawless:  # it asks nothing
         return [first]
-    singles = []  # for each question, the first variant that changes the result
+
+    # Vary one question at a time. Keep its first answer that changes the result, and put its worst into the worst case.
+    singles = []
     worst_answers = flawless
     for position in range(len(flawless)):
         variants = _variants(scorer, position, flawless)
@@ -58,10 +63,12 @@ def examples_of(scorer: Scorer) -> list[Example]:
         worst_answer = min(variants, key=_result).answers[position]
         worst_answers = with_answer(worst_answers, position, worst_answer)
     last = Example(worst_answers, scorer.result(worst_answers), "worst")
+
+    # The worst case is left out if it shows nothing new, or if it is not really the worst, for want of a cap.
     is_shown_already = last.result in (first.result, *map(_result, singles))
     if is_shown_already or not _is_worst(scorer, last):
         return [first, *singles[: MAX_EXAMPLES - 1]]
-    # A bonus is the one thing that neither the first nor the last example shows.
+    # Two places remain between the first and the last. Neither of those shows a bonus, so one is preferred.
     bonuses = [single for single in singles if single.result > first.result]
     chosen = list(dict.fromkeys([*bonuses[:1], *singles]))[: MAX_EXAMPLES - 2]
     return [first, *sorted(chosen, key=lambda example: example.position), last]
@@ -92,6 +99,7 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
     """Return examples with different results, in the order of their answers, for a criterion with one question."""
     variants = _variants(scorer, 0, flawless)
     (question,) = scorer.questions
+    # The most revealing answers come first, so keep the first for each result.
     first_by_result: dict[Result, Example] = {}
     for example in variants:
         first_by_result.setdefault(example.result, example)
@@ -99,7 +107,9 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
     if len(chosen) > MAX_EXAMPLES:  # the best and the worst must be among those that stay
         extremes = [max(chosen, key=_result), min(chosen, key=_result)]
         chosen = list(dict.fromkeys([*extremes, *chosen]))
-    # With room to spare, show that a threshold belongs to its band, or that a second case takes no more.
+
+    # If there is room, add answers that repeat a result but settle a doubt: what exactly a threshold earns, and that
+    # a second case takes no more than the first.
     extra_answers = [] if question.is_choice else thresholds_of(scorer, question)
     if question.quantity.unit is Unit.COUNT:
         extra_answers.append(Fraction(2))
@@ -108,8 +118,9 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
         for variant in variants
         if variant.answers[0] in extra_answers and variant not in chosen
     ]
-    if len(chosen) == 1:
+    if len(chosen) == 1:  # all answers give the same, which takes two examples to show
         chosen = variants[:2]
+
     chosen = sorted(chosen[:MAX_EXAMPLES], key=lambda example: example.answers)
     # The best comes first, but a bonus is shown as it grows.
     more_is_better = chosen[-1].result > chosen[0].result
@@ -143,10 +154,12 @@ def _case_text(scorer: Scorer, example: Example, language: Language) -> str:
 
 
 def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
-    """Return examples of `(b/a) × 1,5 + (c/a) × 1` by its parts, since their sum means nothing to a reader.
+    """Return examples for a criterion that pays for weighted shares of one whole; none for any other criterion.
 
-    They are like `“On time” 9/10: 1.35 points`. Any other criterion gets none.
+    Its formula is like `(on time / all) × 1.5 + (late / all) × 1`. The engine computes that as one figure, whose value
+    would mean nothing to a reader. So these examples name its parts instead: `“On time” 9/10: 1.35 points`.
     """
+    # Recognise such a criterion: its only question is computed, from reported measures alone, with one division.
     question = scorer.questions[0] if len(scorer.questions) == 1 else None
     if question is None or question.formula is None:
         return []
@@ -161,6 +174,7 @@ def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
     numerator, whole, _ = ratios[0].args
     if isinstance(numerator, Symbol) or not isinstance(whole, Symbol):
         return []
+
     parts = [symbol.name for symbol in symbols(numerator)]
     # Of a whole of 10: all in the first part, 9 in the first part, and all in each other part.
     cases = [(parts[0], 10), (parts[0], 9), *((name, 10) for name in parts[1:])]
@@ -172,7 +186,7 @@ def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
 
     titles = [title.in_(language) for title in question.measures.values()]
     texts = []
-    for name, count in cases[: MAX_EXAMPLES - 1]:
+    for name, count in cases[: MAX_EXAMPLES - 1]:  # the last place is for a whole of 0
         title = _shortened(question.measures[name].in_(language), titles)
         figures = {**all_zero, whole.name: Fraction(10), name: Fraction(count)}
         texts.append(example_text(f"“{title}” {count}/10", figures))
@@ -186,7 +200,7 @@ def _answer_text(
     figure = format_figure(answer, question.quantity, language)
     if question.quantity.unit is Unit.LEVEL:
         return f"“{_shortened(figure, question.quantity.names)}”"
-    if not is_only_question:
+    if not is_only_question:  # the caller puts it into a sentence that names the question
         return figure
     if question.is_entered:
         return say("rule_review.example_entered", language, format_points(answer, language))

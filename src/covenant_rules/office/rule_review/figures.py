@@ -87,6 +87,8 @@ def changed_figure(criterion: Criterion) -> Text | None:
     words = f"{criterion.title.vi}\n{criterion.wording or ''}"
     if criterion.slot is not None and criterion.slot.with_ is not None:  # a slot with its own rule
         return _changed_in_slot(words, with_default_settings(criterion.slot.with_), criterion)
+
+    # Collect the numbers of both sides.
     rule_amounts = _all_amounts(criterion)
     rule_thresholds = {figure for line in criterion.lines for figure in _thresholds(line)}
     in_rule = {*rule_amounts, *rule_thresholds}
@@ -98,11 +100,14 @@ def changed_figure(criterion: Criterion) -> Text | None:
         for points in (*in_words, criterion.points)
     }
 
-    # Amounts are counted: the 1 of `lần 1` (first time) is none, and a 2 in one clause does not cover another.
+    # What only the rule has. An amount of points must stand in the words as an amount, which the 1 of `lần 1` (first
+    # time) does not, and as often as in the rule. A cell that repeats the words, as in `trừ 2 điểm [-2]`, counts once.
     word_amounts = Counter(_figures(_ANY_AMOUNT, _REPEATED_CELL.sub(r"\1", words)))
     only_in_rule = {*(rule_amounts - word_amounts), *(rule_thresholds - in_words)}
     only_in_rule -= {*shares_by_amount, 0}
 
+    # What only the words have. A share is covered if the rule has the points that it comes to. And words name the
+    # standard points, 0 and 100 % without the rule needing a setting for them.
     only_in_words = set(_figures(_STATED, words)) - in_rule - _constants(criterion.lines)
     only_in_words -= {share for amount, share in shares_by_amount.items() if amount in in_rule}
     only_in_words -= {criterion.points, Fraction(0), Fraction(100)}
@@ -122,26 +127,33 @@ def _all_amounts(criterion: Criterion) -> Counter[Fraction]:
 
 
 def contradicted_target(criterion: Criterion, covenant: Covenant) -> Text | None:
-    """Return what the words of a target plainly state of a miss or of the bonus, and its rule does otherwise.
+    """Return, in words, how the rule of a target contradicts its wording; None if it does not plainly do so.
 
-    Only an indicator is judged that is no ready criterion, and whose words make no exception.
+    Two things are checked: what a missed target earns, and whether a promised bonus for exceeding it is paid.
     """
     words = criterion.wording or ""
     lines = [line for line in criterion.lines if line.is_of_indicator]
+    # Only the covenant's own indicators are judged, not a sector's. Nor are words with an exception, such as
+    # `riêng …` (as for …), which may be about this very criterion.
     if not lines or criterion.ready is not None or re.search(_EXCEPTION, words, re.IGNORECASE):
         return None
-    award = lines[0]  # an indicator's first line gives its standard points
+
+    # The words say what a miss earns, as in `không đạt: 0 điểm` (a miss: 0 points). The rule of the first line, which
+    # gives the standard points, tells which way of scoring a miss is applied.
+    award = lines[0]
     if re.search(_PLAIN_MISS, words, re.IGNORECASE):
         for below, versioned_rule in RULE_BY_BELOW.items():  # such as `core.target_ratio@1`
             is_applied = versioned_rule.startswith(f"{award.rule.id}@")
             if is_applied and (difference := _changed_miss(words, below)):
                 return difference
-    # The words may give a bonus in points, or in per cent of `điểm chuẩn` (the standard points).
+
+    # The words promise a bonus, as in `vượt chỉ tiêu 5% thì cộng 1 điểm` (5 % above the target adds 1 point). It may
+    # also be a per cent of `điểm chuẩn` (the standard points).
     bonuses = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
     for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
         bonuses.add(percent * criterion.points / 100)
     if not bonuses or has_bonus(criterion) or has_row_of_bonuses(covenant):
-        return None
+        return None  # none is promised, or this criterion or a separate one may pay it
     return word("rule_review.lacks_each").filled(_listed(bonuses))
 
 
@@ -168,10 +180,13 @@ def _changed_miss(words: str, below: str) -> Text | None:
 
 
 def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) -> Text | None:
-    """Return what the *words* of a slot state of a miss or of the bonus, and its *rule* does otherwise."""
+    """Return, in words, how the settings in the *rule* of a slot differ from its *words*; None if they do not.
+
+    The settings are what a miss earns (`below`) and three numbers of the bonus. In `vượt 5% cộng 1 điểm, tối đa 2
+    điểm` (5 % above adds 1 point, at most 2), `per` is 5, `each` is 1 and `most` is 2.
+    """
     if difference := _changed_miss(words, rule["below"]):
         return difference
-    # The settings are the bonus for `each` step, the size `per` of a step, and the cap `most`.
     for name, pattern in _OF_A_SLOT.items():
         stated = set(_figures(pattern, words))
         applied = set(_figures(f"({_NUMBER})", rule.get(name, "")))
@@ -180,22 +195,28 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
             applied |= {cap for _, cap in criterion.limits}
             totals = {criterion.points + cap for cap in applied}
         if rule.get(name) == REGISTERED or stated & (applied | totals):
-            continue
-        stated -= {criterion.points, Fraction(100)}  # These speak of meeting the target.
+            continue  # each unit registers its own number, or the two agree
+        # The standard points and 100 % speak of meeting the target, and not of the bonus.
+        stated -= {criterion.points, Fraction(100)}
         if stated and applied:
             return word("rule_review.figures_differ").filled(_listed(stated), _listed(applied))
-        # The rule lacks this setting. A step or a cap is missed only where there is a bonus.
+        # The words have a number for a setting that the rule lacks. For a step or a cap, that matters only if the
+        # rule has a bonus at all.
         if stated and (name == EACH or EACH in rule):
             return word(f"rule_review.lacks_{name}").filled(_listed(stated))
     return None
 
 
 def left_out_plan(criterion: Criterion, covenant: Covenant) -> Text | None:
-    """Return where the wording compares with a plan or target that neither the rule nor its questions name."""
+    """Return a message if the wording compares with a plan, but the rule scores the bare figure; else None.
+
+    Such words are `so với kế hoạch` (compared with the plan). A rule may apply the plan through a target, or through a
+    measure that already asks for the per cent of the plan.
+    """
     lines = list(criterion.lines)
     if not lines or any(map(_may_apply_plan, lines)):
         return None
-    # The titles and levels of the measures, apart for those in per cent.
+    # A measure may name the plan in its title or its levels. Those in per cent are judged separately from the others.
     of_rates: list[str] = []
     of_others: list[str] = []
     for name in {name for line in lines for name in line.measures} & covenant.measures.keys():
@@ -239,6 +260,7 @@ def _amounts(line: Line, criterion: Criterion) -> Iterator[Fraction]:
     """Yield the points of a line that its words would name: its cap, its own points, and those in its settings."""
     if line.at_most is not None:
         yield line.at_most
+    # A line has points of its own only if they are neither just the criterion's, nor the mark for “no limit”.
     if line.points not in (criterion.points, NO_MAXIMUM):
         yield line.points
     if line.effect is Effect.VETO:  # its settings are no points
@@ -262,8 +284,9 @@ def _thresholds(line: Line) -> Iterator[Fraction]:
         if isinstance(value, Table) and has_limits:
             yield from (limit for row in value.rows for band in row.bands for limit in band.limits)
         elif name in ("points", *_AMOUNT_SETTINGS):
-            continue
+            continue  # these are amounts of points
         elif isinstance(value, Constant) and value.value != _IMPLIED.get(name):
+            # Words leave out a usual value, such as a step of 1 or a target of 100 %, so only others count.
             yield abs(value.value)
 
 

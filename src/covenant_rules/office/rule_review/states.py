@@ -54,28 +54,35 @@ class Verdict:
 
 
 def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Covenant) -> Verdict:
-    """Return the verdict on a compiled criterion, whose values in the file are *written*."""
+    """Decide whether a person still has to confirm *criterion*, and whether its rule differs from its words.
+
+    *written* are its values in the file, whose `review` tells what was imported or confirmed before.
+    """
     review = written.get("review") or {}
     current = fingerprint(written)
     is_confirmed = review.get("confirmed") == current
     is_as_imported = review.get("read") == current
     doubt = _text(review.get("open"))
     difference = None
+
     # A rule that the import made from these very words needs no comparison with them.
     if not is_as_imported:
-        difference, is_proved = _difference(criterion, covenant, is_confirmed=is_confirmed)
+        difference, surely_agree = _difference(criterion, covenant, is_confirmed=is_confirmed)
         earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
-        if earlier and not (difference or is_proved or is_confirmed):
+        if earlier and not (difference or surely_agree or is_confirmed):
             # It was changed since its review, and no comparison tells whether words and rule still agree.
+            # If only the rule was changed, they probably do not. If the words were too, a person should look.
             if _has_words(criterion) and any(has_same_words(old, current) for old in earlier):
                 difference = word("rule_review.rule_changed")
             else:
                 doubt = doubt or word("rule_review.changed")
+
+    # One mistake is looked for even in imported rules: words that compare with a plan, over a rule that does not.
     is_unreviewed = not (is_confirmed or doubt)
     if _may_leave_out_plan(criterion, is_as_imported=is_as_imported, is_unreviewed=is_unreviewed):
         difference = left_out_plan(criterion, covenant) or difference
 
-    if is_confirmed:
+    if is_confirmed:  # a difference that a confirmation cannot end is still reported
         return Verdict(State.CONFIRMED, difference)
     if difference or doubt:
         return Verdict(State.OPEN, difference, doubt)
@@ -105,7 +112,8 @@ def _difference(
 ) -> tuple[Text | None, bool]:
     """Return how the words differ from the rule, if they do, and whether they are proved to agree.
 
-    First the points of both are compared. Where that does not decide, only their numbers are.
+    The surest way is to compile the words too, and compare the points that both give. Where that does not decide,
+    the numbers in the words are compared with those in the rule.
     """
     comparison = None
     if criterion.wording:
@@ -113,6 +121,7 @@ def _difference(
 
         comparison = compare_with_words(criterion, covenant)
     if comparison is not None and comparison.difference is None and comparison.is_complete:
+        # They agree. Only the title of a measure, which forms print, could still state an old amount.
         return outdated_question(criterion, covenant), True
     if comparison is not None and comparison.difference is not None:
         # The comparison has read neither the title nor the cells of a table, which may hold more of the rule.
@@ -123,6 +132,8 @@ def _difference(
         is_outweighed = is_confirmed and not comparison.is_certain
         if not (has_unread_parts or is_outweighed):
             return comparison.difference, False
+
+    # A difference in the bare numbers is only a guess, so a person's confirmation ends it.
     guess = None
     if not is_confirmed:
         guess = changed_figure(criterion) or contradicted_target(criterion, covenant)
@@ -166,14 +177,18 @@ def _text(value: str | Mapping[str, str] | None) -> Text | None:
 
 
 def review_rules(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
-    """Warn of words that differ from their rule and of open rows; return *covenant* with a caution on each."""
+    """Check each criterion's rule against its words while a covenant is loaded, and add warnings to *problems*.
+
+    Return *covenant* with a caution on each criterion that is still to be confirmed, or whose words differ from its
+    rule. A criterion that the import read completely is marked as such.
+    """
     replacements = {}  # by id; of the three kinds below, the last that applies stays
     open_rows: dict[str, PathKey] = {}
     places = problems.places
     for criterion in covenant.criteria:
         path = places.nodes[criterion.id]
         has_review = (*path, "review") in places.values
-        if not (has_review or _has_words(criterion)):
+        if not (has_review or _has_words(criterion)):  # there is nothing to compare its rule with
             continue
         written = _written_at(document, path)
         verdict = verdict_on(criterion, written, covenant)
@@ -184,6 +199,7 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             replacements[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
         if verdict.difference is not None:
             span = places.of(places.part(path, "wording", "title"))
+            # The warning advises confirming only if that would end it, so try that out.
             after_confirmation = verdict_on(criterion, _confirmed(written), covenant).difference
             is_guess = verdict.difference != after_confirmation
             problems.found.append(
