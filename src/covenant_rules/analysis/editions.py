@@ -220,8 +220,7 @@ class _Walk:
         chosen = {}
         for key in _merged_order(list(old_members), list(new_members)):
             before, after = old_members.get(key), new_members.get(key)
-            # The key of a target is its line and its setting. Any other key is an id.
-            id_, title = (key[0], Text.same(key[1])) if about == "target" else (key, None)
+            id_, title = _id_and_title(key, about)
             where = unit_prefix + id_
             # Going into a registration or a criterion, the walk remembers which one it is in.
             inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
@@ -238,9 +237,9 @@ class _Walk:
                 # Both editions have this member, so it is compared field by field.
                 chosen[key] = self.part(before, after, where, inner_prefix, inner_criterion)
             else:  # it was added, removed or replaced, or is the number of a target
-                member = "changes.member" if about == "registration" else f"changes.about_{about}"
                 old_text, new_text = _member_text(before, id_), _member_text(after, id_)
-                difference = Difference(where, about, title or word(member), old_text, new_text)
+                label = title or _member_label(about)
+                difference = Difference(where, about, label, old_text, new_text)
                 chosen[key] = after if self.accepts((difference,)) else before
         # None stands for a member whose removal was accepted, or whose addition was not.
         kept = {key: part for key, part in chosen.items() if part is not None}
@@ -275,6 +274,20 @@ def _merged_order(old_keys: Sequence[Any], new_keys: Sequence[Any]) -> list[Any]
             index = order.index(old_keys[position - 1]) + 1 if position else 0
             order.insert(index, key)
     return order
+
+
+def _id_and_title(key: Any, about: str) -> tuple[str, Text | None]:
+    """Return the id at which a member is shown, and the title of a target; other members have none."""
+    if about == "target":
+        line, setting = key
+        return line, Text.same(setting)
+    return key, None
+
+
+def _member_label(about: str) -> Text:
+    """Return the word for a member of the kind *about* that was added, removed or replaced."""
+    member = "changes.member" if about == "registration" else f"changes.about_{about}"
+    return word(member)
 
 
 def _member_text(member: Any, id_: str) -> Text | None:

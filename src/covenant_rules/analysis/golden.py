@@ -67,13 +67,18 @@ def golden_cases(bloc: Bloc) -> Iterator[tuple[Bloc, Mapping[str, Text]]]:
         [row or best_row for row, best_row in zip(rows, best, strict=True)]
         for rows in zip_longest(*rows_by_unit)
     ]
-    # For ties, the first few units give their best report and the rest their worst. A large bloc gets only some sizes.
-    count = len(trials)
-    tie_sizes = range(1, count + 1) if count <= MAX_EVERY_TIE else (1, 2, 3, count // 2, count)
-    cases += [best[:size] + worst[size:] for size in tie_sizes]
+    # For ties, the first few units give their best report and the rest their worst.
+    cases += [best[:size] + worst[size:] for size in _tie_sizes(len(trials))]
     for case in cases:
         reports = tuple(report for report, _ in case)
         yield evolve(bloc, reports=reports), {report.unit: about for report, about in case}
+
+
+def _tie_sizes(unit_count: int) -> Sequence[int]:
+    """Return how many units are at their best in each case of a tie. A large bloc gets only some sizes."""
+    if unit_count <= MAX_EVERY_TIE:
+        return range(1, unit_count + 1)
+    return (1, 2, 3, unit_count // 2, unit_count)
 
 
 def _share_out_turns(trials: Sequence[Trial]) -> None:

@@ -167,9 +167,9 @@ class Scenarios:
             values = [assumption.values[self.picks[scenario][index]] for scenario, _ in rows]
             columns[assumption.title] = _exact_column(values)
         columns["unit"] = [unit for _, unit in rows]
-        for name in ("rank", "best", "worst"):
-            ranks = [getattr(position, name) for position in positions]
-            columns[name] = pl.Series(ranks, dtype=pl.Int32)
+        columns["rank"] = pl.Series([position.rank for position in positions], dtype=pl.Int32)
+        columns["best"] = pl.Series([position.best for position in positions], dtype=pl.Int32)
+        columns["worst"] = pl.Series([position.worst for position in positions], dtype=pl.Int32)
         if self.bloc.awards is not None and self.bloc.awards.classes:
             columns["class"] = [self._class_of(card) for card in cards]
         columns["total_low"] = _exact_column([total.low for total in totals])

@@ -104,16 +104,7 @@ def _search(root: Path) -> dict[Path, Diagnostic | None]:
             continue
         if place == root:
             top_folders = [root / child for child in children if not child.startswith(".")]
-        for archive in _unopened_archives(place, children, files):
-            missed[archive] = diagnostic(UNOPENED_ARCHIVE, file=archive, folder=archive.stem)
-        try:
-            if _looks_like_a_year(place, files):
-                missed[place] = None  # loading it names the missing covenant
-            for child in children:
-                if (place / child).is_symlink():
-                    missed[place / child] = diagnostic("W591", folder=place / child)
-        except OSError as error:
-            missed[place] = diagnostic("E590", folder=place, reason=system_reason(error))
+        missed.update(_missed_in(place, children, files))
 
     obstacles = _with_missed_places(years, missed)
     if obstacles and root not in obstacles:
@@ -122,6 +113,25 @@ def _search(root: Path) -> dict[Path, Diagnostic | None]:
         for folder in set(top_folders) - with_finds:
             obstacles[folder] = diagnostic(NOTHING_FOUND, folder=folder)
     return obstacles
+
+
+def _missed_in(place: Path, children: list[str], files: list[str]) -> dict[Path, Diagnostic | None]:
+    """Return where a bloc-year may hide in a folder without a covenant, with the obstacle of each place or None.
+
+    That is an archive, the folder itself if it looks like a year or cannot be read, or a link to another folder.
+    """
+    missed: dict[Path, Diagnostic | None] = {}
+    for archive in _unopened_archives(place, children, files):
+        missed[archive] = diagnostic(UNOPENED_ARCHIVE, file=archive, folder=archive.stem)
+    try:
+        if _looks_like_a_year(place, files):
+            missed[place] = None  # loading it names the missing covenant
+        for child in children:
+            if (place / child).is_symlink():
+                missed[place / child] = diagnostic("W591", folder=place / child)
+    except OSError as error:
+        missed[place] = diagnostic("E590", folder=place, reason=system_reason(error))
+    return missed
 
 
 def _with_missed_places(

@@ -51,14 +51,22 @@ def next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     # Keep only the sources that are still in use, and say how the old year is to be read.
     links["sources"] = _next_sources(links, bloc, ended)
     if LAST_YEAR in links["sources"]:
-        last_year = links["sources"][LAST_YEAR]
-        if stage := _stage_to_name(bloc):
-            last_year["stage"] = stage
-        if ended:  # an empty list says that a unit has no successor
-            last_year["match"] = {unit: [] for unit in sorted(ended)}
-        if figures:  # a unit that is merged next year then takes the figures of its predecessors
-            last_year["mergers"] = "true"
+        links["sources"][LAST_YEAR].update(
+            _keys_of_last_year(bloc, ended, has_figures=bool(figures))
+        )
     return links if links["sources"] else None
+
+
+def _keys_of_last_year(bloc: Bloc, ended: set[str], *, has_figures: bool) -> Values:
+    """Return the keys of the source `last-year` that say how the old year, *bloc*, is to be read."""
+    keys: Values = {}
+    if stage := _stage_to_name(bloc):
+        keys["stage"] = stage
+    if ended:  # an empty list says that a unit has no successor
+        keys["match"] = {unit: [] for unit in sorted(ended)}
+    if has_figures:  # a unit that is merged next year then takes the figures of its predecessors
+        keys["mergers"] = "true"
+    return keys
 
 
 def _with_baselines(figures: Values, bloc: Bloc) -> Values:

@@ -75,13 +75,29 @@ def compound_amount(text: str) -> tuple[Fraction, str] | None:
     if clock := _CLOCK.fullmatch(text):  # 1:30:00
         text = "{} giờ {} phút {} giây".format(*clock.groups())
     elif half := _HALF.fullmatch(text):
-        # "2 tỷ rưỡi" is two and a half billion. Only a multiplier or a time has such a half.
-        whole, halved_unit, noun = half.groups()
-        can_be_halved = multiplier_of(halved_unit) > 1 or seconds_in(halved_unit)
-        unit = f"{halved_unit} {noun or ''}".strip()
-        return (int(whole) + Fraction(1, 2), unit) if can_be_halved else None
+        return _amount_and_a_half(*half.groups())
     sign = -1 if text.startswith("-") else 1
-    text = text.removeprefix("-")
+    parts = _split_into_parts(text.removeprefix("-"))
+    if parts is None:
+        return None
+    total = _total(parts)
+    return None if total is None else (sign * total, parts[-1].unit)
+
+
+def _amount_and_a_half(
+    whole: str, halved_unit: str, noun: str | None
+) -> tuple[Fraction, str] | None:
+    """Return the number and unit of an amount such as "2 tỷ rưỡi", two and a half billion.
+
+    Only a multiplier or a time has such a half; for any other unit the result is None.
+    """
+    can_be_halved = multiplier_of(halved_unit) > 1 or seconds_in(halved_unit)
+    unit = f"{halved_unit} {noun or ''}".strip()
+    return (int(whole) + Fraction(1, 2), unit) if can_be_halved else None
+
+
+def _split_into_parts(text: str) -> list[_Part] | None:
+    """Return the numbers in *text*, each with its unit; None if it is no amount in several parts."""
     matches = list(_PART.finditer(text))
     # It takes at least two parts, with nothing else before, between or after them.
     if len(matches) <= 1 or "".join(match[0] for match in matches) != text:
@@ -90,8 +106,7 @@ def compound_amount(text: str) -> tuple[Fraction, str] | None:
     before_last, last = parts[-2:]
     if seconds_in(before_last.unit) == _HOUR and not last.unit and len(last.digits) > 1:
         parts[-1] = _Part(last.digits, "phút")  # in "1h30" the last digits are minutes
-    total = _total(parts)
-    return None if total is None else (sign * total, parts[-1].unit)
+    return parts
 
 
 def _total(parts: list[_Part]) -> Fraction | None:
@@ -104,24 +119,38 @@ def _total(parts: list[_Part]) -> Fraction | None:
         if any(nouns):  # only the last part may name what is counted, such as đồng
             return None
         sizes = [multiplier_of(part.unit) for part in parts]
+    total = _sum_of_falling_parts(parts, sizes)
+    if total is None:
+        return None
+    previous_size, last_size = sizes[-2:]
+    if not is_duration and last_size == 1:
+        # A last number without a multiplier needs a noun, and at least a thousandth of the unit before it.
+        # In speech, "1 triệu 200" may be 1.2 million.
+        last_amount = total % previous_size
+        if not parts[-1].unit or last_amount * 1000 < previous_size:
+            return None
+    return total / last_size
+
+
+def _sum_of_falling_parts(parts: list[_Part], sizes: list[int]) -> Fraction | None:
+    """Return the sum of each part's number times the size of its unit; None if the parts are not well formed.
+
+    Each part must be less than one of the unit before it, so "1 giờ 90 phút" (1 hour 90 minutes) is refused.
+    """
     total = Fraction(0)
-    for index, (part, size) in enumerate(zip(parts, sizes, strict=True)):
+    previous_size = None
+    for position, (part, size) in enumerate(zip(parts, sizes, strict=True), start=1):
         number = _number_of_part(part.digits, size)
         if number is None:
             return None
-        if number.denominator > 1 and index < len(parts) - 1:  # only the last may have decimals
+        if number.denominator > 1 and position < len(parts):  # only the last may have decimals
             return None
-        # Each part is less than one of the unit before it, so "1 giờ 90 phút" is refused.
-        if index and (size >= sizes[index - 1] or number * size >= sizes[index - 1]):
+        amount = number * size
+        if previous_size is not None and (size >= previous_size or amount >= previous_size):
             return None
-        total += number * size
-    # A last number without a multiplier needs a noun, and at least a thousandth of the unit before it.
-    # In speech, "1 triệu 200" may be 1.2 million.
-    last_amount = total % sizes[-2]
-    lacks_multiplier = not is_duration and sizes[-1] == 1
-    if lacks_multiplier and (not parts[-1].unit or last_amount * 1000 < sizes[-2]):
-        return None
-    return total / sizes[-1]
+        total += amount
+        previous_size = size
+    return total
 
 
 def _number_of_part(digits: str, unit_size: int) -> Fraction | None:

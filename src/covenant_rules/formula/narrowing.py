@@ -30,8 +30,7 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
     Of the nodes that the rule compares on its *paths*, those that depend on *evidence* are figures, and the others
     thresholds. The formula is rebuilt from the top, and each branch passes its bounds down to the figures in it.
     """
-    conditions = {fork.condition for path in paths for fork in path.forks}
-    compared = {arg for node in conditions if isinstance(node, Apply) for arg in node.args}
+    compared = _compared_on(paths)
     figures = {node for node in compared if any(s.name in evidence for s in symbols(node))}
     thresholds = compared - figures
     figures_under = _figures_under(formula, figures)
@@ -62,6 +61,12 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
         return Apply(node.op, tuple(args), node.data, node.place)
 
     return visit(formula, ())
+
+
+def _compared_on(paths: Sequence[Path]) -> set[Node]:
+    """Return the operands of all conditions at which the *paths* fork, such as `rate` and `90` of `rate >= 90`."""
+    conditions = {fork.condition for path in paths for fork in path.forks}
+    return {arg for node in conditions if isinstance(node, Apply) for arg in node.args}
 
 
 def _figures_under(formula: Node, figures: set[Node]) -> dict[Node, frozenset[Node]]:

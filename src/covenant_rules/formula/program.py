@@ -138,26 +138,33 @@ class Builder:
         if code in _NEUTRAL and self.value(args[1]) == _NEUTRAL[code]:
             return args[0]  # plus 0, or times 1
         ends = [self.bounds[arg] for arg in args]
-        if code is Code.SELECT:
-            condition, then, otherwise = args
-            # There is nothing to select if the condition is constant, or both branches are one step.
-            least, most = ends[0]
-            if least == most or then == otherwise:
-                return then if least else otherwise
-            if ends[1:] == [(1, 1), (0, 0)]:  # `1 if condition else 0`
-                return condition
-        # Where the bounds of two arguments do not overlap, it is known which is the smaller.
-        if code in _EXTREMES:
-            first, second = args
-            (first_low, first_high), (second_low, second_high) = ends
-            if first_high <= second_low:
-                return first if code is Code.MINIMUM else second
-            if second_high <= first_low:
-                return second if code is Code.MINIMUM else first
+        if code is Code.SELECT and (selected := self._known_selection(*args)) is not None:
+            return selected
+        if code in _EXTREMES and (extreme := self._known_extreme(code, *args)) is not None:
+            return extreme
         low, high = bounds_of(code, ends)
         if low == high:
             return self.constant(low)
         return self._step(self._shortened(Step(code, args)), low, high)
+
+    def _known_selection(self, condition: int, then: int, otherwise: int) -> int | None:
+        """Return the argument that `then if condition else otherwise` always equals, or None."""
+        least, most = self.bounds[condition]
+        # There is nothing to select if the condition is constant, or both branches are one step.
+        if least == most or then == otherwise:
+            return then if least else otherwise
+        is_one_or_zero = self.bounds[then] == (1, 1) and self.bounds[otherwise] == (0, 0)
+        return condition if is_one_or_zero else None
+
+    def _known_extreme(self, code: Code, first: int, second: int) -> int | None:
+        """Return which of two steps is always their minimum or maximum; None if their bounds overlap."""
+        first_low, first_high = self.bounds[first]
+        second_low, second_high = self.bounds[second]
+        if first_high <= second_low:
+            return first if code is Code.MINIMUM else second
+        if second_high <= first_low:
+            return second if code is Code.MINIMUM else first
+        return None
 
     def _shortened(self, step: Step) -> Step:
         """Return `x × 6` for `(x × 2) × 3`, so that the inner step may not be needed; else *step* itself."""

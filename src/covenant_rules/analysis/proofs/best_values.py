@@ -98,10 +98,8 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
     backgrounds = [{**usual, figure.name: value} for value in worst_first]
     curves = [along_result.points(background) for background in backgrounds]
 
-    # The result itself must move the points one way only, in all curves.
-    steps = (step for curve in curves for step in pairwise(curve.values()))
-    step_directions = {before < after for before, after in steps if before != after}
-    if len(step_directions) != 1:
+    # The result itself must move the points one way only.
+    if not _all_move_one_way(curves):
         return False
     # A figure whose usual value forfeits the points, whatever the result, is a result too.
     least = min(min(curve.values()) for curve in curves)
@@ -120,6 +118,13 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
                 return False
             has_dip = True
     return has_dip
+
+
+def _all_move_one_way(curves: Sequence[Mapping[Fraction, Fraction]]) -> bool:
+    """Say whether the points change along the *curves*, and either only rise in all of them or only fall."""
+    steps = (step for curve in curves for step in pairwise(curve.values()))
+    step_directions = {before < after for before, after in steps if before != after}
+    return len(step_directions) == 1
 
 
 def _is_context(curves: Sequence[Sequence[Fraction]], top: Fraction, *, is_first: bool) -> bool:

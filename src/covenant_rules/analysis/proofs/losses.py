@@ -10,7 +10,7 @@ A figure's *grain* is the distance between its values.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import ceil, floor
 
@@ -111,20 +111,19 @@ class Losses:
             return IMPOSSIBLE  # it is proved to stay, or to move the right way
 
         # Read the formula as a sum. Only the terms that change with the figure can cause a loss.
-        if node not in self._terms:
-            self._terms[node] = terms_of(node)
-        factors = self._terms[node]  # each term of the sum, with its multiplier
+        factors = self._factors_by_term(node)
         is_sum = node not in factors  # anything else is its own only term
-        moving = {figure, *aggregates}
-        moving_terms = [term for term in factors if not self._moves(term).keys().isdisjoint(moving)]
+        moving_terms = self._terms_reading(factors, {figure, *aggregates})
 
         # The node can lose only if one of these parts does, each with its own sign.
         parts: list[tuple[Node, int]] = []
         if is_sum:
             parts = [(term, sign if factors[term] > 0 else -sign) for term in moving_terms]
-            if len(parts) <= 1:  # nothing can make up for a single term
-                answers = [self.find(part, figure, part_sign, depth) for part, part_sign in parts]
-                return answers[0] if answers else IMPOSSIBLE
+            if not parts:
+                return IMPOSSIBLE
+            if len(parts) == 1:  # nothing can make up for a single term
+                [(term, term_sign)] = parts
+                return self.find(term, figure, term_sign, depth)
         elif isinstance(node, Apply) and node.op in RISING_OPERATORS:  # a cap or a rounding, say
             parts = [(arg, sign) for arg in node.args]
 
@@ -135,15 +134,34 @@ class Losses:
             if answer is not UNKNOWN:
                 return answer
 
-        # If no part can lose, neither can the whole. What the parts leave open goes to the solver.
+        # What the parts leave open goes to the solver.
         if parts and depth < MOST_DEPTH:
             answers = [self.find(part, figure, part_sign, depth) for part, part_sign in parts]
-            if all(answer is IMPOSSIBLE for answer in answers):
-                return IMPOSSIBLE
-            for step in self._in_other_reports(answers):  # a part's loss may show in the whole
-                if self.is_loss(moving_sum, step, sign):
-                    return step
+            answer = self._infer_from_parts(moving_sum, answers, sign)
+            if answer is not UNKNOWN:
+                return answer
         return self._ask_solver(moving_sum, figure, aggregates, sign)
+
+    def _factors_by_term(self, node: Node) -> dict[Node, Fraction]:
+        """Return each term of the sum *node*, with its multiplier."""
+        if node not in self._terms:
+            self._terms[node] = terms_of(node)
+        return self._terms[node]
+
+    def _terms_reading(self, terms: Iterable[Node], names: set[str]) -> list[Node]:
+        """Return those *terms* that depend on any of the symbols with these *names*."""
+        return [term for term in terms if not self._moves(term).keys().isdisjoint(names)]
+
+    def _infer_from_parts(
+        self, whole: Node, answers: Sequence[Step | NoFigures], sign: int
+    ) -> Step | NoFigures:
+        """Return what the *answers* for the parts of a formula show of the *whole*; `UNKNOWN` if they leave it open."""
+        if all(answer is IMPOSSIBLE for answer in answers):
+            return IMPOSSIBLE  # if no part can lose, neither can the whole
+        for step in self._in_other_reports(answers):  # a part's loss may show in the whole
+            if self.is_loss(whole, step, sign):
+                return step
+        return UNKNOWN
 
     def is_loss(self, node: Node, step: Step, sign: int) -> bool:
         """Say whether *step* lowers *node*, or raises it if *sign* is negative."""
@@ -175,14 +193,7 @@ class Losses:
         names_read = [name for formula in formulas for name in space.names_in(formula)]
         names = space.tied_to([*changing, *names_read])
 
-        # The second report must pass the checks on figures too. But an aggregate that *node* does not read moves
-        # without getting a second symbol, so the checks that mention it are left out.
-        left_out = set(self._aggregates_moving_with(figure)) - set(aggregates)
-        affected = [
-            condition
-            for condition in space.conditions_on(changing)
-            if left_out.isdisjoint(space.names_in(condition))
-        ]
+        affected = self._checks_of_second_report(figure, aggregates)
         in_second = replaced([node, *affected, *shares.values()], raised)
 
         # State the question.
@@ -200,9 +211,27 @@ class Losses:
         solution = space.solver.solve(conditions)
         if isinstance(solution, NoFigures):
             return solution
-        # There is a loss. Round figures read better, and a figure that the solver left free gets a value near zero.
+        # There is a loss. Round figures read better.
         solution = self._in_round_figures(conditions) or solution
-        figures = {name: solution.get(name, space.plain[name]) for name in names}
+        return self._step_from(solution, names, changing)
+
+    def _checks_of_second_report(self, figure: str, aggregates: Sequence[str]) -> list[Node]:
+        """Return the checks on figures that a report must pass anew once *figure* and the *aggregates* have changed.
+
+        Other aggregates may move with the figure too. They get no symbol for their new value, so the checks that
+        mention them are left out.
+        """
+        left_out = set(self._aggregates_moving_with(figure)) - set(aggregates)
+        return [
+            condition
+            for condition in self.space.conditions_on([figure, *aggregates])
+            if left_out.isdisjoint(self.space.names_in(condition))
+        ]
+
+    def _step_from(self, solution: Figures, names: Iterable[str], changing: Iterable[str]) -> Step:
+        """Return the two reports in a *solution*: the figures *names*, and the new values of those *changing*."""
+        # A figure that the solver left free gets a value near zero.
+        figures = {name: solution.get(name, self.space.plain[name]) for name in names}
         changes = {name: solution.get(name + RAISED, figures[name]) for name in changing}
         return Step(figures, changes)
 

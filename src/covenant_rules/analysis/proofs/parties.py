@@ -89,12 +89,7 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     """
     is_signed = bool(bloc.registrations)
     is_open = is_open_to_all(bloc)
-    if not is_signed:  # one made-up unit stands for whoever may sign
-        bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
-    if is_open:  # a unit that joins may still fill every slot
-        bloc = evolve(bloc, covenant=with_slots_kept_open(bloc.covenant))
-    if not with_links:
-        bloc = evolve(bloc, links=Links())
+    bloc = _bloc_to_prove(bloc, is_open=is_open, with_links=with_links)
     stage = stage_of(bloc)
     bloc_evidence = evidence_of(bloc, stage)
     # Units may be registered in several named blocs, and are compared only within their own.
@@ -125,6 +120,17 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
         evolve(party, units=tuple(units[key]) if is_signed else ())
         for key, party in parties.items()
     ]
+
+
+def _bloc_to_prove(bloc: Bloc, *, is_open: bool, with_links: bool) -> Bloc:
+    """Return *bloc* as proofs see it; *is_open* says that any unit may still join it."""
+    if not bloc.registrations:  # one made-up unit stands for whoever may sign
+        bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
+    if is_open:  # a unit that joins may still fill every slot
+        bloc = evolve(bloc, covenant=with_slots_kept_open(bloc.covenant))
+    if not with_links:  # figures from other results may then be anything
+        bloc = evolve(bloc, links=Links())
+    return bloc
 
 
 def _most_units(registration: Registration, sizes: Counter[str]) -> int:

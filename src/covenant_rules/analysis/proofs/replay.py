@@ -15,11 +15,12 @@ from fractions import Fraction
 from attrs import evolve, frozen
 
 from covenant_rules.analysis.proofs.extremes import DOWN, UP
+from covenant_rules.analysis.proofs.parties import Party
 from covenant_rules.analysis.proofs.reports import Mark, Reports
 from covenant_rules.analysis.proofs.results import Reported, Witness
 from covenant_rules.analysis.proofs.solver import Figures
 from covenant_rules.analysis.proofs.space import values_near
-from covenant_rules.compiled.bloc import Report, Waiver
+from covenant_rules.compiled.bloc import Bloc, Report, Waiver
 from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -69,14 +70,7 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
     # Build the bloc of the unit and its peers.
     unit = party.registration.unit
     peers = [f"{unit}-{number}" for number in range(party.peers if others is not None else 0)]
-    # The peers share the figures that the unit takes from other years.
-    linked = party.bloc.links.figures.get(unit, {})
-    bloc = evolve(
-        party.bloc,
-        registrations=tuple(evolve(party.registration, unit=id_) for id_ in (unit, *peers)),
-        reports=(report, *(evolve(peer_report, unit=peer) for peer in peers)),
-        links=evolve(party.bloc.links, figures=dict.fromkeys((unit, *peers), linked)),
-    )
+    bloc = _bloc_with_peers(party, report, peers, peer_report)
     evidence = evidence_of(bloc, party.stage).of(unit)
     if evidence.participation.counting != party.evidence.participation.counting:
         return None  # exempt from everything, the unit is not assessed at all
@@ -99,6 +93,19 @@ def witnesses_of(reports: Reports, node: Node, values: Figures) -> Iterator[Witn
         witness = None if replayed is None else replayed.witness(node)
         if witness is not None:
             yield witness
+
+
+def _bloc_with_peers(party: Party, report: Report, peers: list[str], peer_report: Report) -> Bloc:
+    """Return a bloc of the party's unit with its *report*, and of copies with the ids *peers* and the *peer_report*."""
+    unit = party.registration.unit
+    # The peers share the figures that the unit takes from other years.
+    linked = party.bloc.links.figures.get(unit, {})
+    return evolve(
+        party.bloc,
+        registrations=tuple(evolve(party.registration, unit=id_) for id_ in (unit, *peers)),
+        reports=(report, *(evolve(peer_report, unit=peer) for peer in peers)),
+        links=evolve(party.bloc.links, figures=dict.fromkeys((unit, *peers), linked)),
+    )
 
 
 def _read(reports: Reports, figures: Mapping[str, Reported]) -> Report:

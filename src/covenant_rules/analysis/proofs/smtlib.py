@@ -118,6 +118,16 @@ def _whole_number(value: str, mode: RoundingMode) -> str:
     raise UnknownOperatorError(mode)
 
 
+def _possible_sums(terms: Iterable[Sequence[Fraction]]) -> set[Fraction] | None:
+    """Return each sum that takes one of the possible values of every term; None if there are too many."""
+    sums = {Fraction(0)}
+    for values in terms:  # term by term, since many combinations have the same sum
+        sums = {before + value for before in sums for value in values}
+        if len(sums) > MOST_CASES:
+            return None
+    return sums
+
+
 def _in_band(value: str, band: Band) -> str:
     tests = ["true"]
     if band.low is not None:
@@ -371,31 +381,31 @@ class _Writer:
 
         A product or a quotient with such a node can then be written case by case, which the solver finds much easier.
         """
-        values: Iterable[Fraction]
-        inputs = node.args[1:] if node.op is Op.WHEN else node.args  # of a choice, its branches
-        if isinstance(node.data, Table) and node.data.otherwise is not None:
-            # A table gives the points of one of its rows, whatever its inputs are.
-            values = [*(row.points for row in node.data.rows), node.data.otherwise]
-        elif not all(arg in self.cases for arg in inputs):  # some input has too many values
-            return
-        elif node.op is Op.WHEN:
-            values = [value for arg in inputs for value in self.cases[arg]]
-        elif node.op is Op.ADD:  # term by term, since many combinations have the same sum
-            values = {Fraction(0)}
-            for arg in inputs:
-                values = {before + value for before in values for value in self.cases[arg]}
-                if len(values) > MOST_CASES:
-                    return
-        elif node.op in (Op.SUBTRACT, Op.MULTIPLY, Op.RATIO, Op.MINIMUM, Op.MAXIMUM, Op.LABEL):
-            cases = [self.cases[arg] for arg in inputs]
-            if prod(map(len, cases)) > MOST_CASES:
-                return
-            values = [compute(node.op, args, node.data) for args in product(*cases)]
-        else:  # the values of other operators are not listed
+        values = self._possible_values(node)
+        if values is None:
             return
         distinct = sorted(set(values))
         if len(distinct) <= MOST_CASES:
             self.cases[node] = distinct
+
+    def _possible_values(self, node: Apply) -> Iterable[Fraction] | None:
+        """Return the values that *node* can take, perhaps with repeats; None if they cannot be listed."""
+        if isinstance(node.data, Table) and node.data.otherwise is not None:
+            # A table gives the points of one of its rows, whatever its inputs are.
+            return [*(row.points for row in node.data.rows), node.data.otherwise]
+        inputs = node.args[1:] if node.op is Op.WHEN else node.args  # of a choice, its branches
+        if not all(arg in self.cases for arg in inputs):  # some input has too many values
+            return None
+        cases = [self.cases[arg] for arg in inputs]
+        if node.op is Op.WHEN:
+            return [value for branch in cases for value in branch]
+        if node.op is Op.ADD:
+            return _possible_sums(cases)
+        if node.op in (Op.SUBTRACT, Op.MULTIPLY, Op.RATIO, Op.MINIMUM, Op.MAXIMUM, Op.LABEL):
+            if prod(map(len, cases)) > MOST_CASES:
+                return None
+            return [compute(node.op, args, node.data) for args in product(*cases)]
+        return None  # the values of other operators are not listed
 
     def state_orders(self) -> None:
         """State that roundings, roots, logarithms and quotients by one divisor keep the order of their arguments.

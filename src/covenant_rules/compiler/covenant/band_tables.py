@@ -82,13 +82,17 @@ def compile_table(
         if is_decision_table:  # its rows may overlap, since the first one wins
             _warn_of_contradiction(rows, result.doubled, columns, problems)
         elif result.doubled:  # some value lies in two bands, and nothing says which of them counts
-            values = result.doubled[0]
-            first, *_, last = (row_path for row, row_path in rows if row.holds(values))
-            related = (problems.places.of(first, key=True),)
-            text = ranges_text([(values, values)], columns)
-            problems.add(OVERLAPPING_BANDS, last, key=True, related=related, value=text)
+            _report_overlap(rows, result.doubled[0], columns, problems)
     has_error = any(problem.code.startswith("E") for problem in problems.found[problems_before:])
     return None if has_error else table
+
+
+def _report_overlap(rows: Rows, values: Values, columns: Columns, problems: Problems) -> None:
+    """Add an error at the last of the bands that hold these *values*, which also points to the first."""
+    first, *_, last = (row_path for row, row_path in rows if row.holds(values))
+    related = (problems.places.of(first, key=True),)
+    text = ranges_text([(values, values)], columns)
+    problems.add(OVERLAPPING_BANDS, last, key=True, related=related, value=text)
 
 
 def _warn_of_contradiction(

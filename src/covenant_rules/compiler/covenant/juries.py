@@ -32,12 +32,7 @@ def jury_source(method: str, marks: Sequence[Source], jurors: Container[str]) ->
     low = tree.constant(limits.low or Fraction(0))
     high = tree.constant(limits.high or Fraction(0))
     nodes = [mark.node for mark in marks]
-    present: list[Node] = [
-        switch_symbol(Role.PRESENT, node.name)
-        if isinstance(node, Symbol) and node.name in jurors
-        else ONE
-        for node in nodes
-    ]
+    present = [_presence(node, jurors) for node in nodes]
 
     def with_absent_as(stand_in: Node) -> list[Node]:
         pairs = zip(present, nodes, strict=True)
@@ -58,14 +53,25 @@ def jury_source(method: str, marks: Sequence[Source], jurors: Container[str]) ->
     value = tree.minimum(tree.maximum(value, low), high)
     value = tree.when(tree.any_of(*present), value, low)
 
-    # A mean may have any decimals; a single chosen mark has those of the marks.
     first = marks[0].quantity
-    picks_one_mark = method in ("least", "greatest")
-    have_same_decimals = len({mark.quantity.decimals for mark in marks}) == 1
-    decimals = first.decimals if picks_one_mark and have_same_decimals else None
+    decimals = _decimals_of_result(method, marks)
     quantity = Quantity(first.unit, limits.low, limits.high, decimals=decimals, names=first.names)
     name = word(f"standings.jury_{method}")
     return Source(tree.apply(Op.LABEL, value, data=Summary(vi=name.vi, en=name.en)), quantity)
+
+
+def _presence(mark: Node, jurors: Container[str]) -> Node:
+    """Return the condition under which *mark* counts: a juror's while the juror is present, and any other always."""
+    if isinstance(mark, Symbol) and mark.name in jurors:
+        return switch_symbol(Role.PRESENT, mark.name)
+    return ONE
+
+
+def _decimals_of_result(method: str, marks: Sequence[Source]) -> int | None:
+    """Return the decimals of the marks if *method* picks one of them; else None, since a mean may have any."""
+    picks_one_mark = method in ("least", "greatest")
+    have_same_decimals = len({mark.quantity.decimals for mark in marks}) == 1
+    return marks[0].quantity.decimals if picks_one_mark and have_same_decimals else None
 
 
 def _mean(values: Sequence[Node], counted: Sequence[Node]) -> Node:

@@ -292,27 +292,45 @@ def _compile(use: _Use, ready: Ready, target_key: str) -> _Way | None:
         return None
 
     # The entry is valid only as long as the sectors of its measures and rules stay the same.
+    sectors = _sectors_used(scope)
+    lines = _lines_to_keep(items, shape.lines or (), settings.get(target_key))
+    if lines is None or scope.computed or not _is_target_replaceable(lines, target_key, scope):
+        return _Way(lines=None, sectors=sectors)
+    return _Way(_KeptLines(lines, shape.combine or Combine.SUM, fitted_ready, scope), sectors)
+
+
+def _sectors_used(scope: LineScope) -> dict[str, LoadedSector | None]:
+    """Return by id the core, and the sector of each measure, rule and profile that was used in *scope*."""
     names = {"core", *scope.used, *scope.rules_and_profiles}
     sector_ids = {name.partition(".")[0] for name in names}
-    sectors = {sector: scope.registry.sector(sector) for sector in sector_ids}
-    not_cacheable = _Way(None, sectors)
+    return {sector: scope.registry.sector(sector) for sector in sector_ids}
 
-    # Note which settings of each line hold the target, so that a later use can put its own there.
-    target = settings.get(target_key)
+
+def _lines_to_keep(
+    items: Sequence[object], written_lines: Sequence[shapes.Line], target: object
+) -> list[_KeptLine] | None:
+    """Return the compiled *items* as lines for the cache; None if one of them cannot be reused.
+
+    Each notes which of its settings hold the *target*, so that a later use can put its own there.
+    """
     lines = []
-    for line, written in zip(items, shape.lines or (), strict=True):
+    for line, written in zip(items, written_lines, strict=True):
         if not isinstance(line, Line) or not _can_be_placed(line):
-            return not_cacheable
+            return None
         takers = frozenset(name for name, value in (written.with_ or {}).items() if value is target)
         lines.append(_KeptLine(line, written, takers))
+    return lines
 
-    # Each place that got the target left an alias. If there are more of them than those settings, the target is
-    # also in a table, a cap or a figure, where it could not be replaced.
+
+def _is_target_replaceable(lines: Sequence[_KeptLine], target_key: str, scope: LineScope) -> bool:
+    """Say whether the target went only into settings of the *lines*, where a later use can put its own.
+
+    Each place that got the target left an alias in *scope*. If there are more of them than those settings, the target
+    is also in a table, a cap or a figure.
+    """
     aliases = list(scope.problems.places.aliases.values())
     target_uses = aliases.count((*_ANY_PATH, "with", target_key))
-    if scope.computed or target_uses != sum(len(line.targets) for line in lines):
-        return not_cacheable
-    return _Way(_KeptLines(lines, shape.combine or Combine.SUM, fitted_ready, scope), sectors)
+    return target_uses == sum(len(line.targets) for line in lines)
 
 
 def _can_be_placed(line: Line) -> bool:

@@ -106,12 +106,8 @@ def _check_against_standard(
 
     # Perhaps only a waiver or a missing figure leads to the excess or the loss. So the range is proved again,
     # with the switches fixed as they are for a usual unit.
-    roles = {symbol.name: split_variable_name(symbol.name)[0] for symbol in symbols(parts.points)}
-    usual = {
-        name: Interval.of(USUAL_SWITCHES[role], USUAL_SWITCHES[role])
-        for name, role in roles.items()
-        if role in USUAL_SWITCHES
-    }
+    roles = _roles_in(parts.points)
+    usual = _usual_switches(roles)
     # A range takes the unit's figure and the bloc's as independent, and so is too wide for them.
     compares_with_bloc = Role.BLOC in roles.values()
     if may_exceed and not compares_with_bloc and not _states_excess(criterion, problems.places):
@@ -126,6 +122,20 @@ def _check_against_standard(
         if low is not None and low < 0:
             values = {"title": criterion.title, **_limit_for_message("low", low)}
             problems.add(MAY_GO_BELOW_ZERO, path, node=criterion.id, **values)
+
+
+def _roles_in(formula: Node) -> dict[str, Role | None]:
+    """Return the role of each symbol in *formula*, by its name; a measure has none."""
+    return {symbol.name: split_variable_name(symbol.name)[0] for symbol in symbols(formula)}
+
+
+def _usual_switches(roles: Mapping[str, Role | None]) -> Switches:
+    """Return the value that each switch among these symbols has for a usual unit."""
+    return {
+        name: Interval.of(USUAL_SWITCHES[role], USUAL_SWITCHES[role])
+        for name, role in roles.items()
+        if role in USUAL_SWITCHES
+    }
 
 
 def _states_excess(criterion: Criterion, places: Places) -> bool:
@@ -154,10 +164,8 @@ def _check_useless_lines(
             totals = (formula.nodes[criterion.id], formula.nodes[content.id], formula.overall)
             has_constant_total = any(ranges[total.points].exact is not None for total in totals)
             # The caps `bonus` and `penalty` have the names of the effects that they limit.
-            levels = (criterion, content, covenant)
-            zero_caps = {name for level in levels for name, cap in level.limits if cap == 0}
-            zero_groups = [group for group in groups_of(criterion.items) if group.at_most == 0]
-            in_zero_group = {line.id for line in lines_of(zero_groups)}
+            zero_caps = _names_of_zero_caps(criterion, content, covenant)
+            in_zero_group = _lines_in_groups_capped_at_zero(criterion)
             for line in criterion.lines:
                 constant = ranges[line_formulas[line.id]].exact
                 is_capped_at_zero = line.effect in zero_caps or line.id in in_zero_group
@@ -170,6 +178,15 @@ def _check_useless_lines(
                     problems.add(
                         LINE_WITHOUT_EFFECT, at, line=line.id, standard=ANY.text(line.points)
                     )
+
+
+def _names_of_zero_caps(*levels: Covenant | Content | Criterion) -> set[str]:
+    return {name for level in levels for name, cap in level.limits if cap == 0}
+
+
+def _lines_in_groups_capped_at_zero(criterion: Criterion) -> set[str]:
+    zero_groups = [group for group in groups_of(criterion.items) if group.at_most == 0]
+    return {line.id for line in lines_of(zero_groups)}
 
 
 def _check_caps_of_lines(
@@ -204,10 +221,8 @@ def _check_limits(
 
     A floor of zero is never reported. A cap that units read as a promise, such as a bonus, has its own warning.
     """
-    criteria = node.criteria if isinstance(node, Covenant | Content) else (node,)
-    for criterion in criteria:
-        if criterion.slot and None in (criterion.limits.bonus, criterion.limits.penalty):
-            return  # what a unit fills this slot with may give or take any amount
+    if _has_uncapped_slot(node):
+        return  # what a unit fills that slot with may give or take any amount
     caps = dict(node.limits)
     if not caps:
         return
@@ -232,6 +247,15 @@ def _check_limits(
                 cap=cap,
                 reached=wording.filled(exact_text(end)),
             )
+
+
+def _has_uncapped_slot(node: Covenant | Content | Criterion) -> bool:
+    """Say whether *node* is or holds a slot that lacks a cap on its bonus or on its penalty."""
+    criteria = node.criteria if isinstance(node, Covenant | Content) else (node,)
+    return any(
+        criterion.slot and None in (criterion.limits.bonus, criterion.limits.penalty)
+        for criterion in criteria
+    )
 
 
 def _uncapped(item: Item, formula: Whole) -> Node:

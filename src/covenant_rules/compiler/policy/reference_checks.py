@@ -156,16 +156,9 @@ def _dependencies(context: Context) -> dict[str, dict[str, PathKey]]:
     for path, sort, rule in context.rules:
         node = f"{sort}:{rule.id}"
         needs = graph[node]
+        needs |= dict.fromkeys(_implied_dependencies(rule, sort, context), ())
 
-        # First the dependencies that go without saying.
-        if sort in ("class", "award"):
-            needs |= {f"veto:{veto.id}": () for veto in shape.vetoes}
-        if isinstance(rule, ClassRule):
-            above = shape.classes[: shape.classes.index(rule)]
-            needs |= {f"class:{higher.id}": () for higher in above}
-            needs |= {f"unclassified:{case.id}": () for case in shape.unclassified}
-
-        # Then those that the rule writes. A path begins with the rule's section and number.
+        # Add those that the rule writes. A path begins with the rule's section and number.
         own = [reference for reference in context.references if reference.path[:2] == path]
         for reference in own:
             names = (
@@ -180,3 +173,16 @@ def _dependencies(context: Context) -> dict[str, dict[str, PathKey]]:
                 # The award that inherits unused places depends on this rule, not the other way round.
                 graph[f"award:{reference.name}"][node] = reference.path
     return graph
+
+
+def _implied_dependencies(rule: object, sort: str, context: Context) -> list[str]:
+    """Return the rules, as `SORT:ID`, that are decided before *rule* although it does not name them."""
+    shape = context.shape
+    earlier = []
+    if sort in ("class", "award"):
+        earlier += [f"veto:{veto.id}" for veto in shape.vetoes]
+    if isinstance(rule, ClassRule):
+        above = shape.classes[: shape.classes.index(rule)]
+        earlier += [f"class:{higher.id}" for higher in above]
+        earlier += [f"unclassified:{case.id}" for case in shape.unclassified]
+    return earlier

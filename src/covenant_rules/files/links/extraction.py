@@ -317,13 +317,7 @@ def _decision_column(conclusions: Conclusions, link: Link, source: str) -> Resul
         if (name in for_people) != counts_people:
             raise SpecError(diagnostic(WRONG_RECIPIENTS, name=name))
 
-    holders = {}  # units or people: YES, or MAYBE while it is undecided
-    for verdict in conclusions.verdicts:
-        if verdict.sort == link.take and verdict.name in names:
-            if verdict.state is State.GIVEN:
-                holders[verdict.who] = YES
-            elif verdict.state is State.OPEN:
-                holders.setdefault(verdict.who, MAYBE)
+    holders = _holders(conclusions, link.take, names)
     values = {result.unit: holders.get(result.unit, NO) for result in conclusions.standings}
     title = Text.joined(" / ", [titles[name] for name in names])
     if not counts_people:
@@ -335,6 +329,18 @@ def _decision_column(conclusions: Conclusions, link: Link, source: str) -> Resul
         if link.among is Among.PEOPLE or person.leader == wants_leaders:
             values[person.unit] = values.get(person.unit, NO) + holders.get(person.person, NO)
     return ResultColumn(word(f"links.{link.among}").filled(title), values)
+
+
+def _holders(conclusions: Conclusions, sort: Take, names: list[str]) -> dict[str, Interval]:
+    """Return the units or people with one of the classes or awards *names*: YES, or MAYBE while it is undecided."""
+    holders = {}
+    for verdict in conclusions.verdicts:
+        if verdict.sort == sort and verdict.name in names:
+            if verdict.state is State.GIVEN:
+                holders[verdict.who] = YES
+            elif verdict.state is State.OPEN:
+                holders.setdefault(verdict.who, MAYBE)
+    return holders
 
 
 def _titles_of_awards(conclusions: Conclusions, history: Iterable[EarlierAward]) -> dict[str, Text]:

@@ -109,18 +109,8 @@ class History:
         counterparts = self.successions[source].counterparts
         people = self._pair_people(source, reports_holders=bool(queried))
 
-        heirs = defaultdict(list)  # for an id there, the units or people here that get its awards
-        for unit, units_there in counterparts.items():
-            for unit_there in units_there:
-                heirs[unit_there].append(unit)
-        for person, person_there in people.pairs.items():
-            heirs[person_there].append(person)
-
-        # These ids stand for somebody else here, so that what they held there is not theirs.
-        reused_ids = {*counterparts, *people.pairs, *(people.here.keys() & extract.people.keys())}
-        reused_ids |= self.successions[source].pairing.here.keys() & extract.units.keys()
-        if undone("linked-by-title"):  # a record from before that fix, which paired by id alone
-            reused_ids = set(self.shape.sources[source].match)
+        heirs = _heirs(counterparts, people)
+        reused_ids = self._reused_ids(source, people)
 
         # Hand each earlier award to whoever stands for its holder now.
         award_ids_here = {there: here for here, there in awards.pairs.items()}
@@ -133,6 +123,16 @@ class History:
                 holders = [earlier.who]  # absent this year, but they may come back
             for award in _ids_of_award(earlier.award, award_ids_here, awards):
                 yield from (evolve(earlier, who=who, award=award) for who in holders)
+
+    def _reused_ids(self, source: str, people: Pairing) -> set[str]:
+        """Return the ids that stand for somebody else here, so that what they held in *source* is not theirs."""
+        if undone("linked-by-title"):  # a record from before that fix, which paired by id alone
+            return set(self.shape.sources[source].match)
+        extract = self.bloc.links.extracts[source]
+        succession = self.successions[source]
+        people_in_both = people.here.keys() & extract.people.keys()
+        units_in_both = succession.pairing.here.keys() & extract.units.keys()
+        return {*succession.counterparts, *people.pairs, *people_in_both, *units_in_both}
 
     def _pair_people(self, source: str, *, reports_holders: bool) -> Pairing:
         """Pair the people here with those of *source*; optionally warn of award holders whose id or name changed."""
@@ -171,6 +171,17 @@ def conditions_of(policy: Policy) -> Iterator[Condition]:
         for rule in rules:
             for condition in rule.when:
                 yield from walk_condition(condition)
+
+
+def _heirs(counterparts: Mapping[str, tuple[str, ...]], people: Pairing) -> dict[str, list[str]]:
+    """Return for each id in an earlier year the units or people of this year that get its awards."""
+    heirs = defaultdict(list)
+    for unit, units_there in counterparts.items():
+        for unit_there in units_there:
+            heirs[unit_there].append(unit)
+    for person, person_there in people.pairs.items():
+        heirs[person_there].append(person)
+    return heirs
 
 
 def _ids_of_award(award: str, ids_here: Mapping[str, str], awards: Pairing) -> Iterator[str]:

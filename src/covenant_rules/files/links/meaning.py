@@ -85,7 +85,18 @@ def check_years(
     for movement in movements:
         years[movement] = None
 
-    # No source should lie in the future. Each later expectation replaces an earlier one.
+    for name, year in _expected_years(shape, years, own_year).items():
+        if years[name] not in (None, year):
+            path = ("sources", name)
+            problems.add(OTHER_YEAR, path, key=True, source=name, year=years[name], wanted=year)
+
+
+def _expected_years(shape: Links, years: Mapping[str, int | None], own_year: int) -> dict[str, int]:
+    """Return the year that its use suggests for each source, where it suggests one.
+
+    *years* are the sources' actual years, or None. Each later expectation replaces an earlier one.
+    """
+    # No source should lie in the future.
     expected = {name: own_year for name, year in years.items() if year and year > own_year}
     for (_, name), link in links_of(shape):
         known_years = [year for source in link.from_ if (year := years[source]) is not None]
@@ -100,11 +111,7 @@ def check_years(
     # The source `last-year` should be what its name says.
     if LAST_YEAR in years:
         expected[LAST_YEAR] = own_year - 1
-
-    for name, year in expected.items():
-        if years[name] not in (None, year):
-            path = ("sources", name)
-            problems.add(OTHER_YEAR, path, key=True, source=name, year=years[name], wanted=year)
+    return expected
 
 
 def _is_baseline(name: str, link: Link) -> bool:

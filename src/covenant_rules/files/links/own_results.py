@@ -201,17 +201,22 @@ def _run_rounds(
 
         links = evolve(links, figures=_with_computed(bloc.links.figures, own.awaited, computed))
         # Stop once all are exact, or the round has changed nothing.
-        values = (figure.value for figures in computed.values() for figure in figures.values())
-        is_settled = all(value.exact is not None for value in values)
-        if not undone("linked-sum-is-not-cut"):
-            # A range that was cut to its measure's limit looks exact too early, so the givers' totals must be
-            # exact as well. A record from before this fix is recomputed without that test.
-            totals = (card.total for card in cards if card.unit in own.givers)
-            is_settled = is_settled and all(total.exact is not None for total in totals)
+        is_settled = _are_exact(computed, cards, own.givers)
         if links == year.links or is_settled:
             break
         year = evolve(year, links=links)
     return links, []
+
+
+def _are_exact(computed: Figures, cards: Sequence[Scorecard], givers: Collection[str]) -> bool:
+    """Say whether the *computed* figures are exact, and so are the totals of the *givers* from which they follow."""
+    values = (figure.value for figures in computed.values() for figure in figures.values())
+    are_figures_exact = all(value.exact is not None for value in values)
+    if undone("linked-sum-is-not-cut"):  # a record from before this fix looked at the figures alone
+        return are_figures_exact
+    # A range that was cut to its measure's limit looks exact too early, so the totals must be exact as well.
+    totals = (card.total for card in cards if card.unit in givers)
+    return are_figures_exact and all(total.exact is not None for total in totals)
 
 
 def _with_first_level(

@@ -8,7 +8,7 @@ A unit's *formers* are those that were merged into it. An *idle* unit had nothin
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
 from attrs import frozen
 
@@ -100,11 +100,7 @@ def pair_by_id_and_title(
         candidates_there = free_there.keys() - pairs.values() - set(taken)
         unique_there = _ids_by_unique_title(there, candidates_there, key)
         unique_here = _ids_by_unique_title(here, free_here.keys() - pairs.keys(), key)
-        for title, id_here in unique_here.items():
-            # A record from before the fix `linked-by-title` is recomputed with pairs by id alone.
-            if title not in unique_there or undone("linked-by-title"):
-                continue
-            id_there = unique_there[title]
+        for id_here, id_there in _ids_with_same_title(unique_here, unique_there):
             # Its true counterpart is in another source, so this one only shares its title.
             if id_here in found_elsewhere and id_here not in there:
                 namesakes.add(id_there)
@@ -156,6 +152,16 @@ def _ids_by_unique_title(titles: Titles, names: Iterable[str], key: TitleKey) ->
     for name in sorted(names):
         by_title[key(titles[name])].append(name)
     return {title: ids[0] for title, ids in by_title.items() if len(ids) == 1}
+
+
+def _ids_with_same_title(
+    ids_here: Mapping[str, str], ids_there: Mapping[str, str]
+) -> Iterator[tuple[str, str]]:
+    """Yield the id here and the id there for each title that both sides have; both are given by title."""
+    for title, id_here in ids_here.items():
+        # A record from before the fix `linked-by-title` is recomputed with pairs by id alone.
+        if title in ids_there and not undone("linked-by-title"):
+            yield id_here, ids_there[title]
 
 
 def _is_untitled(name: str, titles: Titles) -> bool:

@@ -70,9 +70,11 @@ def _explain(
         return
     if code == NO_JUROR:  # point at a row that excuses a juror, in this period or in all
         marks = (*measures, *(measure.partition("@")[0] for measure in measures))
-        measures = [f"{NOT_APPLICABLE}:{mark}" for mark in marks]
+        keys = [f"{NOT_APPLICABLE}:{mark}" for mark in marks]
+    else:
+        keys = measures
     values = _message_values(code, check, value, evidence.registration.unit)
-    at = locate_any(evidence, measures, locate)
+    at = locate_any(evidence, keys, locate)
     yield diagnostic(code, at, related=(), suggestion=None, **values)
 
 

@@ -647,7 +647,12 @@ class _UnitForm:
             if key not in with_row:
                 sections[kind_of_key(key)].append(evolve(self._last_page_row(key), extra=True))
 
-        # Put the page together, with a heading above each section that has rows.
+        return self._last_page(deciding, last_year, sections)
+
+    def _last_page(
+        self, deciding: list[Row], last_year: list[Row], sections: Mapping[Kind, list[Row]]
+    ) -> list[Row]:
+        """Put the last page together, with a heading above each section that has rows."""
         rows = [self._unit_row("")]
         if deciding:
             title = word("papers.section_deciding")

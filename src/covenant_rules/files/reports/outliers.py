@@ -88,14 +88,24 @@ def _misscaled(
     if len(others) < max(FEWEST_OTHERS, len(suspects)):
         return []
     factor = FULL_PERCENT if is_percent else THOUSAND
-    scaled = [(report, report.values[name] * factor) for report in suspects]
+    written = [report.values[name] for report in suspects]
+    if not _look_misscaled(written, factor, others, quantity):
+        return []
+    return [(report, report.values[name] * factor) for report in suspects]
+
+
+def _look_misscaled(
+    suspects: Sequence[Fraction], factor: int, others: Sequence[int], quantity: Quantity
+) -> bool:
+    """Say whether all *suspects* stand far below the *others*, and would fit them if multiplied by *factor*."""
     least = min(others)
     most = max(others)
+    scaled = [suspect * factor for suspect in suspects]
     # Once scaled, a suspect must lie between a third of the least other figure and three times the greatest.
     fit_others = all(
         least <= 3 * meant and meant <= 3 * most and quantity.range.contains(meant)
-        for _, meant in scaled
+        for meant in scaled
     )
     # As written, it must be as far below them as 1 % is below the usual percentage.
-    stand_apart = all(report.values[name] * USUAL_PERCENT <= least for report in suspects)
-    return scaled if fit_others and stand_apart else []
+    stand_apart = all(suspect * USUAL_PERCENT <= least for suspect in suspects)
+    return fit_others and stand_apart

@@ -162,14 +162,9 @@ def _read(
 
     grids = read_grids(data, shown) if parquet is None else (read_arrow(parquet, shown),)
     problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
-    if any(grid.sheet for grid in grids):  # a workbook or a document
-        answers = office_input.read_form(grids, bloc, problems)
-        if answers is not None:
-            return answers
-    if any(map(_speaks_of_points, grids)):
-        scores = office_input.read_scoring_tables(grids, bloc, problems)
-        if scores is not None:
-            return scores
+    answers = _read_form_or_scores(grids, bloc, problems)
+    if answers is not None:
+        return answers
 
     # The bloc keeps the text of a CSV file, as of its other files, but only if that is in UTF-8.
     is_csv_file = any(grid.lines for grid in grids)
@@ -177,6 +172,19 @@ def _read(
         with suppress(UnicodeDecodeError):
             texts[REPORTS_CSV] = data.decode()
     return _search_tables(grids, shown, bloc, problems)
+
+
+def _read_form_or_scores(
+    grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]
+) -> Iterable[Cell] | None:
+    """Return the cells of a filled form, or else of scoring tables; None if the *grids* are neither."""
+    if any(grid.sheet for grid in grids):  # a workbook or a document
+        answers = office_input.read_form(grids, bloc, problems)
+        if answers is not None:
+            return answers
+    if any(map(_speaks_of_points, grids)):
+        return office_input.read_scoring_tables(grids, bloc, problems)
+    return None
 
 
 def _search_tables(

@@ -33,14 +33,8 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
     layout = table.layout
     # A row must reach the last column that is not optional, and have nothing beyond the last label.
     width = max(layout.header.labels)
-    optional_columns = {layout.roles.get(role) for role in (STAGE, NOTE, BLOC)}
-    shortest = max(column for column in range(width + 1) if column not in optional_columns)
-    # Decimals would land unnoticed in a column of free text that follows a figure.
-    text_columns_after_figures = [
-        column
-        for role, column in layout.roles.items()
-        if role in (STAGE, NOTE) and column - 1 in layout.value_columns and grid.delimiter == ","
-    ]
+    shortest = _last_required_column(table, width)
+    text_columns_after_figures = _columns_open_to_decimals(table)
     for row in table.rows:
         values = grid.values[row]
         length = len(values)
@@ -61,6 +55,24 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
                 )
         if code != PARTED_NUMBER:
             yield row
+
+
+def _last_required_column(table: Table, width: int) -> int:
+    """Return the last column up to *width* that holds no stage, note or bloc, which a row may leave out."""
+    optional_columns = {table.layout.roles.get(role) for role in (STAGE, NOTE, BLOC)}
+    return max(column for column in range(width + 1) if column not in optional_columns)
+
+
+def _columns_open_to_decimals(table: Table) -> list[int]:
+    """Return the columns of free text right after a figure, in which the decimals of `95,5` would land unnoticed."""
+    if table.grid.delimiter != ",":
+        return []
+    layout = table.layout
+    return [
+        column
+        for role, column in layout.roles.items()
+        if role in (STAGE, NOTE) and column - 1 in layout.value_columns
+    ]
 
 
 def _looks_parted(table: Table, row: int, column: int) -> bool:

@@ -129,12 +129,9 @@ def _name_columns(
     A program's header `unit`, `measure` or `task` decides at once. Under an office's labels the sample decides,
     since `Đơn vị` (unit) also heads units of measure, and a column of names may have any label.
     """
-    exact = {  # reversed, so that the first of two equal headers wins
-        text: column
-        for column, text in reversed(list(texts.items()))
-        if text in (UNIT, MEASURE, TASK)
-    }
-    if {UNIT, MEASURE} <= set(texts.values()) <= {*LONG_TABLE_COLUMNS, *OPTIONAL_COLUMNS}:
+    exact = _exact_columns(texts)
+    allowed_in_long_table = {*LONG_TABLE_COLUMNS, *OPTIONAL_COLUMNS}
+    if {UNIT, MEASURE} <= set(texts.values()) <= allowed_in_long_table:
         # A shortcut for `unit,measure,value`, which needs no index of the measures' titles.
         return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}
     # What each other label announces, or None. A column that is headed by a measure holds figures, and no names.
@@ -151,8 +148,8 @@ def _name_columns(
     unlabelled = []
     if UNIT not in exact:
         sample = [row for row in sample if not _lists_names(grid, row, vocabulary)]
-        candidates = labelled(ASIDE, TASK, None)
-        unlabelled = _may_hold_names(grid, candidates, texts, sample, vocabulary)
+        other_columns = labelled(ASIDE, TASK, None)
+        unlabelled = _may_hold_names(grid, other_columns, texts, sample, vocabulary)
 
     # The units are in the column with the most registered names.
     unit_columns = labelled(PERSON, UNIT)
@@ -177,19 +174,39 @@ def _name_columns(
             measure, unit_of_measure = _measures_with_units(grid, pairs, sample, vocabulary)
 
     if unit is None:  # no column holds a registered unit, so the label decides
-        # But a `Đơn vị` whose cells are units of measure, such as `%` or `ha`, names nobody.
-        candidates = [
-            column
-            for column in unit_columns
-            if column != unit_of_measure
-            and not (measure and _best_column(grid, [column], sample, _as_unit_of_measure))
-        ]
-        # The units' names say more than their codes, which stand under `Mã đơn vị`.
-        unit = min(
-            candidates, key=lambda column: texts[column].lower().startswith("mã"), default=None
-        )
+        candidates = [column for column in unit_columns if column != unit_of_measure]
+        unit = _unit_column_by_label(grid, candidates, texts, sample, has_measures=bool(measure))
     columns = {UNIT: unit, MEASURE: measure, TASK: task}
     return {role: column for role, column in columns.items() if column is not None}
+
+
+def _exact_columns(texts: Mapping[int, str]) -> dict[str, int]:
+    """Return the first column under each of a program's headers `unit`, `measure` and `task`."""
+    return {  # reversed, so that the first of two equal headers wins
+        text: column
+        for column, text in reversed(list(texts.items()))
+        if text in (UNIT, MEASURE, TASK)
+    }
+
+
+def _unit_column_by_label(
+    grid: Grid,
+    columns: Sequence[int],
+    texts: Mapping[int, str],
+    sample: Sequence[int],
+    *,
+    has_measures: bool,
+) -> int | None:
+    """Return which of the *columns*, whose labels all announce units or people, holds their names; None if none."""
+    if has_measures:
+        # A `Đơn vị` (unit) whose cells are units of measure, such as `%` or `ha`, names nobody.
+        columns = [
+            column
+            for column in columns
+            if not _best_column(grid, [column], sample, _as_unit_of_measure)
+        ]
+    # The units' names say more than their codes, which stand under `Mã đơn vị`.
+    return min(columns, key=lambda column: texts[column].lower().startswith("mã"), default=None)
 
 
 def _may_hold_names(

@@ -10,7 +10,7 @@ so on, from 1.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from heapq import merge
 from itertools import compress, pairwise, starmap
@@ -126,13 +126,7 @@ class LongTable:
         roles = self._table.layout.roles
         header_end = self._table.header_end
         lines, columns, uneven = block
-        # A row that is too short or too long is left to the ordinary reader, unless it is the header of another
-        # table.
-        for line, row in uneven.items():
-            if line > header_end:
-                unit_cell = row[roles[UNIT] - 1 : roles[UNIT]]  # none if the row is too short
-                self._refuse_header(unit_cell)
-                self._odd_lines.append(line)
+        self._set_aside_uneven(uneven)
         # The first block also holds the titles and the header, which are no reports.
         first_under_header = bisect_right(lines, header_end)
         if first_under_header == len(lines):
@@ -166,6 +160,15 @@ class LongTable:
         }
         self._unnamed_columns -= {column for column in filled if column < self._table.layout.width}
         return bool(filled)
+
+    def _set_aside_uneven(self, rows_by_line: Mapping[int, Sequence[str]]) -> None:
+        """Leave rows that are too short or too long to the ordinary reader, unless one heads another table."""
+        for line, row in rows_by_line.items():
+            if line > self._table.header_end:
+                unit_column = self._table.layout.roles[UNIT]
+                unit_cell = row[unit_column - 1 : unit_column]  # none if the row is too short
+                self._refuse_header(unit_cell)
+                self._odd_lines.append(line)
 
     def _refuse_header(self, names: Sequence[str]) -> None:
         """Give up if one of *names* in the units' column is a label: another table may begin, with other columns."""

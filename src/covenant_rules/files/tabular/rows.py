@@ -30,7 +30,7 @@ from covenant_rules.files.tabular.labels import (
     is_ditto,
     is_signature,
 )
-from covenant_rules.files.tabular.layout import Figures, under_caption
+from covenant_rules.files.tabular.layout import Figures, Layout, under_caption
 from covenant_rules.files.tabular.other_units import check_other_units
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT, check_stray_money
 from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
@@ -215,30 +215,36 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
             yield diagnostic(REPEATED_COLUMN, span(row, column), column=label)
         else:
             yield diagnostic(REPEATED_COLUMN, span(row, column), column=label, other=other)
-    # A list of tasks needs all five numbers. A long table needs both a column of measures and one of values.
-    if TASK in layout.roles:
-        allowed: tuple[str, ...] = (UNIT, TASK, *TASK_NUMBERS, STAGE, PERIOD, LIST, NOTE)
-        missing = [name for name in TASK_NUMBERS if name not in layout.roles]
-    else:
-        allowed = (UNIT, MEASURE, VALUE, STAGE, NOTE, BLOC)
-        missing = []
-        if MEASURE in layout.roles and not layout.figures:
-            missing.append(VALUE)
-        has_value_column = (VALUE,) in labels.values()
-        if has_value_column and MEASURE not in layout.roles:
-            missing.append(MEASURE)
-    for name in missing:
+    for name in _missing_columns(layout):
         near = did_you_mean(name, (labels[column][-1] for column in layout.skipped))
         yield diagnostic(MISSING_COLUMN, span(row, min(labels)), column=name, suggestion=near)
     for column in layout.unknown:
-        columns = ", ".join(allowed)
+        allowed = ", ".join(_allowed_columns(layout))
         yield diagnostic(
-            UNKNOWN_COLUMN, span(row, column), column=labels[column][-1], columns=columns
+            UNKNOWN_COLUMN, span(row, column), column=labels[column][-1], columns=allowed
         )
     # The unit may be named in each row, in the header, or above the table.
     has_units = UNIT in layout.roles or any(figures.unit for figures in layout.figures.values())
     if not has_units and not table.caption.unit:
         yield diagnostic(NO_UNIT_NAMED, span(row, min(labels)))
+
+
+def _missing_columns(layout: Layout) -> list[str]:
+    """Return the names of the columns that a table needs and lacks."""
+    if TASK in layout.roles:  # a list of tasks needs all five numbers
+        return [name for name in TASK_NUMBERS if name not in layout.roles]
+    # A long table needs both a column of measures and one of values.
+    if MEASURE in layout.roles:
+        return [] if layout.figures else [VALUE]
+    has_value_column = (VALUE,) in layout.header.labels.values()
+    return [MEASURE] if has_value_column else []
+
+
+def _allowed_columns(layout: Layout) -> tuple[str, ...]:
+    """Return the names of the columns that a list of tasks, or else a long table, may have."""
+    if TASK in layout.roles:
+        return (UNIT, TASK, *TASK_NUMBERS, STAGE, PERIOD, LIST, NOTE)
+    return (UNIT, MEASURE, VALUE, STAGE, NOTE, BLOC)
 
 
 def _skipped(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Position]]:

@@ -190,11 +190,7 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
             sorter.is_under_table = False
             table.rows.append(row)
         elif sorter.may_be_header(row) and (layout := _layout_at(grid, rows, index, vocabulary)):
-            # Another header begins another table, whose titles are the rows skipped since the last report.
-            last = table.rows[-1] if table.rows else table.header_end
-            titles = [skipped for skipped in table.skipped_rows if skipped > last]
-            tables.append(_table(grid, layout, titles, vocabulary))
-            _inherit_caption(tables[-1], table, is_adjacent=not titles)
+            tables.append(_table_under_next_header(table, layout, vocabulary))
             sorter = RowSorter(tables[-1], vocabulary)
         elif unit := sorter.unit_in_heading(row):
             # A row `Xã An Bình` among the measures begins that unit's table, under the same header.
@@ -211,6 +207,18 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
         for table in tables:
             _take_doubtful_units(table, vocabulary)
     return tables
+
+
+def _table_under_next_header(previous: Table, layout: Layout, vocabulary: Vocabulary) -> Table:
+    """Return the table that a further header, with this *layout*, begins below the *previous* table.
+
+    Its titles are the rows that were skipped since the last report.
+    """
+    last = previous.rows[-1] if previous.rows else previous.header_end
+    titles = [skipped for skipped in previous.skipped_rows if skipped > last]
+    table = _table(previous.grid, layout, titles, vocabulary)
+    _inherit_caption(table, previous, is_adjacent=not titles)
+    return table
 
 
 def _take_doubtful_units(table: Table, vocabulary: Vocabulary) -> None:

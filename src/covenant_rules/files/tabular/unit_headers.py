@@ -56,6 +56,13 @@ def names_of_units(
         return frozenset()
     if vocabulary.unit_titles:
         return frozenset(filter(vocabulary.unit, ambiguous))
+    return _names_by_capitals(rows, ambiguous, vocabulary)
+
+
+def _names_by_capitals(
+    rows: Collection[Sequence[str]], ambiguous: set[str], vocabulary: Vocabulary
+) -> frozenset[str]:
+    """Return those *ambiguous* texts of a header's *rows* that are written like names, and stand beside a clear one."""
     # The label above the criteria shows how this table writes labels: `Nội dung`, or `Nội Dung`.
     sure_labels = [text for texts in rows for text in texts if _heads_titles(text)]
     # Capitals tell nothing if that habit is unknown, or if the labels have them too.
@@ -93,8 +100,7 @@ def stages_named_like_units(
         # Among other units it is a unit.
         if any(map(vocabulary.unit, beside)):
             continue
-        columns = [texts for texts in headers if (depth, text) in enumerate(texts)]
-        above_or_below = {other for texts in columns for other in texts} - {text}
+        above_or_below = _texts_above_or_below(headers, depth, text)
         # The commune Thống Nhất may head its own table with its name.
         is_own_name = own_unit == unit and is_capitalised(text)
         table_names_unit = own_unit in vocabulary.unit_titles and not is_own_name
@@ -114,6 +120,12 @@ def is_written_as_name(text: str) -> bool:
     names_kind_of_place = place_name(name) != name  # such as `xã` (commune)
     later_words = name.partition("(")[0].split()[1:]
     return names_kind_of_place or any(map(str.istitle, later_words))
+
+
+def _texts_above_or_below(headers: Iterable[Sequence[str]], depth: int, text: str) -> set[str]:
+    """Return the other texts in the *headers* of all columns that have *text* at this *depth*."""
+    columns = [texts for texts in headers if (depth, text) in enumerate(texts)]
+    return {other for texts in columns for other in texts} - {text}
 
 
 def _is_stage(text: str) -> bool:
