@@ -203,6 +203,15 @@ class _GeneralTerms:
 
         They say how such a figure is computed, how months of work are counted, and which violations count.
         """
+        yield from self._figures_outside_table()
+        subjects = {condition.what for condition in self.conditions}
+        if "months" in subjects:  # how months of work are counted
+            yield self.say("months")
+        if "violation" in subjects:  # only those on record count
+            yield self.say("violations", self.year.kind)
+
+    def _figures_outside_table(self) -> Iterator[str]:
+        """Yield how each figure of a tie-breaker or an award is computed, unless the scoring table says so already."""
         covenant = self.covenant
         language = self.year.language
         policy = self.year.standings.bloc.awards
@@ -211,16 +220,11 @@ class _GeneralTerms:
         names += policy.measures if policy else ()
         figures = (covenant.computed.get(name.partition("@")[0]) for name in names)
         formulas = [figure.source for figure in figures if figure is not None]
-        of_lines = [source for line in covenant.lines for source in line.sources.values()]
-        defined_in_table = set(figure_texts(of_lines, covenant, language))
+        formulas_in_table = [source for line in covenant.lines for source in line.sources.values()]
+        defined_in_table = set(figure_texts(formulas_in_table, covenant, language))
         for text in figure_texts(formulas, covenant, language):
             if text not in defined_in_table:
                 yield text
-        subjects = {condition.what for condition in self.conditions}
-        if "months" in subjects:  # how months of work are counted
-            yield self.say("months")
-        if "violation" in subjects:  # only those on record count
-            yield self.say("violations", self.year.kind)
 
     def dates(self) -> Iterator[str]:
         """Yield when the covenant runs, how its periods make up the year, and which stages only correct others."""
@@ -442,36 +446,50 @@ class _GeneralTerms:
     def targets(self) -> Iterator[str]:
         """Yield when registrations are due, what happens while one is incomplete, and the limits of slots."""
         year = self.year
-        language = year.language
-        if self.covenant.registration_due is not None:
-            yield self.say("registration_due", day_text(self.covenant.registration_due, language))
+        due = self.covenant.registration_due
+        if due is not None:
+            yield self.say("registration_due", day_text(due, year.language))
         slots = [(self.item(node), node.slot) for node in self.covenant.criteria if node.slot]
-        has_empty_slot = any(
-            criterion.slot and not criterion.items
-            for signed in year.signed.values()
-            for criterion in signed.criteria
-        )
         # What happens to an incomplete registration is said only while some unit has one.
+        has_empty_slot = self._has_any_unit_an_empty_slot()
         if has_empty_slot:
             treatments = [(place, slot.unfilled) for place, slot in slots]
             yield self.say("unfilled", self._treatments_text(treatments))
-        if any(
-            lacks_target(year.signed[registration.unit].lines, registration)
-            for registration in year.registrations
-        ):
+        if self._lacks_any_unit_a_target():
             yield self.say("no_target")
-        # A slot's floor is the least that a unit should register for a setting, such as its target.
-        places_by_floor = defaultdict[tuple[str, Fraction], list[str]](list)
-        for place, slot in slots:
-            for setting, least in slot.floors.items():
-                places_by_floor[setting, least].append(place)
-        for (setting, least), places in places_by_floor.items():
-            name = words("choices").get(f"with.{setting}") or self.say("setting", setting)
-            yield self.say("floor", name, ", ".join(places), format_number(least, language))
+        yield from self._slot_floors()
         # A bounded slot limits what a rule that is yet to be registered may give.
         bounded = [place for place, slot in slots if slot.bounded]
         if bounded and has_empty_slot:
             yield self.say("bounded", ", ".join(bounded))
+
+    def _has_any_unit_an_empty_slot(self) -> bool:
+        return any(
+            criterion.slot and not criterion.items
+            for signed in self.year.signed.values()
+            for criterion in signed.criteria
+        )
+
+    def _lacks_any_unit_a_target(self) -> bool:
+        return any(
+            lacks_target(self.year.signed[registration.unit].lines, registration)
+            for registration in self.year.registrations
+        )
+
+    def _slot_floors(self) -> Iterator[str]:
+        """Yield the least that a unit should register for each setting of a slot, such as its target.
+
+        Slots with the same least value for a setting share a sentence.
+        """
+        places_by_floor = defaultdict[tuple[str, Fraction], list[str]](list)
+        for criterion in self.covenant.criteria:
+            if criterion.slot:
+                for setting, least in criterion.slot.floors.items():
+                    places_by_floor[setting, least].append(self.item(criterion))
+        for (setting, least), places in places_by_floor.items():
+            name = words("choices").get(f"with.{setting}") or self.say("setting", setting)
+            least_text = format_number(least, self.year.language)
+            yield self.say("floor", name, ", ".join(places), least_text)
 
     def members(self) -> Iterator[str]:
         """Yield what is special about each unit, and how a merged unit gets its figures from the former ones."""

@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from covenant_rules.compiled.printed_numbers import format_share
 from covenant_rules.files.office import BLANK_OFFICE, Body, Office
-from covenant_rules.model.policy import Count
+from covenant_rules.model.policy import Ballot, Count
 from covenant_rules.office.docx.ranking import ranking_values
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
@@ -77,24 +77,36 @@ def _ballots(year: Year) -> Iterator[str]:
         count = policy.year.ballots.get(ballot.id)
         if count is None:  # this ballot was not held
             continue
-        base = ballot.whole(count)  # the number that votes are counted out of
-        # A candidate may be stated as passed, without a number of votes.
-        results = [year.say("passed", year.names[who]) for who in count.stated if who in year.names]
-        for who, votes in _most_votes_first(count, year):
-            share = format_share(Fraction(votes), Fraction(base), year.language) if base else "—"
-            results.append(year.say("voted", year.names[who], votes, base, share))
+        results = _candidate_results(year, ballot, count)
         if year.bloc and not results:
             continue  # a ballot of another bloc
-        # How the ballot went: votes given in writing, spoilt papers, and the base of the shares.
-        papers = {"written": count.written, "spoilt": count.spoilt}
-        details = [year.say(key, number) for key, number in papers.items() if number]
-        if count.votes:  # "shares are out of those present (9)"
-            details.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), base))
+        details = _ballot_details(year, ballot, count)
         # The count's note is printed only beside real votes. Without them, it just cites where the result was read.
         if count.votes and count.source.strip():
             results.append(year.say("count_note", count.source.strip().rstrip(".")))
         present = "……" if count.present is None else count.present
         yield "; ".join([year.say("ballot", policy.title(ballot.id), present), *details, *results])
+
+
+def _candidate_results(year: Year, ballot: Ballot, count: Count) -> list[str]:
+    """Return how each candidate of this year did, such as "An Bình: 8 of 9 votes (88.9 %)"."""
+    base = ballot.whole(count)  # the number that votes are counted out of
+    # A candidate may be stated as passed, without a number of votes.
+    results = [year.say("passed", year.names[who]) for who in count.stated if who in year.names]
+    for who, votes in _most_votes_first(count, year):
+        share = format_share(Fraction(votes), Fraction(base), year.language) if base else "—"
+        results.append(year.say("voted", year.names[who], votes, base, share))
+    return results
+
+
+def _ballot_details(year: Year, ballot: Ballot, count: Count) -> list[str]:
+    """Return how a ballot went: the votes given in writing, the spoilt papers, and what the shares are out of."""
+    papers = {"written": count.written, "spoilt": count.spoilt}
+    details = [year.say(key, number) for key, number in papers.items() if number]
+    if count.votes:  # "shares are out of those present (9)"
+        base_name = word(f"terms.whole_{ballot.denominator}")
+        details.append(year.say("ballot_base", base_name, ballot.whole(count)))
+    return details
 
 
 def _most_votes_first(count: Count, year: Year) -> list[tuple[str, int]]:

@@ -111,14 +111,7 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
     """Yield the ranking; columns that do not fit go on in another table, again after the rank and the name."""
     language = year.language
     points = ranking_table(standings)
-    # Deal the columns of points into groups, each of which fits the page beside the ranks and names.
-    room = TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
-    groups: list[list[_Column]] = [[]]
-    for series in points.series:
-        column = _column(points, series, language)
-        if sum(earlier.width for earlier in groups[-1]) + column.width > room:
-            groups.append([])
-        groups[-1].append(column)
+    groups = _groups_that_fit([_column(points, series, language) for series in points.series])
     name_head = year.say("staff_name" if year.body is Body.STAFF else "unit")
     for group in groups:
         widths, heads, columns = zip(*group, strict=True)
@@ -134,6 +127,17 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
             widths=[RANK_WIDTH, 0, *(width + spare for width in widths)],
             alignments="cl" + "r" * len(group),
         )
+
+
+def _groups_that_fit(columns: list[_Column]) -> list[list[_Column]]:
+    """Deal the columns of points into groups, each of which fits the page beside the ranks and names."""
+    room = TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
+    groups: list[list[_Column]] = [[]]
+    for column in columns:
+        if sum(earlier.width for earlier in groups[-1]) + column.width > room:
+            groups.append([])
+        groups[-1].append(column)
+    return groups
 
 
 def _column(points: PointsTable, series: Series, language: Language) -> _Column:

@@ -8,12 +8,13 @@ An office may have a template of its own, which can be older than some fields.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
-from covenant_rules.compiled.covenant import Content, Criterion, Heading
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Heading
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import content_number, numbered_title, printed_number
 from covenant_rules.office.docx.ranking import chart, ranking_values
@@ -203,16 +204,16 @@ def _titles(headings: Sequence[Heading], language: Language) -> list[str]:
     return [numbered_title(heading.id, heading.title).in_(language) for heading in headings]
 
 
+def _scale_of(covenant: Covenant) -> Fraction:
+    """Return the scale that a covenant states, or else the sum of its contents."""
+    return covenant.scale or sum((content.points for content in covenant.contents), Fraction(0))
+
+
 def _comparison(year: Year, previous: Standings) -> Markup:
     """Return a table of each unit's rank and total in both years; totals on different scales are not subtracted."""
     language = year.language
     covenant = year.standings.covenant
-    # A year's scale is the one that its covenant states, or else the sum of its contents.
-    scales = {
-        compared.scale or sum(content.points for content in compared.contents)
-        for compared in (covenant, previous.covenant)
-    }
-    is_same_scale = len(scales) == 1
+    is_same_scale = _scale_of(covenant) == _scale_of(previous.covenant)
     id_before = former_ids(year.standings, previous)
     rows = []
     for result in year.standings:

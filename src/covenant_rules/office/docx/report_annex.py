@@ -50,11 +50,8 @@ def criterion_table(
         ]
         return table([unit_head, points_head], marks, [0, NAME_WIDTH], "lr", caption=title)
 
-    # Choose the columns, and measure them by the units that have just those figures.
     cells_of_units = [_figure_cells(overview, card, criterion) for card in cards]
-    columns = list(next(filter(None, cells_of_units), {}))
-    fitting = [list(cells.values()) for cells in cells_of_units if list(cells) == columns]
-    widths = _widths(list(zip(*fitting, strict=True)))
+    columns, widths = _columns_and_widths(cells_of_units)
     heads = [upper_first(head) for _, head in columns]
     if not widths:  # no columns, or too wide: one column "Result" holds a sentence for each unit
         columns = []
@@ -96,6 +93,17 @@ def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
     return upper_first(result)
 
 
+def _columns_and_widths(
+    cells_of_units: Sequence[dict[Column, str]],
+) -> tuple[list[Column], list[int]]:
+    """Return the columns of the first unit that has figures, and their widths over all units with just those."""
+    first_filled = next(filter(None, cells_of_units), {})
+    columns = list(first_filled)
+    rows = [list(cells.values()) for cells in cells_of_units if list(cells) == columns]
+    texts_by_column = list(zip(*rows, strict=True))
+    return columns, _widths(texts_by_column)
+
+
 def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[Column, str]:
     """Return a unit's cells in a criterion's table, by column, such as "96.3 %, above the target of 90 % by …".
 
@@ -125,7 +133,21 @@ def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> 
         if not is_change:  # comparisons with an earlier figure follow below
             cells[column].append(phrases.comparison(outcome, result))
 
-    # Add each change from last year to its result. It names the earlier figure, which then needs no column.
+    return _with_changes_from_last_year(overview, card, outcomes, phrases, cells)
+
+
+def _with_changes_from_last_year(
+    overview: Overview,
+    card: Scorecard,
+    outcomes: Sequence[Outcome],
+    phrases: Phrases,
+    cells: dict[Column, list[str]],
+) -> dict[Column, str]:
+    """Append each change from last year to the phrases of its result in *cells*, and return each cell as one text.
+
+    A change names the earlier figure, which then needs no column of its own.
+    """
+    language = overview.language
     earlier_figures = set()
     for change in overview.last_year.changes(card.unit, outcomes):
         column = (change.indicator.result, phrases.title_of(change))

@@ -24,7 +24,23 @@ def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
 
     Blocs that set the same goal for the same awards are added into one line. A movement's stands alone.
     """
-    # By (the movement or None, the goal): the share in each year that sets that goal.
+    for movement, shares in _shares_to_add_up(blocs):
+        is_anybody_proposed = any(share.whole for share in shares.values())
+        if not is_anybody_proposed:
+            continue
+        text = _sum_text(blocs[0], list(shares.values()))
+        bloc_count = sum(len(standings_by_bloc(year.standings)) for year in shares)
+        if movement is not None and len(blocs) > 1:  # among other lines, say whose this is
+            yield f"{movement.title}. {text}"
+        elif bloc_count > 1 or len(blocs) > 1:  # it adds "(over 3 blocs)"
+            key = key_for_count("minutes.over_blocs", Fraction(bloc_count))
+            yield say(key, blocs[0].language, text, bloc_count)
+        else:
+            yield text
+
+
+def _shares_to_add_up(blocs: Sequence[Year]) -> list[tuple[Year | None, dict[Year, ShareFound]]]:
+    """Return, for each goal, the movement that sets it (None for blocs) and the share reached in each year with it."""
     by_goal = defaultdict[tuple[Year | None, object], dict[Year, ShareFound]](dict)
     for bloc in blocs:
         if not bloc.conclusions:  # it has no policy of awards
@@ -35,17 +51,7 @@ def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
         for share in bloc.conclusions.shares:
             goal = (share.rule.non_leaders, frozenset(share.rule.of))
             by_goal[movement, goal][year] = share
-    for (movement, _), shares in by_goal.items():
-        if not any(share.whole for share in shares.values()):
-            continue  # nobody is proposed
-        text = _sum_text(blocs[0], list(shares.values()))
-        bloc_count = sum(len(standings_by_bloc(year.standings)) for year in shares)
-        if movement is not None and len(blocs) > 1:  # among other lines, say whose this is
-            text = f"{movement.title}. {text}"
-        elif bloc_count > 1 or len(blocs) > 1:  # it adds "(over 3 blocs)"
-            key = key_for_count("minutes.over_blocs", Fraction(bloc_count))
-            text = say(key, blocs[0].language, text, bloc_count)
-        yield text
+    return [(movement, shares) for (movement, _), shares in by_goal.items()]
 
 
 def _sum_text(year: Year, shares: Sequence[ShareFound]) -> str:

@@ -12,6 +12,7 @@ from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
 
+from attrs import define, field
 from markupsafe import Markup
 
 from covenant_rules.compiled.printed_numbers import format_points, format_share
@@ -53,28 +54,11 @@ def write_summary(
     for movement, section in sections.items():
         section["sum_notes"] = list(of_movements[movement].notes)
 
-    # All other fields. A half-year that ranks nobody has no leaders, and lists its blocs only for their awards.
-    bloc_sections = [_bloc_section(bloc) for bloc in blocs]
-    awards = [line for province in provinces for line in _own_awards(province)]
-    is_ranked = not all(bloc.is_review for bloc in blocs)
-    has_awards = bool(awards) or any(section["awards"] for section in bloc_sections)
+    # Fill in all other fields of the template.
     unit_count = len({seat.key for seat in seats})  # a unit may sit in several blocs
     values = {
-        "ranked": is_ranked,
-        "half_year": bool(blocs) and all(is_half_year_of_bloc(bloc.standings) for bloc in blocs),
-        "parts": _part_numbers(
-            results=bool(blocs),
-            leaders=is_ranked,
-            awards=is_ranked or has_awards,
-            blocs=is_ranked or has_awards,
-            movements=bool(sections),
-            assessment=True,
-            tasks=True,
-        ),
-        "leaders": _leaders_table(council, blocs, unit_count),
-        "blocs": bloc_sections,
+        **_bloc_fields(council, blocs, provinces, unit_count, has_movements=bool(sections)),
         "movements": list(sections.values()),
-        "awards": awards,
         "interim": all(bloc.is_interim for bloc in blocs or movements),
         "sum_notes": [*results.notes, *caveats],
         **council.provenance([*blocs, *movements]),
@@ -91,6 +75,40 @@ def write_summary(
     values.update(results.values(room))
     _move_tables_to_annex(values, list(sections.values()))
     return council.write(TEMPLATE, **values)
+
+
+def _bloc_fields(
+    council: Year,
+    blocs: Sequence[Year],
+    provinces: Sequence[Year],
+    unit_count: int,
+    *,
+    has_movements: bool,
+) -> dict[str, object]:
+    """Return the template's fields on the blocs, their leaders and the awards, and the numbers of the printed parts.
+
+    A half-year that ranks nobody has no leaders, and lists its blocs only for their awards.
+    """
+    bloc_sections = [_bloc_section(bloc) for bloc in blocs]
+    awards = [line for province in provinces for line in _own_awards(province)]
+    is_ranked = not all(bloc.is_review for bloc in blocs)
+    has_awards = bool(awards) or any(section["awards"] for section in bloc_sections)
+    return {
+        "ranked": is_ranked,
+        "half_year": bool(blocs) and all(is_half_year_of_bloc(bloc.standings) for bloc in blocs),
+        "parts": _part_numbers(
+            results=bool(blocs),
+            leaders=is_ranked,
+            awards=is_ranked or has_awards,
+            blocs=is_ranked or has_awards,
+            movements=has_movements,
+            assessment=True,
+            tasks=True,
+        ),
+        "leaders": _leaders_table(council, blocs, unit_count),
+        "blocs": bloc_sections,
+        "awards": awards,
+    }
 
 
 def _movement_sections(council: Year, movements: Sequence[Year]) -> dict[Year, dict[str, object]]:
@@ -219,16 +237,21 @@ def _own_awards(province: Year) -> list[str]:
     return [*province.awards_in_brief(), *share_lines([province])]
 
 
-def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
-    """Return the table of how many units and people all blocs propose for each award, and the remarks under it.
+@define
+class _AwardTally:
+    """What several blocs propose together. Awards of different blocs with the same title are counted as one."""
 
-    The remarks say that some awards are undecided, and how many of the people hold no leading post.
-    """
-    units = Counter[str]()
-    people = Counter[str]()
-    non_leaders = 0
-    is_any_open = False
-    lacks_goal = False  # whether people get an award for which no share of non-leaders is required
+    units: Counter[str] = field(factory=Counter)  # by the award's title
+    people: Counter[str] = field(factory=Counter)
+    non_leaders: int = 0  # of those people, how many hold no leading post
+    is_any_undecided: bool = False
+    # Whether people get an award for which no share of non-leaders is required.
+    lacks_goal: bool = False
+
+
+def _tally_awards(council: Year, blocs: Sequence[Year]) -> _AwardTally:
+    """Count the units and people that *blocs* propose for each award."""
+    tally = _AwardTally()
     for bloc in blocs:
         policy = bloc.standings.bloc.awards
         if policy is None:
@@ -239,26 +262,39 @@ def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
             if rule.elected or not bloc.has_line(rule):
                 continue
             winners, undecided = bloc.receivers(rule)
-            counts = people if rule.to_people else units
+            counts = tally.people if rule.to_people else tally.units
             counts[rule.title.in_(council.language)] += len(winners)
-            non_leaders += len(without_post.intersection(winners))
-            is_any_open = is_any_open or bool(undecided)
+            tally.non_leaders += len(without_post.intersection(winners))
+            if undecided:
+                tally.is_any_undecided = True
             has_goal = any(rule.id in goal.of for goal in policy.shares)
             if rule.to_people and winners and not has_goal:
-                lacks_goal = True
+                tally.lacks_goal = True
+    return tally
 
-    # Awards of different blocs with the same title share a row.
+
+def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
+    """Return the table of how many units and people all blocs propose for each award, and the remarks under it."""
+    tally = _tally_awards(council, blocs)
+    units, people = tally.units, tally.people
     rows = [Row([title, str(units[title]), str(people[title])]) for title in {**units, **people}]
     rows.append(Row([council.say("sum"), str(units.total()), str(people.total())], bold=True))
-    remarks = [council.say("some_open")] if is_any_open else []
-    remarks += [f"{line}." for line in share_lines(blocs)]
-    # Those lines count only the awards that have a goal. If others went to people too, add the share over all.
-    if lacks_goal:
-        share = format_share(Fraction(non_leaders), Fraction(people.total()), council.language)
-        remarks.append(council.say("non_leaders", non_leaders, people.total(), share))
+    remarks = _award_remarks(council, blocs, tally)
     heads = [council.say(key) for key in ("award", "collectives", "individuals")]
     return {
         "award_counts": table(heads, rows, widths=[0, 25, 25], alignments="lrr"),
         "has_awards": bool(units or people),
         "remarks": remarks,
     }
+
+
+def _award_remarks(council: Year, blocs: Sequence[Year], tally: _AwardTally) -> list[str]:
+    """Return the remarks that some awards are undecided, and on how many of the people hold no leading post."""
+    remarks = [council.say("some_open")] if tally.is_any_undecided else []
+    remarks += [f"{line}." for line in share_lines(blocs)]
+    # Those lines count only the awards that have a goal. If others went to people too, add the share over all.
+    if tally.lacks_goal:
+        people_count = tally.people.total()
+        share = format_share(Fraction(tally.non_leaders), Fraction(people_count), council.language)
+        remarks.append(council.say("non_leaders", tally.non_leaders, people_count, share))
+    return remarks

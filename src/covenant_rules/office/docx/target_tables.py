@@ -67,6 +67,20 @@ def target_tables(year: Year, common: Mapping[str, Criterion]) -> Iterator[dict[
             }
 
 
+def _unit_column_width(texts: Sequence[str]) -> int:
+    """Return the width of every unit's column: what the longest word or number in *texts* needs, within limits."""
+    longest_word = max(len(part) for text in texts for part in text.split())
+    needed = 2 * longest_word + 3  # about 2 mm for each character, and room for the margins
+    return min(max(needed, MIN_UNIT_WIDTH), UNITS_WIDTH)
+
+
+def _units_per_table(unit_count: int, column_width: int) -> int:
+    """Spread the units evenly over as few tables as fit the page. With room for 6, 8 units give two tables of 4."""
+    most_per_table = UNITS_WIDTH // column_width
+    table_count = ceil(unit_count / most_per_table)
+    return ceil(unit_count / table_count)
+
+
 def _common_tables(year: Year, criteria: Sequence[Criterion]) -> Iterator[dict[str, str]]:
     """Yield the targets of *criteria* with a column for each unit, spread evenly over as few tables as fit the page."""
     if not criteria or not year.registrations:
@@ -76,13 +90,8 @@ def _common_tables(year: Year, criteria: Sequence[Criterion]) -> Iterator[dict[s
         criterion.id: [_registered_text(year, criterion, unit) for unit in units]
         for criterion in criteria
     }
-    # All columns are as wide as the longest number needs. With room for 6, 8 units give two tables of 4.
-    longest_word = max(
-        len(part) for texts in cells.values() for text in texts for part in text.split()
-    )
-    width = min(max(2 * longest_word + 3, MIN_UNIT_WIDTH), UNITS_WIDTH)
-    table_count = ceil(len(units) / (UNITS_WIDTH // width))
-    units_per_table = ceil(len(units) / table_count)
+    width = _unit_column_width([text for texts in cells.values() for text in texts])
+    units_per_table = _units_per_table(len(units), width)
     heads = [say(f"papers.head_{key}", year.language) for key in ("number", "criteria")]
     for start in range(0, len(units), units_per_table):
         columns = slice(start, start + units_per_table)
@@ -187,12 +196,17 @@ def _own_rules(
         elif indicators[criterion.id]:
             texts[criterion.id] = indicators[criterion.id]
         else:
-            terms = terms_text(year, criterion)
-            if terms == terms_text(year, year.standings.covenant.nodes[criterion.id]):
-                terms = ""  # the table of criteria has them
+            terms = _own_terms(year, criterion)
             whole_rule = rule_text(method) or say("papers.unfilled", year.language)
             texts[criterion.id] = f"{whole_rule}\n{terms}".strip()
     return texts
+
+
+def _own_terms(year: Year, criterion: Criterion) -> str:
+    """Return the terms of a unit's own criterion, or "" if the covenant's table of criteria has the same ones."""
+    terms = terms_text(year, criterion)
+    terms_in_covenant = terms_text(year, year.standings.covenant.nodes[criterion.id])
+    return "" if terms == terms_in_covenant else terms
 
 
 def _target_width(rows: list[Row]) -> int:

@@ -260,9 +260,10 @@ class _Carrier:
             answer = _answer_text(key, filled, old)
             # An exemption, say, is about its criterion's row. An ordinary row is its own subject.
             subject = old.subject(key)
-            # The row is gone, or its criterion is. The figure of a deleted criterion may still be declared, but its row
-            # is then only an `extra` one, which the covenant does not ask for.
-            if key not in pairs or (old.owners.get(subject) and new_rows[pairs[subject]].extra):
+            is_row_gone = key not in pairs
+            # The figure of a deleted criterion may still be declared, but its row is then only an `extra` one, which
+            # the covenant does not ask for.
+            if is_row_gone or (old.owners.get(subject) and new_rows[pairs[subject]].extra):
                 if answer:
                     self.lost[span] = Text.same(answer)
                 continue
@@ -272,19 +273,12 @@ class _Carrier:
                 self.form.take_answer(unit, pairs[key], filled)
             elif new_subject.kind is Kind.CRITERION:
                 self.form.take_self_score(unit, new_subject.number, filled)
-            if not answer:
-                continue
-            # Note the answer for later messages, and whether a person should look at it again.
-            self.carried[span] = answer
-            new_key = new_subject.key
-            if key not in certain_pairs and old.label(subject) != new.label(new_key):
-                reworded = word("papers.carried_reworded")
-                self.changed[span] = reworded.filled(old.label(subject), new.label(new_key))
-            elif _is_points(key, new_subject) and old.points(subject) != new.points(new_key):
-                other_points = word("papers.carried_points")
-                self.changed[span] = other_points.filled(
-                    answer, old.points(subject), new.points(new_key)
-                )
+            if answer:
+                self.carried[span] = answer  # for later messages
+                is_certain = key in certain_pairs
+                change = _change_of_row(key, answer, new_subject, old, new, is_certain=is_certain)
+                if change is not None:
+                    self.changed[span] = change
 
 
 def _with_likely_pairs(certain: Mapping[str, str], old: Outline, new: Outline) -> dict[str, str]:
@@ -299,6 +293,25 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
     if not entries:
         return ""
     return f"{old.unit_name}, “{old.label(old.subject(key))}” = {', '.join(entries)}"
+
+
+def _change_of_row(
+    key: str, answer: str, new_subject: Row, old: Outline, new: Outline, *, is_certain: bool
+) -> Text | None:
+    """Return why a person should check the *answer* that was copied from the old row *key*; None if nobody need.
+
+    *new_subject* is today's row that the answer is about, and *is_certain* says that the two rows surely match.
+    """
+    old_key = old.subject(key)
+    new_key = new_subject.key
+    # A row that was only likely to match, and has other words, may ask something else.
+    if not is_certain and old.label(old_key) != new.label(new_key):
+        return word("papers.carried_reworded").filled(old.label(old_key), new.label(new_key))
+    # Points that were given out of other standard points may no longer fit.
+    if _is_points(key, new_subject) and old.points(old_key) != new.points(new_key):
+        other_points = word("papers.carried_points")
+        return other_points.filled(answer, old.points(old_key), new.points(new_key))
+    return None
 
 
 def _is_points(key: str, row: Row) -> bool:

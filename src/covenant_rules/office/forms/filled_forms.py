@@ -319,18 +319,10 @@ class FilledForm:
 
     def _take_page(self, grid: Grid, header_row: int, named: Mapping[str, list[int]]) -> None:
         """Collect the rows of one page, unless one of its columns was deleted or copied."""
-        # Each column must be there exactly once, or it is unclear which cell holds what.
-        names = ALL_COLUMNS if self.passport.version == VERSION else form_v1.COLUMNS
-        counts = {name: len(named.get(name, [])) for name in names}
-        damaged = [name for name in names if counts[name] != 1]
-        for name in damaged:
-            self.add_problem(
-                COLUMN_NOT_ONCE, grid.at(header_row, 1), column=name, found=counts[name]
-            )
-        if damaged:
+        columns = self._columns_of_page(grid, header_row, named)
+        if columns is None:
             self.has_unread_page = True
             return
-        columns = {name: named[name][0] for name in names}
         self._warn_of_hidden_answers(grid, header_row, columns[VALUE])
         # On a form, points with a note may go beyond the evidence, as agreed points do.
         origin = Origin(grid, may_agree=True)
@@ -345,6 +337,24 @@ class FilledForm:
         for row in rows:
             if row.filled:
                 self._take_row(row, is_in_table=row.number in table)
+
+    def _columns_of_page(
+        self, grid: Grid, header_row: int, named: Mapping[str, list[int]]
+    ) -> dict[str, int] | None:
+        """Return where each of the form's columns stands; None after reporting those that are missing or repeated.
+
+        *named* has all positions of each name in the header. Without exactly one, it is unclear which cell holds what.
+        """
+        names = ALL_COLUMNS if self.passport.version == VERSION else form_v1.COLUMNS
+        counts = {name: len(named.get(name, [])) for name in names}
+        damaged = [name for name in names if counts[name] != 1]
+        for name in damaged:
+            self.add_problem(
+                COLUMN_NOT_ONCE, grid.at(header_row, 1), column=name, found=counts[name]
+            )
+        if damaged:
+            return None
+        return {name: named[name][0] for name in names}
 
     def _warn_of_hidden_answers(self, grid: Grid, header_row: int, value_column: int) -> None:
         hidden = [grid.at(row, value_column) for row in grid.hidden_rows if row != header_row]

@@ -202,13 +202,9 @@ class _Reader:
         new = Outline.by_unit(expected, self.language)
         outlines = {unit: (old[unit], new[unit]) for unit in new}
         new_ids = _new_ids(form, expected, outlines)
-        answered = [key for key in new_ids if form.rows[key].text(VALUE)]
         old_ids_are_still_used = new_ids.keys() <= expected.keys()
-        if answered and old_ids_are_still_used:
-            # Such a form could also be read by its ids, with other results, so it gets a warning.
-            box = form.rows[answered[0]][KEY]
-            _, new_key = new_ids[answered[0]]
-            form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_key)
+        if old_ids_are_still_used:  # so the form could also be read by its ids, with other results
+            self._warn_of_moved_answers(new_ids)
         form.rows = {new_ids.get(key, key): row for key, row in form.rows.items()}
         changes: list[Text] = []
         # Older records did not compare headings, so their replay leaves this check out.
@@ -216,6 +212,16 @@ class _Reader:
             for unit in new:
                 changes += self._compare_headings(unit, old[unit], new[unit], new_ids)
         return changes
+
+    def _warn_of_moved_answers(self, new_ids: Mapping[Key, Key]) -> None:
+        """Warn once, at the first of them, if any rows that get *new_ids* have been answered."""
+        form = self.form
+        answered = [key for key in new_ids if form.rows[key].text(VALUE)]
+        if answered:
+            first = answered[0]
+            box = form.rows[first][KEY]
+            _, new_key = new_ids[first]
+            form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_key)
 
     def _compare_headings(
         self, unit: str, old: Outline, new: Outline, new_ids: Mapping[Key, Key]

@@ -337,12 +337,7 @@ class ColumnReader:
 
     def _add_up(self, nodes: Sequence[Node]) -> None:
         """Note in `points` what each heading and content comes to, and compare that with the sum on its row."""
-        criteria_under: dict[Node, list[Node]] = {}
-        for node in nodes:
-            if node.is_criterion:
-                for parent in node.parents:
-                    criteria_under.setdefault(parent, []).append(node)
-        for parent, criteria in criteria_under.items():
+        for parent, criteria in _criteria_by_parent(nodes).items():
             content = parent.part if isinstance(parent.part, Content) else None
             if not all(node in self.points for node in criteria):
                 continue  # one is empty, exempt or wrong
@@ -447,6 +442,16 @@ def _printed_sign(row: PrintedRow) -> int:
     if says_subtract or bonus.startswith("-") or row.cell(columns.penalty):
         return _PENALTY
     return _BONUS if bonus else _LEVEL
+
+
+def _criteria_by_parent(nodes: Sequence[Node]) -> dict[Node, list[Node]]:
+    """Return the criteria under each heading and content, at any depth."""
+    criteria_under: dict[Node, list[Node]] = {}
+    for node in nodes:
+        if node.is_criterion:
+            for parent in node.parents:
+                criteria_under.setdefault(parent, []).append(node)
+    return criteria_under
 
 
 def _capped(base: Fraction, changes: Sequence[Fraction], node: Content | Criterion) -> Fraction:

@@ -54,12 +54,7 @@ def read_scoring_tables(
     """Return the scores in the filled scoring tables of one file; None where it has no such table."""
     visible = [grid for grid in grids if not grid.hidden and len(grid.values) <= MAX_ROWS]
     vocabulary = Vocabulary.of(bloc)
-    # A file may print the covenant once for each unit. Keep each such copy that is meant for scores.
-    copies = []
-    for copy in _copies(visible, vocabulary):
-        matching = match_rows([row for rows in copy.values() for row in rows], bloc.covenant)
-        if _is_table_of_scores(_first_table(copy), matching, vocabulary):
-            copies.append((copy, matching))
+    copies = list(_copies_for_scores(visible, bloc, vocabulary))
     if not copies:
         return None
     cells: list[Cell] = []
@@ -74,6 +69,19 @@ def read_scoring_tables(
     read_grids = {table.grid for copy, _ in copies for table in copy}
     problems += _grid_warnings(grids, read_grids)
     return cells
+
+
+def _copies_for_scores(
+    grids: Sequence[Grid], bloc: Bloc, vocabulary: Vocabulary
+) -> Iterator[tuple[Copy, Matching]]:
+    """Yield each printed copy of the covenant that is meant for scores, and how its rows match the covenant.
+
+    A file may print the covenant once for each unit.
+    """
+    for copy in _copies(grids, vocabulary):
+        matching = match_rows([row for rows in copy.values() for row in rows], bloc.covenant)
+        if _is_table_of_scores(_first_table(copy), matching, vocabulary):
+            yield copy, matching
 
 
 def _first_table(copy: Copy) -> ScoringTable:

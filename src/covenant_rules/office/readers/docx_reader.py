@@ -127,13 +127,20 @@ class _Reader:
             tops_above = tops
             if any(texts.values()):
                 values[number] = [texts.get(index) or None for index in range(1, column)]
+        merged = tuple(filter(_spans_several_cells, areas.values()))
+        return self._next_grid(values, merged, remarks)
+
+    def _next_grid(
+        self, values: dict[int, list[str | None]], merged: tuple[Area, ...], remarks: Remarks
+    ) -> Grid:
+        """Return the grid of the document's next table. The last paragraphs before it are its caption."""
         position = len(self.grids) + 1
         sheet = Sheet(position, f"Bảng {position}")  # “Table 1”, since it has no name of its own
         return Grid(
             self.file,
             values,
             sheet,
-            merged=tuple(filter(_spans_several_cells, areas.values())),
+            merged=merged,
             caption="\n".join(self.paragraphs[-CAPTION_PARAGRAPHS:]),
             is_paged=True,
             warnings=remarks.warnings(self.file, sheet),

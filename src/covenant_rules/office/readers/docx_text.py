@@ -101,6 +101,12 @@ class TextReader:
     def _inside(self, element: Element, context: _Context) -> list[Run]:
         return [run for child in element for run in self._inline(child, context)]
 
+    def _fraction_text(self, fraction: Element, context: _Context) -> str:
+        """Return a fraction on one line, with brackets around a part that is more than one word or whole number."""
+        parts = children(fraction, "num", "den")
+        terms = (seen_text(self._inside(part, context)) for part in parts)
+        return "/".join(term if term.isalnum() else f"({term})" for term in terms)
+
     def _inline(self, element: Element, context: _Context) -> list[Run]:
         """Return the text of any element inside a paragraph; an equation is written out on one line."""
         name = name_of(element)
@@ -118,11 +124,7 @@ class TextReader:
             case "sym":  # a character of a symbol font
                 return [Run(_symbol(element))]
             case "f":  # a fraction, as `a/(b + c)`
-                parts = children(element, "num", "den")
-                terms = (seen_text(self._inside(part, context)) for part in parts)
-                return [
-                    Run(" " + "/".join(term if term.isalnum() else f"({term})" for term in terms))
-                ]
+                return [Run(" " + self._fraction_text(element, context))]
             case "sup" | "sub":  # an exponent or an index
                 script = Script.RAISED if name == "sup" else Script.LOWERED
                 runs = self._inside(element, context)

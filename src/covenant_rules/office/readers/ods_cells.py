@@ -91,12 +91,11 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
             value = BadCell(UNSAVED_FORMULA, attributes["formula"])
         case _ if text:  # a text
             return displayed_text(runs)
-        case _:  # a text that is only stored; an empty paragraph shows that its format hides it
-            stored = attributes.get("string-value", "")
+        case _:  # a text that is only stored
             look = look_of(style)
-            return displayed_text(
-                [Run(stored, evolve(look, is_left_out=True) if paragraphs else look)]
-            )
+            if paragraphs:  # an empty paragraph shows that its format hides it
+                look = evolve(look, is_left_out=True)
+            return displayed_text([Run(attributes.get("string-value", ""), look)])
     # A number or a date cannot be read in part, so all of it is left out if any of it is struck or hidden.
     is_left_out = any(run.look.is_left_out for run in runs) or look_of(style).is_left_out
     return displayed_value(value, UNSEEN if is_left_out else PLAIN)

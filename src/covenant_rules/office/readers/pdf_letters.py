@@ -120,7 +120,9 @@ def strikes_through(letters: Sequence[Letter], shapes: Sequence[Shape]) -> Itera
             if letter.direction == direction
         )
         baselines = [baseline for baseline, _ in by_baseline]
-        reach = HIGHEST_STRIKE * max(letters[position].size for _, position in by_baseline)
+        positions = [position for _, position in by_baseline]
+        # No letter whose baseline is farther below a shape than this can be struck by it.
+        reach = HIGHEST_STRIKE * max(letters[position].size for position in positions)
         for shape in shapes:
             line = bounds_of(shape).turned(direction or 0)
             thickness = line.bottom - line.top
@@ -128,11 +130,12 @@ def strikes_through(letters: Sequence[Letter], shapes: Sequence[Shape]) -> Itera
                 continue  # shading, or an upright line
             first = bisect_left(baselines, line.middle_y)
             end = bisect_right(baselines, line.middle_y + reach)
-            near = by_baseline[first:end]
-            crossed = [position for _, position in near if _crosses(line, letters[position])]
+            nearby = positions[first:end]
+            crossed = [position for position in nearby if _crosses(line, letters[position])]
+            crossed_letters = [letters[position] for position in crossed]
             # A line through spaces alone strikes nothing.
-            if any(letters[position].text.strip() for position in crossed):
-                is_exact = _ends_with(line, [letters[position] for position in crossed])
+            if any(letter.text.strip() for letter in crossed_letters):
+                is_exact = _ends_with(line, crossed_letters)
                 yield Strike(shape, tuple(sorted(crossed)), is_exact)
 
 

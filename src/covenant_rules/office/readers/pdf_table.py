@@ -79,7 +79,8 @@ class PagedTable:
         is_amount = ends_with_colon and all(
             re.fullmatch(r"[\d.,]+(?: điểm)?", cell.text) for cell in filled
         )
-        is_cut = (is_amount or any(cell.text[0].islower() for cell in filled)) and not row[0].text
+        continues_text = is_amount or any(cell.text[0].islower() for cell in filled)
+        is_cut = continues_text and not row[0].text
         # A cell that is merged downwards also belongs to the rows below, so its row must stay.
         if not is_cut or any(cell.height > 1 for cell in filled):
             return False
@@ -108,15 +109,15 @@ class PagedTable:
         for number, row in enumerate(self.rows, 1):
             texts: list[str | None] = [None] * (len(edges) - 1)
             for cell in row:
-                # The indexes of the edges on its two sides. A cell is at least one column wide.
-                first = min(_nearest(edges, cell.left), len(texts) - 1)
-                last = max(_nearest(edges, cell.right), first + 1)
-                texts[first] = cell.text or None
+                # Column 1 lies between `edges[0]` and `edges[1]`. A cell is at least one column wide.
+                first_column = min(_nearest(edges, cell.left) + 1, len(texts))
+                last_column = max(_nearest(edges, cell.right), first_column)
+                texts[first_column - 1] = cell.text or None
                 for remark in cell.remarks:
-                    remarks.take(remark, number, first + 1)
-                if last > first + 1 or cell.height > 1:  # it spans several columns or rows
-                    bottom = number + cell.height - 1
-                    merged.append((number, first + 1, bottom, last))  # counted from 1
+                    remarks.take(remark, number, first_column)
+                if last_column > first_column or cell.height > 1:
+                    last_row = number + cell.height - 1
+                    merged.append((number, first_column, last_row, last_column))
             if any(texts):
                 values[number] = texts
         caption = "\n".join(self.caption[-CAPTION_LINES:])

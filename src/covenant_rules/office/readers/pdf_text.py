@@ -66,13 +66,16 @@ def _line(letters: Sequence[Letter]) -> Line | None:
     before = None
     for letter in letters:
         left = letter.bounds.left
-        if letter.text.isspace() and before is not None and left < before.bounds.right - 1:
-            continue  # the space of an empty paragraph, which lies over the text
-        is_gap = before is not None and left - before.bounds.right > SPACE * size
-        if before is not None and letter.text == before.text and left - before.bounds.left < 1:
-            continue  # bold that is made by printing twice
+        is_gap = False
+        if before is not None:
+            if letter.text.isspace() and left < before.bounds.right - 1:
+                continue  # the space of an empty paragraph, which lies over the text
+            if letter.text == before.text and left - before.bounds.left < 1:
+                continue  # bold that is made by printing twice
+            is_gap = left - before.bounds.right > SPACE * size
+        ends_word = is_gap or letter.text.isspace()
         # The first word's width later shows whether it would have fitted on the line above.
-        if text.strip() and first_word_end is None and (is_gap or letter.text.isspace()):
+        if first_word_end is None and ends_word and text.strip():
             first_word_end = left
         is_raised = letter.size < SMALL * largest
         if is_gap:

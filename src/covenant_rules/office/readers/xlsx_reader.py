@@ -162,10 +162,7 @@ class _Workbook:
                 # We do not work out its conditions, so the cells that it may strike or alter get a warning below.
                 conditional += self._misleading_areas(element)
             elif name == "col" and is_hidden:
-                # One element stands for a range of columns. The slice keeps a huge range from filling the memory.
-                first = int(element.get("min", 0))
-                last = int(element.get("max", 0))
-                hidden_columns += range(first, last + 1)[:MAX_COLUMNS]
+                hidden_columns += _column_range(element)
             if len(merged) > MAX_MERGED_AREAS or len(hidden_columns) > MAX_COLUMNS:
                 raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file, 1, 1, sheet=sheet)))
         rows = dict(sorted(rows.items()))  # a file may list them in any order
@@ -276,6 +273,13 @@ class _Workbook:
         cell_style = self.styles.of(style)
         runs = [Run(text, look or cell_style.look) for text, look in pieces]
         return displayed_text(cell_style.number_format.runs_of(runs))
+
+
+def _column_range(element: Element) -> range:
+    """Return the columns that a `col` element stands for, cut short so that a huge range cannot fill the memory."""
+    first = int(element.get("min", 0))
+    last = int(element.get("max", 0))
+    return range(first, last + 1)[:MAX_COLUMNS]
 
 
 def _area(reference: str) -> Area:

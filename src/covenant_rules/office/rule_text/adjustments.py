@@ -93,7 +93,12 @@ def _continues(before: Clause, clause: Clause) -> bool:
     are_money_ranges = _is_money_range(before) and _is_money_range(clause)
     if are_money_ranges and _subject(clause) in ("", _subject(before)):
         return True
-    # The other cases go on from a range of a figure. “Mỗi vụ trừ 1 điểm” (less 1 for each case) is complete as it is.
+    return _goes_on_from_range(before, clause)
+
+
+def _goes_on_from_range(before: Clause, clause: Clause) -> bool:
+    """Say whether *before* is for a range of a figure, and *clause* adds steps or another range of the same figure."""
+    # “Mỗi vụ trừ 1 điểm” (less 1 for each case) is complete as it is.
     if before.threshold is None or _says_for_each(before):
         return False
     # “Vượt trên 10% cộng 1 điểm; cứ tăng 5% cộng 0,5 điểm” (over 10 % above adds 1, and every further 5 % adds 0.5).
@@ -110,7 +115,8 @@ def _continues(before: Clause, clause: Clause) -> bool:
         return False
     if clause.origin.title:  # rows of their own may count different things
         return (clause.threshold.words, clause.list_of) == (before.threshold.words, before.list_of)
-    return len({before.threshold.unit, clause.threshold.unit} - {""}) <= 1
+    stated_units = {before.threshold.unit, clause.threshold.unit} - {""}
+    return len(stated_units) <= 1
 
 
 def _says_for_each(clause: Clause) -> bool:

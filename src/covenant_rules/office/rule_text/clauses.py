@@ -313,12 +313,14 @@ def _with_riders(clause: Clause, tail: str) -> Clause | None:
     if after := search_pattern(_CONDITION_AFTER, tail):
         condition = _tidy(f"{clause.condition} {after['condition']}")
         return evolve(clause, condition=condition, rate=clause.rate or read_rate(condition))
-    # Only harmless remarks in brackets may be left.
-    remarks = re.findall(r"\(([^()]*)\)", tail)
-    has_other_words = search_pattern(r"\w", re.sub(r"\([^()]*\)", "", tail))
-    if has_other_words or any(map(_may_change_amount, remarks)):
-        return None
-    return clause
+    return clause if _has_only_harmless_remarks(tail) else None
+
+
+def _has_only_harmless_remarks(text: str) -> bool:
+    """Say whether all words of *text* stand in brackets, and none of those remarks may change the amount."""
+    remarks = re.findall(r"\(([^()]*)\)", text)
+    has_other_words = search_pattern(r"\w", re.sub(r"\([^()]*\)", "", text))
+    return not has_other_words and not any(map(_may_change_amount, remarks))
 
 
 def _with_rate_per(clause: Clause, unit: str, step: str) -> Clause:

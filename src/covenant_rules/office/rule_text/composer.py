@@ -125,21 +125,22 @@ class _Composer:
         # In “Có kế hoạch cộng 2 điểm; có báo cáo cộng 3 điểm” (add 2 for a plan, 3 for a report) under a standard
         # of 5, what is added is the standard points themselves.
         if bonuses and writer.points and not self._are_on_top(bonuses, awards, penalties):
-            awards = [clause for clause in self.clauses if clause in awards or clause in bonuses]
+            awards = self._in_text_order(awards + bonuses)
             bonuses = []
         # Split the awards into fixed parts, and amounts for each case, that add up to the standard points.
         parts, rates = self._prove(awards, titles)
         # Without a cap on all bonuses, the words do not say how far the standard points may be passed.
         if writer.points and not self._cap("bonus"):
             self._check_bonuses_on_top(bonuses)
-        adjustments = [
-            clause for clause in self.clauses if clause in bonuses or clause in penalties
-        ]
+        adjustments = self._in_text_order(bonuses + penalties)
         self._write_lines(parts, rates, adjustments)
         self._write_caps()
         self._note_added_up(penalties)
         if penalties and writer.points and not self.printed:
             writer.limits["floor"] = ZERO  # words alone never turn 0..N into a loss
+
+    def _in_text_order(self, clauses: Sequence[Clause]) -> list[Clause]:
+        return [clause for clause in self.clauses if clause in clauses]
 
     def _check_bonuses_on_top(self, bonuses: Sequence[Clause]) -> None:
         """Note each bonus that passes the standard points, and refuse one that could grow without end."""

@@ -119,11 +119,15 @@ class Parser:
         if search_pattern(words.EXPLANATION, line):
             self._explained_depth = depth
         elif not origin.is_title:  # the criterion's own title is no heading of some clauses
-            self._lead = lead.rstrip(": ")
-            self._lead_numbering = numbering if is_numbered else ""
-            # No rule uses a figure in a heading, unless it says “for each”, so it is listed for a person.
-            if has_figure(lead) and not read_rate(lead):
-                self.statements.append(Requirement(lead, origin))
+            self._open_lead(lead, numbering if is_numbered else "", origin)
+
+    def _open_lead(self, lead: str, numbering: str, origin: Origin) -> None:
+        """Make *lead* the heading of the next clauses. Its *numbering* is "digit", "letter", or "" if it has none."""
+        self._lead = lead.rstrip(": ")
+        self._lead_numbering = numbering
+        # No rule uses a figure in a heading, unless it says “for each”, so it is listed for a person.
+        if has_figure(lead) and not read_rate(lead):
+            self.statements.append(Requirement(lead, origin))
 
     def _is_lead(self, text: str, *, has_colon: bool) -> bool:
         """Say whether words can head clauses: they state no points or exemption, and no `if` without a colon."""

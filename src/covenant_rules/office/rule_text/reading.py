@@ -140,17 +140,20 @@ class _Printer:
             rows.insert(0, f"{number}{sentence_of(criterion, self.measures, self.language)}.")
         if not rows:
             raise NoSentenceError
-        # The last row has the limits, and what a unit gets to which the criterion does not apply.
+        if closing := self._closing_sentences(limits):
+            rows.append(" ".join(f"{sentence}." for sentence in closing))
+        return "\n".join(rows)
+
+    def _closing_sentences(self, limits: Mapping[str, Any]) -> list[str]:
+        """Return the sentences on the *limits*, and on what a unit gets to which the criterion does not apply."""
         closing = [
             self.say(f"limit_{key}", points=self.points(limits[key]))
             for key in LIMITS
             if limits.get(key) is not None
         ]
-        if criterion.get("not_applicable"):
-            closing.append(self.say(f"exempt_{criterion['not_applicable']}"))
-        if closing:
-            rows.append(" ".join(f"{sentence}." for sentence in closing))
-        return "\n".join(rows)
+        if treatment := self.criterion.get("not_applicable"):
+            closing.append(self.say(f"exempt_{treatment}"))
+        return closing
 
     def rows(self, line: Body) -> Iterator[str]:
         """Yield the sentence of a line, or for a group a heading and then each member after a dash."""
@@ -184,16 +187,21 @@ class _Printer:
         if name is None or name not in self.measures or len(line["from"]) != 1:
             raise NoSentenceError
         rule = self.with_riders(self.rule(line, effect, settings, self.measures[name]), line)
-        title = quotable_title(self.measures[name].get("title"))
-        is_title = title == quotable_title(self.criterion.get("title"))
-        # The criterion's own title is not repeated for entered points, nor if it is long.
-        if is_title and line[effect] == "core.graded":
-            text = rule[0].upper() + rule[1:]
-        elif is_title and len(title) > MAX_REPEATED_TITLE:
-            text = self.say("ask_title", rest=rule)
-        else:
-            text = self.say("ask", name=f"“{title}”", rest=rule)
+        text = self._with_question(rule, name, is_entered=line[effect] == "core.graded")
         return f"({self.questions.index(name) + 1}) {text}" if len(self.questions) > 1 else text
+
+    def _with_question(self, rule: str, measure: str, *, is_entered: bool) -> str:
+        """Return the words of a *rule* after the question that asks for *measure*.
+
+        A question that is the criterion's own title is not repeated if a person enters the points, nor if it is long.
+        """
+        title = quotable_title(self.measures[measure].get("title"))
+        is_criterion_title = title == quotable_title(self.criterion.get("title"))
+        if is_criterion_title and is_entered:
+            return rule[0].upper() + rule[1:]
+        if is_criterion_title and len(title) > MAX_REPEATED_TITLE:
+            return self.say("ask_title", rest=rule)
+        return self.say("ask", name=f"“{title}”", rest=rule)
 
     def with_riders(self, text: str, line: Body) -> str:
         """Return *text* followed by the line's cap, its rounding, and its need of the full standard points."""

@@ -97,15 +97,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         part = [_in_percent(clause) for clause in part]
     banded = [(clause.threshold, clause) for clause in part if clause.threshold]
     thresholds = [threshold for threshold, _ in banded]
-    # One band makes a scale only beside a formula, or beside a clause for all other values.
-    fewest_bands = 1 if has_share or any(map(_is_rest, part)) else 2
-    if len(banded) < fewest_bands:
-        return None
-    # Clauses under different headings are about different figures.
-    if len({clause.lead for clause in part}) > 1 and not has_share:
-        return None
-    # So are conditions that differ in more than their numbers.
-    if not _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=not has_share):
+    if not _are_levels_of_one_figure(part, thresholds, title, has_share=has_share):
         return None
     quantity = quantity_of(thresholds)
     bands = _unnested([(threshold.band, clause) for threshold, clause in banded])
@@ -121,6 +113,24 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         elif not _add_nothing_done(bands, clause, quantity):
             return None
     return Scale(quantity, tuple(bands), rest, is_complete=_prove(bands, quantity, rest))
+
+
+def _are_levels_of_one_figure(
+    part: Sequence[Clause], thresholds: Sequence[Threshold], title: str, *, has_share: bool
+) -> bool:
+    """Say whether the *thresholds* of *part* are enough for a scale, and are worded as ranges of the same figure.
+
+    *has_share* says that one clause is a formula of a rate, which shows that all levels are about that rate.
+    """
+    # One band makes a scale only beside a formula, or beside a clause for all other values.
+    fewest_bands = 1 if has_share or any(map(_is_rest, part)) else 2
+    if len(thresholds) < fewest_bands:
+        return False
+    # Clauses under different headings are about different figures.
+    if len({clause.lead for clause in part}) > 1 and not has_share:
+        return False
+    # So are conditions that differ in more than their numbers.
+    return _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=not has_share)
 
 
 def rises_and_falls(part: Sequence[Clause], title: str) -> bool:
@@ -247,16 +257,18 @@ def _prove(bands: Sequence[tuple[Band, Clause]], quantity: Quantity, rest: Claus
     # Each fault is a pair (first, last), of tuples with one value each. A value in two bands is both first and last.
     faulty_ranges = [(values, values) for values in proof.doubled]
     if rest is None:
-        ordered = sorted(bands, key=_position)
-        least = min(clause.points for _, clause in bands)
+        points_by_position = [clause.points for _, clause in sorted(bands, key=_position)]
+        lowest_band_is_worst = points_by_position[0] == min(points_by_position)
+        highest_band_is_worst = points_by_position[-1] == min(points_by_position)
         for gap in proof.gaps:
             (first,), (last,) = gap
-            is_below_worst = first == quantity.low and ordered[0][1].points == least
-            is_above_worst = last == quantity.high and ordered[-1][1].points == least
+            is_below_worst = first == quantity.low and lowest_band_is_worst
+            is_above_worst = last == quantity.high and highest_band_is_worst
             if not (is_below_worst or is_above_worst):
                 faulty_ranges.append(gap)
     if faulty_ranges:
-        raise NotUnderstoodError(bands[0][1].origin, "gap", _in_words(faulty_ranges, quantity))
+        _, first_clause = bands[0]
+        raise NotUnderstoodError(first_clause.origin, "gap", _in_words(faulty_ranges, quantity))
     return not proof.gaps
 
 

@@ -163,18 +163,32 @@ def outcomes_in(text: str) -> list[re.Match[str]]:
 
 def _is_outcome(match: re.Match[str]) -> bool:
     """Say whether an amount gives, adds or takes points, and is not a figure inside a condition."""
-    before = match.string[: match.start()].rstrip()
-    after = match.string[match.end() :]
-    has_verb = bool(match["take"] or match["add"] or match["give"])
-    has_colon = before.endswith((":", "→", "=>"))
     if match["zero"]:  # “không được tính điểm” (gets no points)
         return True
-    # “Không đạt 5 điểm” (does not reach 5 points) is a condition, but “Không đạt: 0” names a level.
-    is_level_name = (match["give"] or "").casefold() == "đạt" and ":" in match[0]
-    is_denied = before.casefold().endswith(("không", "chưa")) and not is_level_name
-    # “80 điểm trở lên” (80 points or more) is a condition too.
-    if is_denied or re.match(COMPARED_AFTER, after):
+    before = match.string[: match.start()].rstrip()
+    after = match.string[match.end() :]
+    # “80 điểm trở lên” (80 points or more) is a condition, as is an amount that is not reached.
+    if _is_denied_amount(match, before) or re.match(COMPARED_AFTER, after):
         return False
+    return _is_worded_as_outcome(match, before, after)
+
+
+def _is_denied_amount(match: re.Match[str], before: str) -> bool:
+    """Say whether the words *before* an amount deny it.
+
+    “Không đạt 5 điểm” (does not reach 5 points) does, but “Không đạt: 0” (failed: 0) only names a level.
+    """
+    is_level_name = (match["give"] or "").casefold() == "đạt" and ":" in match[0]
+    return before.casefold().endswith(("không", "chưa")) and not is_level_name
+
+
+def _is_worded_as_outcome(match: re.Match[str], before: str, after: str) -> bool:
+    """Say whether an amount has the verb or the colon that its form needs to be taken as points that are given.
+
+    Its forms are a rate, a bare number, the full points, and a number of points. *before* and *after* surround it.
+    """
+    has_verb = bool(match["take"] or match["add"] or match["give"])
+    has_colon = before.endswith((":", "→", "=>"))
     # “trừ 1/lần” (subtract 1 each time) needs its verb.
     if match["per"]:
         return bool(search_pattern(r"\b(?:trừ|cộng)\b", match[0]))

@@ -75,11 +75,7 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
             raise not_understood
         line = _counted_share(writer, formula, zero_denominator, definitions)
         return {**line, **own_points, **rounding}
-    # “a x 5” has no denominator, so `a` might be a count. It is taken as a per cent only if it is defined as a rate,
-    # or as “hài lòng” (satisfaction).
-    numerator, _ = share.parts[0]
-    meaning = definitions.get(numerator, numerator)
-    if not share.whole and not search_pattern(f"{words.SHARE_WORD}|hài lòng", meaning):
+    if not _is_per_cent(share, definitions):
         raise not_understood
     title = _share_title(writer, part, share, definitions)
     # “Điểm = tỷ lệ giải ngân x 5” (rate of disbursement × 5).
@@ -91,6 +87,17 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
         raise not_understood
     measure = writer.declare(writer.id, title, scale.quantity)
     return _banded_share(scale, share, measure, rounding)
+
+
+def _is_per_cent(share: Share, definitions: Mapping[str, str]) -> bool:
+    """Say whether units can report the figure of a formula as a per cent, as they can for any quotient.
+
+    “a x 5” has no denominator, so `a` might be a count. It is taken as a per cent only if it is defined as a rate, or
+    as “hài lòng” (satisfaction).
+    """
+    numerator, _ = share.parts[0]
+    meaning = definitions.get(numerator, numerator)
+    return bool(share.whole or search_pattern(f"{words.SHARE_WORD}|hài lòng", meaning))
 
 
 def _bands_of_share(writer: Writer, part: Part, formulas: Sequence[Clause]) -> Scale | None:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
 
@@ -149,11 +149,7 @@ def find_shared_rules(
             settings = read_rule(reading.rule, reading.language)
             targets[position] = {**criteria[position], "with": settings}
 
-    # Bonuses of 1 point in 50 and 0.6 in 30 are one rule, if both were stated as 2 %.
-    members_by_text: dict[str, list[int]] = {}
-    for position, amounts in zip(targets, stated_bonuses(targets.values()), strict=True):
-        text = rule_text(targets[position]["with"] | amounts, language)
-        members_by_text.setdefault(text, []).append(position)
+    members_by_text = _positions_by_rule_text(targets, language)
     rules = [
         SharedRule(text, members, _commonest([wordings[member] for member in members]))
         for text, members in members_by_text.items()
@@ -162,6 +158,20 @@ def find_shared_rules(
         SharedRule("", members, paragraph) for paragraph, members in waiting_by_paragraph.items()
     ]
     return [*_with_exceptions(rules, headings, language), *unstated]
+
+
+def _positions_by_rule_text(
+    targets: Mapping[int, Body], language: Language
+) -> dict[str, list[int]]:
+    """Word the rule of each criterion in *targets*, and return the positions of those that have each wording.
+
+    Bonuses of 1 point in 50 and 0.6 in 30 are one rule, if both were stated as 2 %.
+    """
+    positions_by_text: dict[str, list[int]] = {}
+    for position, amounts in zip(targets, stated_bonuses(targets.values()), strict=True):
+        text = rule_text(targets[position]["with"] | amounts, language)
+        positions_by_text.setdefault(text, []).append(position)
+    return positions_by_text
 
 
 def _commonest(wordings: Sequence[str]) -> str:
@@ -180,24 +190,32 @@ def _with_exceptions(
     used under all its headings.
     """
 
-    def fits_words(rule: SharedRule) -> bool:
-        return read_rule(rule.text, language)["below"] in below_choices_in(rule.paragraph)
-
     def headings_of(rule: SharedRule) -> set[Hashable]:
         return {headings[member] for member in rule.members}
 
-    # A paragraph belongs to a rule that scores a miss as it says, and among those to the commonest.
-    owners: dict[str, SharedRule] = {}
-    for rule in sorted(rules, key=lambda rule: (not fits_words(rule), -len(rule.members))):
-        owners.setdefault(rule.paragraph, rule)
-    usual = [rule for rule in rules if not rule.paragraph or owners[rule.paragraph] is rule]
+    usual = _usual_rules(rules, language)
     paragraphs_with_exceptions = {rule.paragraph for rule in rules if rule not in usual}
     for rule in rules:
         commoner = [other for other in usual if len(other.members) > len(rule.members)]
         is_outnumbered = any(headings_of(rule) <= headings_of(other) for other in commoner)
         is_exception = rule not in usual or is_outnumbered
         # The rule of a single criterion is shown only where others are exceptions to it.
-        if len(rule.members) > 1 or (
-            rule.paragraph in paragraphs_with_exceptions and not is_exception
-        ):
+        has_exceptions = rule.paragraph in paragraphs_with_exceptions and not is_exception
+        if len(rule.members) > 1 or has_exceptions:
             yield evolve(rule, is_exception=is_exception)
+
+
+def _usual_rules(rules: Sequence[SharedRule], language: Language) -> list[SharedRule]:
+    """Return the one rule that stands for each paragraph of the office's words, and the rules without a paragraph.
+
+    A paragraph belongs to a rule that scores a missed target as it says, and among those to the commonest.
+    """
+
+    def fits_words(rule: SharedRule) -> bool:
+        return read_rule(rule.text, language)["below"] in below_choices_in(rule.paragraph)
+
+    best_first = sorted(rules, key=lambda rule: (not fits_words(rule), -len(rule.members)))
+    owners: dict[str, SharedRule] = {}
+    for rule in best_first:
+        owners.setdefault(rule.paragraph, rule)
+    return [rule for rule in rules if not rule.paragraph or owners[rule.paragraph] is rule]

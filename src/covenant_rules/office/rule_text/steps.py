@@ -92,13 +92,20 @@ def target_lines(
     rule = "core.exceed_relative" if is_relative else "core.exceed_points"
     lines = []
     for step in steps:
-        # A threshold in a step must repeat the target. That of “vượt 1%” (1 % above) is only the step.
-        is_implied = step.rate is not None and step.rate.is_implied
-        if step.threshold and not is_implied and step.threshold.band.limits[0] != target.per_cent:
+        if _names_another_target(step, target.per_cent):
             raise NotUnderstoodError(step.origin, "clause", step.text)
         body = step_line(step.sign or "award", rule, step, target.per_cent or "registered", measure)
         lines.append(WrittenLine(body, (step,)))
     return lines
+
+
+def _names_another_target(step: Clause, target: Fraction | None) -> bool:
+    """Say whether a *step* has a threshold that does not repeat the *target*, the per cent from which steps count."""
+    if not step.threshold:
+        return False
+    if step.rate is not None and step.rate.is_implied:
+        return False  # the figure of “vượt 1%” (1 % above) is only the size of the step
+    return step.threshold.band.limits[0] != target
 
 
 def _find_target(title: str, goal: str, steps: Sequence[Clause]) -> _Target | None:

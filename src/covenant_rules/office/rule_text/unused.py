@@ -171,7 +171,7 @@ def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
         if phrase is None:
             continue
         # “Chỉ trừ …” (subtract only) speaks of the penalties, and “chỉ chọn …” (choose only) of any levels.
-        is_about_penalties = search_pattern(r"\btrừ\b", phrase[0])
+        is_about_penalties = bool(search_pattern(r"\btrừ\b", phrase[0]))
         meant = [
             line for line in lines if not is_about_penalties or line.clauses[0].sign == "penalty"
         ]
@@ -179,7 +179,7 @@ def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
         lines_add_up = len(meant) > 1 or any("core.per_case" in _rules_of(line) for line in meant)
         if says_only_one:
             # Words about any levels are satisfied by one line that chooses. Those about penalties mean all of them.
-            is_contradicted = lines_add_up and bool(is_about_penalties or not lines_choose)
+            is_contradicted = lines_add_up and (is_about_penalties or not lines_choose)
         else:  # “cộng dồn” (cumulative)
             is_contradicted = lines_choose and not lines_add_up
         if is_contradicted:

@@ -137,17 +137,21 @@ class Writer:
             lines = [line for line in self.lines if line.members_scoring(name)]
             clauses = [clause for line in lines for clause in line.clauses]
             if measure["unit"] == "percent" and measure["high"] == FULL_PERCENT:
-                members = [member for line in lines for member in line.members_scoring(name)]
-                words = " ".join(
-                    [self.title, measure["title"], *(clause.text for clause in clauses)]
-                )
-                if members and may_exceed_100_percent(members, words):
-                    self.measures[name] = {**measure, "high": MAX_PERCENT_OF_PLAN}
+                self._allow_over_100_if_shown(name, lines)
             # Two questions are the same whatever their upper limits. Entered points may share a title.
             question = {**measure, "title": name_key(measure["title"]), "high": None}
             if question in earlier and clauses and measure["unit"] != "points":
                 self.note(clauses[0].origin, "same_question", measure["title"])
             earlier.append(question)
+
+    def _allow_over_100_if_shown(self, name: str, lines: Sequence[WrittenLine]) -> None:
+        """Raise the limit of the per cent *name*, if the *lines* that score it or their words show it can pass 100."""
+        measure = self.measures[name]
+        members = [member for line in lines for member in line.members_scoring(name)]
+        clause_texts = [clause.text for line in lines for clause in line.clauses]
+        words = " ".join([self.title, measure["title"], *clause_texts])
+        if members and may_exceed_100_percent(members, words):
+            self.measures[name] = {**measure, "high": MAX_PERCENT_OF_PLAN}
 
     def count(self, wanted: str, title: str, at_least: Fraction = Fraction()) -> str:
         """Add a measure that counts cases, with an upper limit well above *at_least*, and return its id."""

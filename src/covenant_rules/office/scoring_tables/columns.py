@@ -116,24 +116,30 @@ def choose_columns(
     )
     columns = Columns((choice.number,) if choice.number else numbers, groups, text, points)
 
-    # Add the optional columns, and correct the guess for two unusual layouts.
+    # Add the optional columns.
     columns = evolve(columns, detail=_detail_column(body, hints, columns, figures))
     columns = evolve(columns, method=_method_column(body, hints, columns, wordy))
-    if (
-        hints.get(columns.method) is Hint.TEXT
-        and hints.get(text) is Hint.METHOD
-        and not choice.text
-    ):
-        # The criteria stand to the right of their method.
-        columns = evolve(columns, text=columns.method, method=text)
-    if columns.detail and hints.get(columns.method) is Hint.TEXT:
-        # Text and points come twice: first for the section, then for the criterion.
-        columns = _with_sections_beside(columns, hints, wordy)
+    columns = _corrected_for_unusual_layouts(columns, hints, wordy, choice)
     return evolve(
         columns,
         bonus=_hinted(sorted(filled), hints, columns, Hint.BONUS),
         penalty=_hinted(sorted(filled), hints, columns, Hint.PENALTY),
     )
+
+
+def _corrected_for_unusual_layouts(
+    columns: Columns, hints: Mapping[int, Hint], wordy: Sequence[int], choice: TableColumns
+) -> Columns:
+    """Return *columns*, corrected where the one that was taken for the method is headed as the criteria's text."""
+    if hints.get(columns.method) is not Hint.TEXT:
+        return columns
+    # The criteria stand to the right of their method.
+    if hints.get(columns.text) is Hint.METHOD and not choice.text:
+        return evolve(columns, text=columns.method, method=columns.text)
+    # Text and points come twice: first for the section, then for the criterion.
+    if columns.detail:
+        return _with_sections_beside(columns, hints, wordy)
+    return columns
 
 
 def _wordy_columns(

@@ -114,19 +114,21 @@ def find_header(rows: Mapping[int, Cells]) -> list[int]:
     above = rows.get(main - 1, {})
     if len(above) > 1 and min(above) > text_column:  # a single cell would be a title
         header.insert(0, main - 1)
-    # The body begins at the first row that has points, or a number or text of its own.
     for number in range(main + 1, main + MAX_HEADER_ROWS):
         cells = rows.get(number)
-        if not cells or any(map(match_points, cells.values())):
-            break
-        has_own_number_or_text = any(
-            column <= text_column and text != top[main].get(column)
-            for column, text in cells.items()
-        )
-        if has_own_number_or_text:
+        if not cells or _is_body_row(cells, top[main], text_column):
             break
         header.append(number)
     return header
+
+
+def _is_body_row(cells: Cells, main_header: Cells, text_column: int) -> bool:
+    """Say whether a row under the header has points, or a number or text that does not just repeat the header's."""
+    if any(map(match_points, cells.values())):
+        return True
+    return any(
+        column <= text_column and text != main_header.get(column) for column, text in cells.items()
+    )
 
 
 def _header_score(cells: Cells) -> int:

@@ -120,12 +120,7 @@ def bloc_workbook(
     # empties it.
     other_titles = [_title(row["title"], "vi") for row in unit_rows]
     other_titles += [_title(measure["title"], "vi") for _, measure in measures]
-    for row in unit_rows:
-        row.update({key: take_target(row, column) for key, column in targets.items()})
-    move_groups_to_rows(policy.get("facts", {}).get("groups", {}), unit_rows)
-    name_column, *other_columns = layout.UNITS
-    unit_columns = (name_column, *targets, *other_columns)
-    book.write_table("units", unit_columns, _flat(unit_rows), target_heads)
+    _write_units(book, unit_rows, targets, target_heads, policy)
     _write_awards(book, policy, other_titles)
     _write_general(book, body, policy)
     measure_rows = ({"id": name, **measure} for name, measure in measures)
@@ -148,6 +143,24 @@ def _flat(rows: Iterable[Values]) -> list[tuple[int, Values]]:
 def _title(title: str | Mapping[str, str], language: Language) -> str:
     """Return a title in *language*, or else in the first language that it has."""
     return title if isinstance(title, str) else title.get(language) or next(iter(title.values()))
+
+
+def _write_units(
+    book: CovenantBook,
+    rows: list[Values],
+    targets: Mapping[str, TargetColumn],
+    target_heads: Mapping[str, str],
+    policy: Values,
+) -> None:
+    """Write the worksheet of units, with a column for each of *targets* after their names.
+
+    The groups that units belong to move from the *policy* of awards to their *rows*.
+    """
+    for row in rows:
+        row.update({key: take_target(row, column) for key, column in targets.items()})
+    move_groups_to_rows(policy.get("facts", {}).get("groups", {}), rows)
+    name_column, *other_columns = layout.UNITS
+    book.write_table("units", (name_column, *targets, *other_columns), _flat(rows), target_heads)
 
 
 def _take_measures(body: Values, registrations: Values) -> Measures:

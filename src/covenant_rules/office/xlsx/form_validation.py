@@ -153,16 +153,8 @@ def _limits_in_words(quantity: Quantity, language: Language, title: str = "") ->
     low, high = printed_ends(quantity.range, UNBOUNDED_FIGURE)
     if quantity.unit is Unit.POINTS and high == NO_MAXIMUM:
         high = None
-    # The range: "from 0 to 100", "at least 0", "at most 100", or any value.
     ends = [quantity.format(end, language) for end in (low, high) if end is not None]
-    if low is not None and high is not None:
-        range_key = "between"
-    elif low is not None:
-        range_key = "at_least"
-    elif high is not None:
-        range_key = "at_most"
-    else:
-        range_key = "any"
+    range_key = _range_key(has_low=low is not None, has_high=high is not None)
     words = say(f"papers.filling_{range_key}", language, *ends)
     if quantity.unit is Unit.DATE:
         return words
@@ -172,12 +164,23 @@ def _limits_in_words(quantity: Quantity, language: Language, title: str = "") ->
         words = f"{words} {unit}".strip()
     elif ends and quantity.unit not in (Unit.COUNT, Unit.NUMBER):  # the question names those
         words = f"{words} {quantity.name.in_(language)}"
-    # The precision is mentioned only where it restricts what may be typed.
-    parts = [words]
+    return ", ".join([words, *_precision_in_words(quantity, language)])
+
+
+def _range_key(*, has_low: bool, has_high: bool) -> str:
+    """Return the key of the words "from 0 to 100", "at least 0", "at most 100", or of those for any value."""
+    if has_low:
+        return "between" if has_high else "at_least"
+    return "at_most" if has_high else "any"
+
+
+def _precision_in_words(quantity: Quantity, language: Language) -> list[str]:
+    """Return a phrase for the decimals and one for the step, each only where it restricts what may be typed."""
+    phrases = []
     if quantity.decimals is not None and quantity.decimals < MAX_DECIMALS:
         key = key_for_count("decimals", quantity.decimals) if quantity.decimals else "whole"
-        parts.append(say(f"papers.filling_{key}", language, quantity.decimals))
+        phrases.append(say(f"papers.filling_{key}", language, quantity.decimals))
     if quantity.step is not None:
         step = quantity.format(quantity.step, language)
-        parts.append(say("papers.filling_step", language, step))
-    return ", ".join(parts)
+        phrases.append(say("papers.filling_step", language, step))
+    return phrases
