@@ -17,8 +17,9 @@ from attrs import evolve, frozen
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.scoring_tables.header import Hint, hint_of
+from covenant_rules.office.scoring_tables.header_columns import Headers
 from covenant_rules.office.scoring_tables.printed import match_points
-from covenant_rules.office.scoring_tables.table import Headers, ScoringTable
+from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.language import fold_for_search, id_of
 from covenant_rules.text.stages import usual_stage
 
