@@ -37,20 +37,25 @@ def awaited_data_notes(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]
 
     # Name the units that hold each comparison up.
     for stage, bloc_name, measure in comparisons:
-        evidence = evidence_of(bloc, stage)
-        titles = [
-            unit.registration.title
-            for unit in map(evidence.of, evidence.members.get(bloc_name, ()))
-            if unit.is_compared(measure) and _lacks(measure, unit)
-        ]
-        if len(titles) > MAX_UNITS_NAMED:
-            titles[MAX_UNITS_NAMED:] = [Text.same("…")]
-        if titles:
+        if titles := _units_lacking(measure, bloc, stage, bloc_name):
             title = measure_title(bloc.covenant, measure)
             yield word("standings.waits").filled(title, Text.joined(", ", titles))
     if slots:
         criteria = (item_title([bloc.covenant], slot) for slot in slots)
         yield word("standings.open_slots").filled(Text.joined("; ", criteria))
+
+
+def _units_lacking(measure: str, bloc: Bloc, stage: str, bloc_name: str | None) -> list[Text]:
+    """Return the titles of the units that are compared in *measure* but lack it; "…" ends a long list."""
+    evidence = evidence_of(bloc, stage)
+    titles = [
+        unit.registration.title
+        for unit in map(evidence.of, evidence.members.get(bloc_name, ()))
+        if unit.is_compared(measure) and _lacks(measure, unit)
+    ]
+    if len(titles) > MAX_UNITS_NAMED:
+        return [*titles[:MAX_UNITS_NAMED], Text.same("…")]
+    return titles
 
 
 def _lacks(measure: str, evidence: UnitEvidence) -> bool:

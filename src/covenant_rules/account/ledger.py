@@ -305,8 +305,6 @@ class _Steps:
         have no bearing on the points and are left out.
         """
         seen: set[str] = set()
-        measures = self.covenant.measures
-        period_titles = {str(period.id): period.title for period in self.covenant.periods}
         for period in self.covenant.period_ids:  # just None for a year without periods
             for symbol in symbols(line.formula):
                 role, key = split_variable_name(symbol.name)
@@ -316,21 +314,28 @@ class _Steps:
                     continue
                 seen.add(name)
                 if role is None:  # the unit's own figure
-                    measure = key[0]
-                    title = (measures.get(measure) or BUILT_IN_MEASURES[measure]).title
-                    # "Late reports, First half". A built-in figure is the same all year.
-                    if period is not None and measure not in BUILT_IN_MEASURES:
-                        title = Text.same("{}, {}").filled(title, period_titles[period])
+                    title = self._own_figure_title(measure=key[0], period=period)
                 elif role is Role.TARGET:
                     title = word("ledger.target")
-                elif role is Role.BLOC:  # "the mean of Revenue in the bloc"
-                    statistic, measure = key[0], key[1]
-                    declared = self.covenant.computed.get(measure) or measures.get(measure)
-                    figure = measure if declared is None else declared.title
-                    title = word("ledger.of_bloc").filled(word(f"ledger.{statistic}"), figure)
+                elif role is Role.BLOC:
+                    title = self._bloc_figure_title(statistic=key[0], measure=key[1])
                 else:  # a switch that the engine sets, such as whether a line is waived
                     continue
                 yield symbol, role, Figure(name, title, NO_TEXT, target=role is Role.TARGET)
+
+    def _own_figure_title(self, measure: str, period: str | None) -> Text:
+        """Return "Late reports, First half"; a built-in figure is the same all year, and names no period."""
+        title = (self.covenant.measures.get(measure) or BUILT_IN_MEASURES[measure]).title
+        if period is None or measure in BUILT_IN_MEASURES:
+            return title
+        period_titles = {str(each.id): each.title for each in self.covenant.periods}
+        return Text.same("{}, {}").filled(title, period_titles[period])
+
+    def _bloc_figure_title(self, statistic: str, measure: str) -> Text:
+        """Return "the mean of Revenue in the bloc" or the like."""
+        declared = self.covenant.computed.get(measure) or self.covenant.measures.get(measure)
+        figure = measure if declared is None else declared.title
+        return word("ledger.of_bloc").filled(word(f"ledger.{statistic}"), figure)
 
     def _arithmetic(self, line: str, values: tuple[Fraction, ...]) -> tuple[Text, ...]:
         """Return the arithmetic of a line, its symbols having *values*."""

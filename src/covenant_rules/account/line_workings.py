@@ -261,17 +261,9 @@ def _working(
         # No excess can be counted in per cent of 0, so words replace the arithmetic.
         return say("clauses.zero_target_no_bonus", language)
 
-    # Choose what each figure is called, and note those whose values the reader has just been given.
-    names = {
-        symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
-    }
-    printed = list(
-        rule.figures if follows_figures else _figures_in_sentence(rule, evidence, period)
+    names, printed = _names_and_printed_figures(
+        rule, evidence, period, language, is_result=is_result, follows_figures=follows_figures
     )
-    if rule.subject is not None and follows_figures:
-        del names[rule.subject]
-    elif rule.subject is not None and is_result and rule.subject in printed:
-        names[rule.subject] = say("clauses.result", language)
     # A share without a title is called by its numbers, such as 38/858.
     # Unless a cap changes it, that name is also the division that gives its value.
     divisions = [
@@ -291,6 +283,30 @@ def _working(
     if gives is not None:  # a figure, to which the covenant's rounding of points does not apply
         return working(round_without_crossing, gives).text()
     return working(partial(_printed_points, line.points, covenant.rounding)).text()
+
+
+def _names_and_printed_figures(
+    rule: LineClause,
+    evidence: UnitEvidence,
+    period: str | None,
+    language: Language,
+    *,
+    is_result: bool,
+    follows_figures: bool,
+) -> tuple[dict[Symbol, str], list[Symbol]]:
+    """Return what a working calls each figure, and the figures whose values the reader has just been given."""
+    names = {
+        symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
+    }
+    only_figure = rule.subject  # None if the rule has several
+    if follows_figures:  # all were printed right before, so the only one needs no name
+        if only_figure is not None:
+            del names[only_figure]
+        return names, list(rule.figures)
+    printed = list(_figures_in_sentence(rule, evidence, period))
+    if only_figure is not None and is_result and only_figure in printed:
+        names[only_figure] = say("clauses.result", language)
+    return names, printed
 
 
 def _working_with_rounding(
@@ -384,16 +400,20 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
         return True  # so much for each case, and there is none
     if not other_figures and has_named_values(figure.quantity):
         return True  # a level, or yes or no
+    return _is_fixed_by_one_test(clause, values) and _only_limit_is_target(rule)
 
-    # The last kind is a rule of two cases, met or missed, where the unit's case gives a fixed number of points.
-    # "Take 2 for each case above 3" may be one too: up to 3, the points are fixed.
+
+def _is_fixed_by_one_test(clause: Clause, values: dict[Node, Fraction]) -> bool:
+    """Say whether a rule has just the cases met and missed, and the unit's case gives a fixed number of points.
+
+    "Take 2 for each case above 3" may be such a rule too: up to 3, the points are fixed.
+    """
     if isinstance(clause, Each):
         clause = clause.spelt_out
     if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
         return False
     applying = next(case.clause for case in clause.cases if condition_holds(case.condition, values))
-    is_fixed = isinstance(applying, Amount) and isinstance(applying.formula, Constant)
-    return is_fixed and _only_limit_is_target(rule)
+    return isinstance(applying, Amount) and isinstance(applying.formula, Constant)
 
 
 def _without_unused_limits(

@@ -82,13 +82,14 @@ def weights_text(
         if value_of(mean, known) == in_ledger:
             working = equation_text(mean, known, card.filled.rounding, language)
             return [say("sentences.mean_working", language, working)]
+    weights = "; ".join(_title_with_weight(part, language) for part in counted)
+    return [say("sentences.mean_weights", language, weights)]
 
-    weights = []
-    for part in counted:
-        title = numbered_title(part.id, part.title).in_(language)
-        weight = format_number(part.weight, language, exactly=True)
-        weights.append(say("clauses.period_weight", language, title, weight))
-    return [say("sentences.mean_weights", language, "; ".join(weights))]
+
+def _title_with_weight(part: Content | Criterion, language: Language) -> str:
+    title = numbered_title(part.id, part.title).in_(language)
+    weight = format_number(part.weight, language, exactly=True)
+    return say("clauses.period_weight", language, title, weight)
 
 
 def _mean_of(values: Iterable[Node], weights: Sequence[Fraction]) -> Node:

@@ -158,20 +158,10 @@ class Sentences:
         ):
             return  # the year has no periods, or none has figures to tell
 
-        def results(period: str) -> str:
-            """Return what the account says of one period; "" if it does not count for the unit."""
-            if period not in participation.counting:
-                return ""
-            if participation.is_scored_from_evidence(criterion, period):
-                text = Phrases(evidence, period, self.language).of(criterion, brief=True)
-                return ". ".join([text, *self.workings(criterion, entries, period)])
-            # It applies but is not scored from figures, so its points are stated.
-            if any(other.id == criterion.id for other in participation.applying[period]):
-                return say("ledger.step_stated", self.language)
-            return say("ledger.step_not_applicable", self.language)
-
         lines = []
-        for text, alike in groupby(periods, lambda period: results(period.id)):
+        for text, alike in groupby(
+            periods, lambda period: self._period_text(evidence, criterion, entries, period.id)
+        ):
             titles = [period.title.in_(self.language) for period in alike]
             span = titles[0] if len(titles) == 1 else f"{titles[0]} – {titles[-1]}"
             if text:
@@ -183,6 +173,21 @@ class Sentences:
         total = self.card.criteria[criterion.id].points.exact
         if total is not None and len(participation.counting) > 1:
             yield mean_working(criterion, total, evidence, self.language)
+
+    def _period_text(
+        self, evidence: UnitEvidence, criterion: Criterion, entries: Sequence[Entry], period: str
+    ) -> str:
+        """Return what the account says of a criterion in one period; "" if that does not count for the unit."""
+        participation = evidence.participation
+        if period not in participation.counting:
+            return ""
+        if participation.is_scored_from_evidence(criterion, period):
+            text = Phrases(evidence, period, self.language).of(criterion, brief=True)
+            return ". ".join([text, *self.workings(criterion, entries, period)])
+        # It applies but is not scored from figures, so its points are stated.
+        if any(other.id == criterion.id for other in participation.applying[period]):
+            return say("ledger.step_stated", self.language)
+        return say("ledger.step_not_applicable", self.language)
 
     def step(
         self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]
@@ -258,14 +263,7 @@ class Sentences:
         )
         clauses = [text for _, text in terms]
         for kind, change in changes.items():
-            amount = format_points(abs(change), self.language)
-            reason = self.step(kind, criterion, step_entries)
-            if kind in ("penalty", "net_low"):
-                # A cap on penalties gives points back: "plus 2 (at most 5 may be taken off)"
-                cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
-                clauses.append(self._in_each_period(self._say(f"returned_{kind}", amount, cap)))
-            else:
-                clauses.append(self._say("more" if change > 0 else "less", amount, reason))
+            clauses.append(self._change_text(criterion, kind, change, step_entries))
         yield ", ".join(clauses)
         # An exemption, or points stated for a period, are mentioned even if they change nothing.
         for kind in ("not_applicable", "stated_in_period"):
@@ -274,6 +272,18 @@ class Sentences:
         if len(clauses) > 1 and not self.has_headings:  # no heading gives the sum
             yield self._say("in_all", self._format(total))
 
+    def _change_text(
+        self, criterion: Criterion, kind: str, change: Fraction, step_entries: Sequence[Entry]
+    ) -> str:
+        """Return what one step, such as a cap or the rounding, does to the points: "less 1 (REASON)"."""
+        amount = format_points(abs(change), self.language)
+        reason = self.step(kind, criterion, step_entries)
+        if kind in ("penalty", "net_low"):
+            # A cap on penalties gives points back: "plus 2 (at most 5 may be taken off)"
+            cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
+            return self._in_each_period(self._say(f"returned_{kind}", amount, cap))
+        return self._say("more" if change > 0 else "less", amount, reason)
+
     def _terms(
         self, criterion: Criterion, entries: Sequence[Entry], steps: dict[str, Interval]
     ) -> Iterator[tuple[Interval, str]]:
@@ -281,10 +291,7 @@ class Sentences:
 
         An example is "a bonus of 5 (at most 5)". *steps* are the criterion's own, and this may remove one from them.
         """
-        # Find the kinds of lines that are not simply added, but grouped, averaged, or the best taken.
-        combined_effects = {item.effect for item in criterion.items if isinstance(item, Group)}
-        if criterion.combine is not Combine.SUM:
-            combined_effects.add(Effect.AWARD)
+        combined_effects = _effects_not_simply_added(criterion)
         is_first = True
         for effect in (Effect.AWARD, Effect.BONUS, Effect.PENALTY):
             lines = {line.id for line in criterion.lines if line.effect is effect}
@@ -366,3 +373,11 @@ class Sentences:
         if combine is Combine.MEAN and len(set(weights)) > 1:
             return self._say("weighted_mean", " : ".join(weights))
         return self._say(combine)
+
+
+def _effects_not_simply_added(criterion: Criterion) -> set[Effect]:
+    """Return the kinds of lines that are grouped, averaged, or of which the best is taken."""
+    effects = {item.effect for item in criterion.items if isinstance(item, Group)}
+    if criterion.combine is not Combine.SUM:
+        effects.add(Effect.AWARD)
+    return effects

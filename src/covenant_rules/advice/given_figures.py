@@ -66,14 +66,7 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
     # For each figure that some line scores as an achievement, the points that those lines add to the total.
     points_by_result: dict[str, list[Node]] = defaultdict(list)
     for line in lines:
-        # Find the figures that this line takes as given: wholes, divisors and baselines.
-        pairs = list(_parts_and_wholes(line, covenant))
-        declared_parts = {part for part, _ in pairs}
-        declared_wholes = {whole for _, whole in pairs}
-        # A whole that is itself a part, as those who passed are of those tested, is still an achievement.
-        inner = declared_wholes & declared_parts
-        given = (declared_wholes | _divisors(line, benchmarks)) - inner
-        given |= _possible_baselines(line, covenant, benchmarks | given)
+        given, inner = _given_and_inner_wholes(line, covenant, benchmarks)
         wholes |= given
         inner_wholes |= inner
         dates |= _compared_dates(line)
@@ -92,6 +85,22 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
         never_higher=frozenset(dates),  # so that no deadline is put off
         merits={whole: tree.add(*points_by_result[whole]) for whole in scored_wholes},
     )
+
+
+def _given_and_inner_wholes(
+    line: Line, covenant: Covenant, benchmarks: frozenset[str]
+) -> tuple[set[str], set[str]]:
+    """Return the figures that *line* takes as given (wholes, divisors and baselines), and its inner wholes.
+
+    An inner whole is itself a part, as those who passed are of those tested, and so is still an achievement.
+    """
+    pairs = list(_parts_and_wholes(line, covenant))
+    parts = {part for part, _ in pairs}
+    wholes = {whole for _, whole in pairs}
+    inner = wholes & parts
+    given = (wholes | _divisors(line, benchmarks)) - inner
+    given |= _possible_baselines(line, covenant, benchmarks | given)
+    return given, inner
 
 
 @once_per_value

@@ -256,16 +256,8 @@ class Frame:
                     if argument in moving:
                         yield from ((argument, end.as_integer_ratio()) for end in band.limits)
 
-        # A divisor, or a number that is used as true or false, turns at zero. An argument that is itself a comparison
-        # or the like is skipped, since it yields its own turns.
-        tested_for_zero: Sequence[int] = ()
-        if node.op is Op.WHEN:
-            tested_for_zero = arguments[:1]  # the test of an if-then-else
-        elif node.op is Op.RATIO:
-            tested_for_zero = arguments[1:2]  # the divisor
-        elif node.op in (Op.ALL, Op.ANY, Op.NOT):
-            tested_for_zero = arguments
-        for argument in moving.intersection(tested_for_zero):
+        # An argument that is itself a comparison or the like is skipped, since it yields its own turns.
+        for argument in moving.intersection(_tested_for_zero(node.op, arguments)):
             if getattr(self.calculation.nodes[argument], "op", None) not in CONDITIONS:
                 yield argument, rationals.ZERO
 
@@ -289,6 +281,17 @@ def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence
         for measure in {behind for name in names for behind in underlying_measures(name, covenant)}:
             checks[measure].append(check)
     return checks
+
+
+def _tested_for_zero(op: Op, arguments: Sequence[int]) -> Sequence[int]:
+    """Return the *arguments* at whose zero the operator jumps: a divisor, or a number used as true or false."""
+    if op is Op.WHEN:
+        return arguments[:1]  # the test of an if-then-else
+    if op is Op.RATIO:
+        return arguments[1:2]  # the divisor
+    if op in (Op.ALL, Op.ANY, Op.NOT):
+        return arguments
+    return ()
 
 
 def _common_grain(quantity: Quantity, steps: Sequence[Fraction | None]) -> Fraction | None:

@@ -171,15 +171,7 @@ class Lever:
         Alone, it may gain nothing, as one item of a checklist does. So the values are those at which a comparison
         flips or a failed check is met, the nearest first; and then the ends of its range.
         """
-        positions = []
-        for path in self._paths():  # upwards from the reported value, and then downwards
-            trials = [self._trial(stop) for stop in path]
-            for stop, (previous, trial) in zip(path[1:], pairwise(trials), strict=True):
-                changes_condition = trial.conditions != previous.conditions
-                meets_failed_check = bool(previous.refusals - trial.refusals)
-                if trial.is_advisable and (changes_condition or meets_failed_check):
-                    positions.append(stop)
-        positions.sort(key=lambda position: abs(position - self._below))
+        positions = sorted(self._flipping_stops(), key=lambda position: abs(position - self._below))
         # If a sum of several figures must pass a limit, none of them may flip the comparison alone.
         # Its ends are then the most that this one can contribute.
         positions += [
@@ -189,6 +181,16 @@ class Lever:
         ]
         values = (position * self._grain for position in positions)
         return [value for value in values if value != self.value and not self.is_at_far_end(value)]
+
+    def _flipping_stops(self) -> Iterator[int]:
+        """Yield the advisable positions at which a comparison flips, or a check that failed is met."""
+        for path in self._paths():  # upwards from the reported value, and then downwards
+            trials = [self._trial(stop) for stop in path]
+            for stop, (previous, trial) in zip(path[1:], pairwise(trials), strict=True):
+                changes_condition = trial.conditions != previous.conditions
+                meets_failed_check = bool(previous.refusals - trial.refusals)
+                if trial.is_advisable and (changes_condition or meets_failed_check):
+                    yield stop
 
     def _paths(self) -> tuple[list[int], list[int]]:
         """Return the stops upwards and downwards, each from the reported value."""

@@ -81,17 +81,13 @@ def divide(facts: Facts, quota: Quota) -> Division:
     within = "unit" if quota.by_class else (quota.within or "")
     # A ballot is held by one body, whichever blocs its candidates come from.
     across_blocs = within == ALL or (quota.order is Order.VOTES and not within)
-
-    # For a quota by groups, find the groups that each is in, and those that each may still turn out to be in.
     groups: dict[str, list[str]] = {}
-    undecided_groups = defaultdict[str, list[str]](list)
+    undecided_groups: dict[str, list[str]] = {}
     if within == "group":
         links = facts.standings.bloc.links
         groups = groups_of(facts.policy, quota, links)
-        for who, name in _linked_members(links, quota, MAYBE):
-            undecided_groups[who].append(name)
+        undecided_groups = _undecided_groups(links, quota)
 
-    # Put every unit and person into a part.
     awaited: set[Part] = set()
     part_of = {}
     overlaps = {}
@@ -105,11 +101,22 @@ def divide(facts: Facts, quota: Quota) -> Division:
         # A unit's open membership matters for itself, and for its people who have no group of their own.
         goes_by_unit = who == unit or who not in groups
         if unit in undecided_groups and goes_by_unit:
-            # Every part in which they may end up has to wait for the linked result.
             possible_parts = {Part(bloc, name) for name in (*names, *undecided_groups[unit])}
             if len(possible_parts) > 1 and unit not in facts.numbers.bystanders:
-                awaited |= possible_parts
+                awaited |= possible_parts  # each of them has to wait for the linked result
 
-    except_groups = frozenset(quota.except_groups)
-    # `within: all` joins the blocs, and so divides none of them.
-    return Division("" if within == ALL else within, except_groups, part_of, overlaps, awaited)
+    return Division(
+        within="" if within == ALL else within,  # `all` joins the blocs, and so divides none
+        except_groups=frozenset(quota.except_groups),
+        part_of=part_of,
+        overlaps=overlaps,
+        awaited=awaited,
+    )
+
+
+def _undecided_groups(links: Links, quota: Quota) -> dict[str, list[str]]:
+    """Return the groups that each unit may still turn out to be in, once a linked result is known."""
+    groups: dict[str, list[str]] = {}
+    for who, name in _linked_members(links, quota, MAYBE):
+        groups.setdefault(who, []).append(name)
+    return groups

@@ -10,7 +10,7 @@ This is for the words alone: a stored formula stays as it was traced.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import combinations, islice
 
@@ -47,20 +47,30 @@ def as_chain(formula: Node, fold: Fold) -> Node:
     if not isinstance(formula, Apply) or not _is_tangled(formula, choices):
         # It has no nested cases, or is too large or intricate to take apart.
         return formula
-    is_choice = formula.op is Op.WHEN
-    if is_choice and not _is_nested(formula):  # the first case is in order, so go on with the rest
-        condition, result, rest = formula.args
+    if formula.op is Op.WHEN:
+        return _choice_as_chain(formula, choices, fold)
+    return _arithmetic_as_chain(formula, choices, fold)
+
+
+def _choice_as_chain(choice: Apply, choices: Sequence[Apply], fold: Fold) -> Node:
+    """Return an if-then-else as a flat list of cases, or unchanged if that would be no easier to read."""
+    if not _is_nested(choice):  # the first case is flat already, so go on with the rest
+        condition, result, rest = choice.args
         return _with_first_case(condition, result, as_chain(rest, fold))
-    if is_choice and (by_level := _level_by_level(formula, fold)) is not None:
+    by_level = _level_by_level(choice, fold)
+    if by_level is not None:
         return by_level
-    # Arithmetic on several choices, such as their sum, may also be shorter as one chain.
-    if is_choice or sum(bool(_choices_in(arg)) for arg in formula.args) > 1:
+    chain = _chain_of(choice, choices, fold)
+    return chain if _count_of_choices(chain) < _count_of_choices(choice) else choice
+
+
+def _arithmetic_as_chain(formula: Apply, choices: Sequence[Apply], fold: Fold) -> Node:
+    """Return arithmetic on choices, such as their sum, as one chain if that is shorter; else flatten each operand."""
+    operands_with_choices = [arg for arg in formula.args if _choices_in(arg)]
+    if len(operands_with_choices) > 1:
         chain = _chain_of(formula, choices, fold)
         if _count_of_choices(chain) < _count_of_choices(formula):
             return chain
-    if is_choice:
-        return formula
-    # It is arithmetic, so the choices in each operand are straightened separately.
     return Apply(formula.op, tuple(as_chain(arg, fold) for arg in formula.args), formula.data)
 
 
@@ -82,13 +92,7 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
         except ZeroDivisionError:
             return None
         cases.setdefault(result, []).append(tree.apply(Op.EQUAL, level, value))
-    tests_by_case = [
-        {test for choice in _choices_in(result) for test in _tests_in(choice.args[0])}
-        for result in cases
-    ]
-    # Going level by level pays only if, of some two levels, each has a test that the other lacks.
-    pairs = combinations(tests_by_case, 2)
-    if not any(first - second and second - first for first, second in pairs):
+    if not _two_have_own_tests(cases):
         return None
     # Build the if-elif-else from its end; the last result is the `else`.
     *earlier, last = cases
@@ -96,6 +100,12 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
     for result in reversed(earlier):
         chain = tree.when(tree.any_of(*cases[result]), as_chain(result, fold), chain)
     return chain
+
+
+def _two_have_own_tests(formulas: Iterable[Node]) -> bool:
+    """Say whether, of some two *formulas*, each makes a comparison that the other does not."""
+    test_sets = [set(_tests_of(_choices_in(formula))) for formula in formulas]
+    return any(first - second and second - first for first, second in combinations(test_sets, 2))
 
 
 def _with_first_case(condition: Node, result: Node, rest: Node) -> Node:
@@ -126,7 +136,7 @@ def _is_tangled(formula: Node, choices: Sequence[Apply]) -> bool:
     """Say whether a case has cases of its own, in a formula that is small enough and whose tests hold no choices."""
     if _count_of_choices(formula) > MOST_PATHS or not any(map(_is_nested, choices)):
         return False
-    return not any(_choices_in(test) for choice in choices for test in _tests_in(choice.args[0]))
+    return not any(map(_choices_in, _tests_of(choices)))
 
 
 def _is_nested(choice: Apply) -> bool:
@@ -142,27 +152,40 @@ def _tests_in(condition: Node) -> Iterator[Node]:
         yield condition
 
 
-def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
-    """Return *formula* as a chain with one case for each of its results, or unchanged if it is too large.
+def _tests_of(choices: Iterable[Apply]) -> Iterator[Node]:
+    for choice in choices:
+        condition, _then, _otherwise = choice.args
+        yield from _tests_in(condition)
 
-    All ways through the formula are listed and grouped by their result. Each result in turn then gets a short
-    condition that tells its ways from those that remain.
-    """
-    tests = list(dict.fromkeys(test for choice in choices for test in _tests_in(choice.args[0])))
+
+def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
+    """Return *formula* as a chain with one case for each of its results, or unchanged if it is too large."""
+    tests = list(dict.fromkeys(_tests_of(choices)))
     figures = symbols(formula)
     if len(tests) > MOST_TESTS or len(figures) == 1:  # one figure is printed band by band
         return formula
     # Conditions will list their tests in the order of the figures.
     tests.sort(key=lambda test: sorted(map(figures.index, symbols(test))))
+    paths = _all_paths(formula, tests, fold)
+    return _chain_by_result(paths, tests) if paths else formula
+
+
+def _all_paths(formula: Node, tests: Sequence[Node], fold: Fold) -> list[_Path]:
+    """Return every way through *formula*; none if there are too many, or if one of them divides by zero."""
     try:
+        # Take one more than the limit, to see whether there are too many.
         unfolded = islice(_paths(formula, tests, answers={}, facts=Facts()), MOST_PATHS + 1)
         paths = [_Path(path.answers, rewrite(path.result, fold)) for path in unfolded]
     except ZeroDivisionError:
-        return formula
-    # One more than the limit was taken above, only to see whether there are too many.
-    if not 0 < len(paths) <= MOST_PATHS:
-        return formula
+        return []
+    return paths if len(paths) <= MOST_PATHS else []
 
+
+def _chain_by_result(paths: Sequence[_Path], tests: Sequence[Node]) -> Node:
+    """Return an if-elif-else with one case for each result of *paths*.
+
+    Each result in turn gets a short condition that tells its paths from those that remain.
+    """
     cases = []
     results = list(dict.fromkeys(path.result for path in paths))
     while len(results) > 1:
@@ -209,14 +232,18 @@ def _paths(formula: Node, tests: Sequence[Node], answers: Answers, facts: Facts)
         known = facts.given(test, holds=holds)
         if known is None:
             continue
-        # Another test has its answer too if the opposite answer is impossible.
-        implied = {
-            other: answer
-            for other in related
-            for answer in (True, False)
-            if other != test and known.given(other, holds=not answer) is None
-        }
+        implied = _implied_answers((other for other in related if other != test), known)
         yield from _paths(formula, tests, {**answers, **implied, test: holds}, known)
+
+
+def _implied_answers(tests: Iterable[Node], facts: Facts) -> Answers:
+    """Return the answers to those *tests* whose opposite answer would contradict the *facts*."""
+    return {
+        test: answer
+        for test in tests
+        for answer in (True, False)
+        if facts.given(test, holds=not answer) is None
+    }
 
 
 def _chosen(answers: Answers, node: Node) -> Node:

@@ -123,7 +123,7 @@ class FigureNames:
         measure = key[-1]
         name = f"“{bare_title(measure_title(self.covenant, measure).in_(self.language))}”"
         if role is Role.BLOC:
-            return self._of_bloc(symbol, key[0], measure, name)
+            return self._of_bloc(symbol, statistic=key[0], measure=measure, name=name)
         return name
 
     def _of_bloc(self, symbol: Symbol, statistic: str, measure: str, name: str) -> str:
@@ -140,14 +140,14 @@ class FigureNames:
                 return self._say("bloc_with_cases", text)  # "… among divisors other than 0"
             name = self.making(computed.source)
         # "The bloc's mean" is enough if it is of the figure that the sentence has named already.
-        is_of_subject = self.subject is not None and (
-            name == evolve(self, subject=None).name(self.subject)
-        )
-        if not is_of_subject:
+        if not self._is_name_of_subject(name):
             text = self._say("bloc_in", text, name)
         if self.in_full and statistic.startswith("rank"):
             return self._say(statistic, text)  # "… (1 plus the number of units with …)"
         return text
+
+    def _is_name_of_subject(self, name: str) -> bool:
+        return self.subject is not None and name == evolve(self, subject=None).name(self.subject)
 
     def _registered(self, line_id: str, setting: str) -> str:
         """Return the noun for a setting that each unit registers; no two in a line have the same."""
@@ -247,19 +247,30 @@ def walk_computed_measures(sources: Iterable[Source], covenant: Covenant) -> Ite
             continue
         seen.add(source)
         figure = computed_figure(covenant, source)
-        if figure is not None:
+        if figure is None:
+            queue += _made_of(source, covenant)
+        else:
             yield figure
-            # Go on from its definition, which says what it is made of.
-            source = figure.source
-        if figure is not None and figure.application is not None:
-            # A rule computes it: follow the rule's figures, and its settings that are computed measures.
-            queue += figure.application.sources.values()
-            for setting in figure.application.bound.values():
-                if isinstance(setting, Node) and setting in _computed_by_node(covenant):
-                    queue.append(_computed_by_node(covenant)[setting].source)
-        if source.making is not None:
-            queue += source.making.parts
-        if isinstance(source.node, Symbol):
-            role, key = split_variable_name(source.node.name)
-            if role is Role.BLOC and key[-1] in covenant.computed:  # such as the bloc's mean of one
-                queue.append(covenant.computed[key[-1]].source)
+            queue += _inputs_of_rule(figure, covenant)
+            queue += _made_of(figure.source, covenant)
+
+
+def _inputs_of_rule(figure: Computed, covenant: Covenant) -> Iterator[Source]:
+    """Yield the figures of the rule that computes *figure*, if one does, and its settings that are computed."""
+    if figure.application is None:
+        return
+    yield from figure.application.sources.values()
+    computed = _computed_by_node(covenant)
+    for setting in figure.application.bound.values():
+        if isinstance(setting, Node) and setting in computed:
+            yield computed[setting].source
+
+
+def _made_of(source: Source, covenant: Covenant) -> Iterator[Source]:
+    """Yield the parts of a sum, a ratio or the like; for the bloc's mean of a computed measure, that measure."""
+    if source.making is not None:
+        yield from source.making.parts
+    if isinstance(source.node, Symbol):
+        role, key = split_variable_name(source.node.name)
+        if role is Role.BLOC and key[-1] in covenant.computed:
+            yield covenant.computed[key[-1]].source

@@ -10,7 +10,7 @@ the formula over measures, and is filled as the symbols are made. `line.bound` h
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from fractions import Fraction
 from functools import cached_property
 
@@ -144,9 +144,7 @@ def line_clause(
         settings[TARGET] = _as_open_target(line, settings[TARGET], figures)
 
     # A core rule has clauses written by hand. Those of any other are worked out from its formula.
-    core_clause = CORE_CLAUSES.get(line.rule.id)
-    if line.effect is Effect.VETO and not _is_table(line):
-        core_clause = None  # that speaks of points, but a veto only strikes or not
+    core_clause = _handwritten_clause(line)
     if core_clause is None:
         formula = with_shares_named(_simple_formula(line, evidence, settings), figures)
         # Keep only the figures that the simplified formula still uses.
@@ -160,17 +158,40 @@ def line_clause(
 
     if line.work:  # the figures that are all 0 for a unit that had nothing to do
         work = [_symbol(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
-        # The leader's rule needs its target and points to word that case; a bonus just gives nothing.
-        numbers = {name: node for name, node in settings.items() if isinstance(node, Node)}
-        leader = numbers if line.rule.id == LEADER_RULE else None
-        clause = without_work(clause, work, results[0], leader)
+        clause = without_work(clause, work, results[0], _leader_numbers(line, settings))
+    return LineClause(
+        _with_maximum_of(line, clause),
+        FrozenDict(figures),
+        subject=results[0] if len(results) == 1 else None,
+        is_stated=core_clause is not None,
+        line=line,
+    )
+
+
+def _handwritten_clause(line: Line) -> Callable[..., Clause] | None:
+    """Return the function that states the clauses of a line's rule; None if they must come from its formula."""
+    if line.effect is Effect.VETO and not _is_table(line):
+        return None  # the handwritten words speak of points, but a veto only strikes or not
+    return CORE_CLAUSES.get(line.rule.id)
+
+
+def _leader_numbers(
+    line: Line, settings: Mapping[str, Node | Table | str]
+) -> dict[str, Node] | None:
+    """Return the target and points that the leader's rule needs to word the case of a unit with nothing to do.
+
+    A bonus just gives nothing in that case, so any other rule gets None.
+    """
+    if line.rule.id != LEADER_RULE:
+        return None
+    return {name: node for name, node in settings.items() if isinstance(node, Node)}
+
+
+def _with_maximum_of(line: Line, clause: Clause) -> Clause:
+    """Return *clause* with the maximum that the covenant really sets for *line*."""
     if line.rule.id == GRADED and line.points == NO_MAXIMUM and isinstance(clause, Limit):
         clause = clause.clause  # that limit is a placeholder: the office's table has no maximum
-    if line.at_most is not None:
-        clause = _capped(clause, line.at_most)
-    subject = results[0] if len(results) == 1 else None
-    is_stated = core_clause is not None
-    return LineClause(clause, FrozenDict(figures), subject, is_stated=is_stated, line=line)
+    return clause if line.at_most is None else _capped(clause, line.at_most)
 
 
 def _simple_formula(
@@ -261,10 +282,10 @@ def _as_open_target(
 def _same_sign(formula: Node) -> Node:
     """Return *formula* without its positive factors and caps, which never decide whether it is above zero."""
     match formula:
-        case Apply(
-            Op.MULTIPLY | Op.MINIMUM, (Constant(number), other) | (other, Constant(number))
-        ) if number > 0:
-            return _same_sign(other)
+        case Apply(Op.MULTIPLY | Op.MINIMUM, (Constant(number), other)):
+            return _same_sign(other) if number > 0 else formula
+        case Apply(Op.MULTIPLY | Op.MINIMUM, (other, Constant(number))):
+            return _same_sign(other) if number > 0 else formula
         case Apply(Op.WHEN, (condition, then, otherwise)):
             return tree.when(condition, _same_sign(then), _same_sign(otherwise))
     return formula

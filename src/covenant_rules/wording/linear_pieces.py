@@ -171,14 +171,17 @@ def _pieces(formula: Node, figure: Symbol, cuts: list[Fraction], limits: Interva
                 pieces.append(Piece(Band(cut, cut), at_cut))
                 piece = _with_band(piece, with_low=False)
         pieces.append(piece)
-    # The highest possible value joins the last piece, or stands alone.
     if pieces and limits.high is not None:
-        at_end = _at(formula, figure, limits.high)
-        if pieces[-1].points_at(limits.high) == at_end:
-            pieces[-1] = _with_band(pieces[-1], with_high=True)
-        else:
-            pieces.append(Piece(Band(limits.high, limits.high), at_end))
+        return _with_end(pieces, limits.high, _at(formula, figure, limits.high))
     return pieces
+
+
+def _with_end(pieces: list[Piece], end: Fraction, points: Fraction) -> list[Piece]:
+    """Return *pieces* with the highest possible value, *end*: it joins the last piece if it lies on that line."""
+    *earlier, last = pieces
+    if last.points_at(end) == points:
+        return [*earlier, _with_band(last, with_high=True)]
+    return [*pieces, Piece(Band(end, end), points)]
 
 
 def _line_over(formula: Node, figure: Symbol, span: Interval, x1: Fraction, x2: Fraction) -> Piece:

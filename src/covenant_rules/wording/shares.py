@@ -8,6 +8,8 @@ argument, its value for a divisor of 0, and is `GUARDED` if that value is never 
 
 from __future__ import annotations
 
+from fractions import Fraction
+
 from attrs import evolve
 
 from covenant_rules.compiled.covenant import Making, Source
@@ -107,14 +109,8 @@ def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | N
         return None
     dividend, divisor = node.args[:2]
     if_zero = node.args[2] if node.op is Op.RATIO else ZERO
-    is_per_cent = (
-        isinstance(dividend, Apply) and dividend.op is Op.MULTIPLY and HUNDRED in dividend.args
-    )
-    if isinstance(dividend, Apply) and is_per_cent:
-        # Take the factor 100 off, to leave the part itself.
-        first, second = dividend.args
-        dividend = second if first == HUNDRED else first
-    part = _sum(dividend, figures)
+    bare_dividend, is_per_cent = _without_factor_100(dividend)
+    part = _sum(bare_dividend, figures)
     whole = _sum(divisor, figures)
     # A share is one figure or simple sum over another in the same unit, with a fixed value for a whole of 0.
     if part is None or whole is None or not isinstance(if_zero, Constant):
@@ -123,12 +119,27 @@ def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | N
         return None
     # What the share counts as for a whole of 0, in per cent.
     at_zero = if_zero.value if is_per_cent else 100 * if_zero.value
+    counts_at_zero = node.op is Op.RATIO and node.data != GUARDED
+    return _share_figure(part, whole, at_zero, counts_at_zero=counts_at_zero), is_per_cent
+
+
+def _without_factor_100(node: Node) -> tuple[Node, bool]:
+    """Return `a` and True for `100 * a`, and any other *node* as it is, with False."""
+    if isinstance(node, Apply) and node.op is Op.MULTIPLY and HUNDRED in node.args:
+        first, second = node.args
+        return (second if first == HUNDRED else first), True
+    return node, False
+
+
+def _share_figure(
+    part: Source, whole: Source, at_zero: Fraction, *, counts_at_zero: bool
+) -> Source:
+    """Return *part* in per cent of *whole*; for a whole of 0 it is *at_zero*, which is told if it *counts_at_zero*."""
     share = tree.multiply(HUNDRED, tree.ratio(part.clamped, whole.clamped, Constant(at_zero / 100)))
     limits = range_of(share)
-    counts_at_zero = node.op is Op.RATIO and node.data != GUARDED
     # The making lets the words call it "PART in per cent of WHOLE".
     making = Making("ratio", (part, whole), (at_zero,) if counts_at_zero else ())
-    return Source(share, PERCENT.within(limits.low, limits.high), making=making), is_per_cent
+    return Source(share, PERCENT.within(limits.low, limits.high), making=making)
 
 
 def _sum(node: Node, figures: dict[Symbol, Source]) -> Source | None:

@@ -124,21 +124,31 @@ def indicator_text(method: Method) -> str:
         return ""
     award = lines[0]
     bonus = lines[-1]  # without a bonus, the scoring line again
-    subject, _ = method.without_subject()
-    direction = say(f"choices.slot.better.{award.bound['better']}", language)
-    texts = ["; ".join(filter(None, (subject, direction))) + "."]
-    definitions = figure_texts(award.sources.values(), method.covenant, language)
-    texts += [definition.removesuffix(".") + "." for definition in definitions]
+    texts = list(_what_is_measured(method, award))
     if award.sources != bonus.sources or bonus.work:
         # The bonus has its own treatment of 0 of 0: "There is no bonus if the divisor is 0."
         texts.append(_sentence("no_cases_no_bonus", language))
     if gate := method.gate_to_print(bonus):
         texts.append(say("slots.gate", language, gate))
-    for name in registered:  # "Each step is 2 percentage points.", or dots to fill in by hand
-        value = method.targets.get((bonus.id, name), bonus.settings.get(name))
-        size = "………" if value is None else _own_size(bonus, name, value, language)
-        texts.append(say(f"slots.own_{name}", language, size))
+    texts += [_own_setting_text(method, bonus, name) for name in registered]
     return " ".join(texts)
+
+
+def _what_is_measured(method: Method, line: Line) -> Iterator[str]:
+    """Yield a sentence on the figure of *line* and which direction is better, and then the figure's definitions."""
+    language = method.language
+    subject, _ = method.without_subject()
+    direction = say(f"choices.slot.better.{line.bound['better']}", language)
+    yield "; ".join(filter(None, (subject, direction))) + "."
+    for definition in figure_texts(line.sources.values(), method.covenant, language):
+        yield definition.removesuffix(".") + "."
+
+
+def _own_setting_text(method: Method, bonus: Line, name: str) -> str:
+    """Return "Each step is 2 percentage points."; a setting that is not yet chosen gets dots to fill in by hand."""
+    value = method.targets.get((bonus.id, name), bonus.settings.get(name))
+    size = "………" if value is None else _own_size(bonus, name, value, method.language)
+    return say(f"slots.own_{name}", method.language, size)
 
 
 def _own_size(bonus: Line, setting: str, value: Fraction, language: Language) -> str:

@@ -131,15 +131,21 @@ class Working:
         # A case inside another does not repeat the outer one's reasons, and passes its own on to deeper ones.
         outer = self._outer_reasons
         reasons = [reason for reason in self._reasons(cases, index) if reason not in outer]
+        self._outer_reasons = (*outer, *reasons)
+        text = self._clause_with_its_steps(case.clause, gives, rounded)
+        self._outer_reasons = outer
+        return f"{listed(reasons, self.language)}: {text}" if reasons else text
+
+    def _clause_with_its_steps(
+        self, clause: Clause, gives: Quantity | None, rounded: Rounded
+    ) -> str:
+        """Return the working of *clause* with its inner results in front, which then do not open the whole text."""
         steps = self._equations.steps
         first_own_step = len(steps)
-        self._outer_reasons = (*outer, *reasons)
-        last = self._clause(case.clause, gives, rounded)
-        self._outer_reasons = outer
-        # The steps that this case has added belong after its reasons, so take them out of the list.
+        last = self._clause(clause, gives, rounded)  # this appends its inner results to `steps`
         text = "; ".join([*steps[first_own_step:], last])
         del steps[first_own_step:]
-        return f"{listed(reasons, self.language)}: {text}" if reasons else text
+        return text
 
     def _shows_its_limit(self, case: Case) -> bool:
         """Return whether the arithmetic of *case* has its figure and limit, as "91 - 75" says "above 75"."""
@@ -197,25 +203,31 @@ class Working:
         return f"{self.names[share]} {sign} {shown}"
 
     def _reasons(self, cases: Cases, index: int) -> Iterator[str]:
-        """Yield why the case at *index* applies: the facts by which it holds, and those by which earlier ones fail."""
-        case = cases.cases[index]
-        conditions = list(self._true_comparisons(case.condition))
-        # Earlier cases matter where several could hold, and for "otherwise".
-        if cases.overlap or case.condition == ALWAYS:
-            for missed in cases.cases[:index]:
-                failures = list(self._true_comparisons(negated(missed.condition)))
-                # Of many missed cases one reason each is enough; of the only one, a unit wants to know all.
-                conditions += failures if index == 1 else failures[:1]
-        facts = list(simple_parts(joined(conditions, is_all=True)))  # this merges a figure's bands
+        """Yield why the case at *index* applies, without the facts that a reader takes for granted."""
+        clause = cases.cases[index].clause
+        facts = self._deciding_facts(cases, index)
         # That a divisor is above 0 is said only if there is no other reason.
         facts = [fact for fact in facts if not self._has_whole(fact, self.rule.figures)] or facts
         # Nor is "above 0" said of a figure whose value the arithmetic shows anyway.
-        facts = [fact for fact in facts if not self._is_plain_from(case.clause, fact)]
+        facts = [fact for fact in facts if not self._is_plain_from(clause, fact)]
         for fact in facts:
             if isinstance(fact, FigureComparison) and fact.other == self.rule.subject:
                 yield self._fact(fact.mirrored())  # the rule's only figure comes first
             else:
                 yield self._fact(fact)
+
+    def _deciding_facts(self, cases: Cases, index: int) -> list[InBand | FigureComparison]:
+        """Return the comparisons by which the case at *index* holds, and those by which earlier cases fail."""
+        case = cases.cases[index]
+        conditions = list(self._true_comparisons(case.condition))
+        # Earlier cases matter where several could hold, and for "otherwise".
+        if cases.overlap or case.condition == ALWAYS:
+            missed_cases = cases.cases[:index]
+            for missed in missed_cases:
+                failures = list(self._true_comparisons(negated(missed.condition)))
+                # Of many missed cases one reason each is enough; of the only one, a unit wants to know all.
+                conditions += failures if len(missed_cases) == 1 else failures[:1]
+        return list(simple_parts(joined(conditions, is_all=True)))  # this merges a figure's bands
 
     def _has_whole(self, fact: InBand | FigureComparison, shares: Iterable[Symbol]) -> bool:
         """Return whether *fact* says no more than that the whole of one of the *shares* is above zero."""
@@ -245,31 +257,31 @@ class Working:
 
     def _fact(self, fact: InBand | FigureComparison) -> str:
         """Return a fact about a figure, or about a formula: "5 + 7 = 12, which is more than 10"."""
-        quantity = quantity_of(fact.figure)
         value = value_of(fact.figure, self.known)
-        if isinstance(fact, InBand):
-            band = fact.band
-        else:  # the other figure's value gives the band
-            self._equations.add_steps(fact.other)
-            limit = value_of(fact.other, self.known)
-            # It is shortened for print, but never onto the figure's value. One that equals that value stays exact.
-            band = fact.side.band(limit if limit == value else shortened(limit, value))
+        band = fact.band if isinstance(fact, InBand) else self._band_of_comparison(fact, value)
         predicate = self._predicate(fact, value, band)
-        # A plain figure is named. Arithmetic is worked out in place, and any other operator in a step before. The
-        # value keeps enough decimals to stay on its side of the band's limits.
         formula = rewrite(fact.figure, self._equations.without_idle_parts)
-        if isinstance(formula, Symbol):
+        if isinstance(formula, Symbol):  # a plain figure, which goes by its name
             return self._fact_of_figure(evolve(fact, figure=formula), band, predicate)
-        if is_arithmetic(formula, self._equations.divides):
-            figure = self._equations.equation(
-                formula, lambda result: shortened(result, *band.limits)
-            )
-        else:
+
+        def rounded(number: Fraction) -> Fraction:
+            """Keep enough decimals for *number* to stay on its side of the band's limits."""
+            return shortened(number, *band.limits)
+
+        if is_arithmetic(formula, self._equations.divides):  # it is worked out in place
+            figure = self._equations.equation(formula, rounded)
+        else:  # any other operator is worked out in a step before, and only its value stands here
             self._equations.add_steps(fact.figure)
-            figure = format_figure(
-                shortened(value, *band.limits), quantity, self.language, exactly=True
-            )
+            quantity = quantity_of(fact.figure)
+            figure = format_figure(rounded(value), quantity, self.language, exactly=True)
         return self._say("which_is", figure, predicate)
+
+    def _band_of_comparison(self, comparison: FigureComparison, value: Fraction) -> Band:
+        """Return "above the plan" as "above 10", and add the steps that give the 10; *value* is the figure's own."""
+        self._equations.add_steps(comparison.other)
+        limit = value_of(comparison.other, self.known)
+        # It is shortened for print, but never onto the figure's value. One that equals that value stays exact.
+        return comparison.side.band(limit if limit == value else shortened(limit, value))
 
     def _predicate(self, fact: InBand | FigureComparison, value: Fraction, band: Band) -> str:
         """Return the words after "… is": "at least the target (90 %)", the name of a level, or "90 % or more"."""

@@ -64,6 +64,7 @@ if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc
     from covenant_rules.compiled.covenant import Content, Covenant
     from covenant_rules.scoring.standing import Standings
+    from covenant_rules.text.diagnostics import Diagnostic
 
 ORDER = (State.GIVEN, State.OPEN, State.REFUSED)
 
@@ -110,13 +111,7 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
         (name, part, ranking_table(part)) for name, part in listed.items() if name not in unranked
     ]
 
-    # What stands above the results: warnings, and a notice that they are provisional.
-    warnings = list(bloc.warnings)
-    if conclusions and not scope.unit:
-        warnings += conclusions.warnings
-    notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
-    if unranked and len(unranked) == len(blocs):
-        notice = word("standings.progress_review")
+    is_all_unranked = bool(unranked) and len(unranked) == len(blocs)
     accounts_apart = word("standings.accounts_apart").filled(MAX_ACCOUNTS)
 
     template = environment(standings).get_template("page.html.jinja")
@@ -127,25 +122,48 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
         alone=None if scope.unit is None else standings[scope.unit].card,
         units=units,
         accounts_apart=None if with_accounts else accounts_apart,
-        mid_year=notice,
+        mid_year=_provisional_notice(standings, is_all_unranked=is_all_unranked),
         tables=tables,
         progress=[bloc_progress(name, part) for name, part in listed.items() if name in unranked],
         notes=_notes(standings, [table for _, _, table in tables], reviewed),
-        # Advice on drafting is for `check`; readers need only know what may have changed a result.
-        warnings=[warning for warning in warnings if warning.affects_results],
+        warnings=_warnings_for_readers(bloc, None if scope.unit else conclusions),
         spread=None if unranked else spread(standings),
         stages=stages,
         lines=_totals_by_stage(stages.found) if stages else {},
         found=conclusions,
         verdicts=verdicts,
-        award_rows=_award_rows(conclusions, reviewed) if conclusions else [],
-        names={} if conclusions is None else names_of(conclusions),
         awards=awards,
-        grounds=None if conclusions is None else Grounds(conclusions),
+        **_award_fields(conclusions, reviewed),
     )
     page = BytesIO()
     page.writelines(map(str.encode, parts))
     return page.getvalue()
+
+
+def _provisional_notice(standings: Standings, *, is_all_unranked: bool) -> Text | None:
+    """Return the notice above results that are not those of the year's end."""
+    if is_all_unranked:
+        return word("standings.progress_review")
+    return mid_year_notice(standings.stage, themed=standings.covenant.themed)
+
+
+def _warnings_for_readers(bloc: Bloc, conclusions: Conclusions | None) -> list[Diagnostic]:
+    """Return the warnings on what may have changed a result; advice on drafting is for `check`."""
+    warnings = list(bloc.warnings)
+    if conclusions:
+        warnings += conclusions.warnings
+    return [warning for warning in warnings if warning.affects_results]
+
+
+def _award_fields(conclusions: Conclusions | None, reviewed: Container[str]) -> dict[str, object]:
+    """Return the template's fields on who gets each class and award, and why; they are empty if none is decided."""
+    if conclusions is None:
+        return {"award_rows": [], "names": {}, "grounds": None}
+    return {
+        "award_rows": _award_rows(conclusions, reviewed),
+        "names": names_of(conclusions),
+        "grounds": Grounds(conclusions),
+    }
 
 
 def _unit_sections(
@@ -159,16 +177,11 @@ def _unit_sections(
     bloc = standings.bloc
     covenant = standings.covenant
     reviews = {review.unit: review for review in stages.found.units} if stages else {}
-    # Each unit's verdicts: first what it gets, then what is undecided, then what it is refused.
-    verdicts_of = defaultdict[str, list[Verdict]](list)
-    for verdict in sorted(verdicts, key=lambda verdict: ORDER.index(verdict.state)):
-        verdicts_of[verdict.who].append(verdict)
+    verdicts_of = _verdicts_by_subject(verdicts)
     reports = bloc.at(standings.stage)
     peers = Peers(result.card for result in standings)
     accounts = Accounts(bloc, standings.stage)
-    # The search for gains tries every line, so a page of many units and lines goes without it.
-    lines_of_unit = sum(1 for _ in covenant.lines) * len(covenant.period_ids)
-    with_gains = scope.unit is not None or len(standings) * lines_of_unit <= MOST_TRIED
+    with_gains = scope.unit is not None or _is_quick_to_search(standings)
     for result in sort_best_first(standings):
         card = result.card
         if scope.unit not in (None, card.unit):
@@ -186,6 +199,21 @@ def _unit_sections(
             "decided": verdicts_of[card.unit],
             "rows": _account_rows(ledger, scope.node),
         }
+
+
+def _verdicts_by_subject(verdicts: Sequence[Verdict]) -> defaultdict[str, list[Verdict]]:
+    """Return the verdicts on each unit or person: first what it gets, then what is undecided, then what is refused."""
+    verdicts_of = defaultdict[str, list[Verdict]](list)
+    for verdict in sorted(verdicts, key=lambda verdict: ORDER.index(verdict.state)):
+        verdicts_of[verdict.who].append(verdict)
+    return verdicts_of
+
+
+def _is_quick_to_search(standings: Standings) -> bool:
+    """Say whether the search for gains, which tries every line in every period, can be run for all units."""
+    covenant = standings.covenant
+    lines_of_unit = sum(1 for _ in covenant.lines) * len(covenant.period_ids)
+    return len(standings) * lines_of_unit <= MOST_TRIED
 
 
 def _notes(

@@ -38,6 +38,14 @@ def print_scenarios(console: Console, scenarios: Scenarios, language: Language) 
         print_lines(console, language, Text.same("- {}").filled(wording.assumption(assumption)))
 
     titles = {registration.unit: registration.title for registration in bloc.registrations}
+    _print_ranks(console, scenarios, titles, language)
+    _print_classes(console, scenarios, titles, language)
+
+
+def _print_ranks(
+    console: Console, scenarios: Scenarios, titles: dict[str, Text], language: Language
+) -> None:
+    """Print each unit's best and worst rank, and the share of the scenarios in which it has each rank."""
     rank_rows = []
     for unit in scenarios.units:
         best, worst = scenarios.extremes(unit)
@@ -50,7 +58,12 @@ def print_scenarios(console: Console, scenarios: Scenarios, language: Language) 
     heads = [_say("whatif_unit"), _say("whatif_places"), _say("whatif_shares")]
     print_table(console, language, heads, rank_rows)
 
-    policy = bloc.awards
+
+def _print_classes(
+    console: Console, scenarios: Scenarios, titles: dict[str, Text], language: Language
+) -> None:
+    """Print the share of the scenarios in which each unit has each class, if the bloc has classes."""
+    policy = scenarios.bloc.awards
     if policy is not None and policy.classes:
         class_rows = []
         for unit in scenarios.units:

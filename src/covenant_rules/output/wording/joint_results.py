@@ -117,13 +117,7 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
     Where the units' figures can be added, a target is told with its sum: "Revenue in 3 units came to …".
     Any other target is told by how many units met it.
     """
-    # Add up the figures. Units go by their keys, so that one that sits in two blocs counts once.
-    addends = [
-        evolve(addend, unit=keys[addend.unit])
-        for overview, keys in blocs
-        for addend in overview.addends(overview.standings.covenant.criteria)
-    ]
-    sums = {total.subject: total for total in add_up(addends)}
+    sums = _sums_over_blocs(blocs)
 
     # Word the targets that no sum tells.
     targets = _targets(blocs)
@@ -144,13 +138,28 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
         entries = list(beside_sum[subject].values())
         says_more = entries or len(total.addends) > 1 or any(total.comparisons())
         if says_more or subject not in already_printed:
-            # It stands where the first target that uses its figure does, or else at the end of that bloc.
-            measure, _, _period = subject.figure.name.partition("@")
-            first_unit = total.addends[0].unit
-            position = positions.get((first_unit, measure), positions[first_unit, None])
+            position = _position_of_sum(total, positions)
             first_overview, _ = blocs[0]
             results.append(_summed(first_overview, total, entries, position))
     return sorted(results, key=lambda result: result.position)
+
+
+def _sums_over_blocs(blocs: Sequence[KeyedBloc]) -> dict[Subject, Sum]:
+    """Add up the units' figures. Units go by their keys, so that one that sits in two blocs counts once."""
+    addends = [
+        evolve(addend, unit=keys[addend.unit])
+        for overview, keys in blocs
+        for addend in overview.addends(overview.standings.covenant.criteria)
+    ]
+    return {total.subject: total for total in add_up(addends)}
+
+
+def _position_of_sum(total: Sum, positions: Mapping[tuple[str, str | None], Position]) -> Position:
+    """Return where a sum is told: with the first target that uses its figure, or else at the end of that bloc."""
+    measure, _, _period = total.subject.figure.name.partition("@")
+    first_unit = total.addends[0].unit
+    end_of_bloc = positions[first_unit, None]
+    return positions.get((first_unit, measure), end_of_bloc)
 
 
 def _assign_to_sums(

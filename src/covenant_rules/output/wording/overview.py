@@ -382,16 +382,20 @@ class Overview:
         groups = groupby(listed, lambda card: (self.points(card, node), self._portion(card, node)))
         for (points, portion), equals in groups:
             names = [card.title.in_(self.language) for card in equals]
-            is_penalty = not node.points and points.exact is not None and points.exact < 0
-            if is_penalty:  # "A lost 2"
-                key, amount = "lost_points", -points
-            else:
-                key, amount = "unit_points" if len(names) == 1 else "equal_points", points
-            clause = self._say(key, joined_names(names), format_points(amount, self.language))
+            clause = self._who_scored(names, points, node)
             clauses.append(self._with_standard(clause, portion, node))
         if clauses:
             are_all_listed = len(listed) == len(scored)
             yield self._say("points" if are_all_listed else "highest", "; ".join(clauses))
+
+    def _who_scored(self, names: list[str], points: Interval, node: Content | Criterion) -> str:
+        """Return "A scored 30", "B, C each scored 24", or for a penalty "A lost 2"."""
+        who = joined_names(names)
+        is_penalty = not node.points and points.exact is not None and points.exact < 0
+        if is_penalty:
+            return self._say("lost_points", who, format_points(-points, self.language))
+        key = "unit_points" if len(names) == 1 else "equal_points"
+        return self._say(key, who, format_points(points, self.language))
 
     def _periods(self, card: Scorecard, criterion: Criterion) -> dict[str | None, Criterion]:
         """Return the criterion as the unit signed it, for each period in which its points come from figures.
@@ -531,16 +535,26 @@ class Overview:
         Nothing is said while no unit's figures are known, or while it is too early.
         """
         verdicts = [verdict_of(outcomes) for outcomes in units]
-        exceeded = verdicts.count(GoalVerdict.EXCEEDED)
-        met = exceeded + verdicts.count(GoalVerdict.JUST_MET)
+        nobody_met = GoalVerdict.EXCEEDED not in verdicts and GoalVerdict.JUST_MET not in verdicts
         # Nobody is expected to meet the target of a year in six months.
-        is_too_early = not met and self.is_interim and not any(map(is_over_ceiling, units))
+        is_too_early = nobody_met and self.is_interim and not any(map(is_over_ceiling, units))
         if verdicts.count(None) == len(units) or is_too_early:
             return
+        yield from self._counts_of_verdicts(units, verdicts)
+        weighted_periods = [period for period in self.standings.covenant.periods if period.weight]
+        if len(weighted_periods) > 1:
+            # "A target counts as met only if it was met in every period."
+            yield self._say("in_every_period")
+
+    def _counts_of_verdicts(
+        self, units: Sequence[Sequence[Outcome]], verdicts: Sequence[GoalVerdict | None]
+    ) -> Iterator[str]:
+        """Yield how many *units* met their target, in words that fit its kind and whether anybody did better."""
+        exceeded = verdicts.count(GoalVerdict.EXCEEDED)
+        met = exceeded + verdicts.count(GoalVerdict.JUST_MET)
         goals = [goal.indicator for outcomes in units for goal in goals_of(outcomes)]
         # Less is better in all, and against a set limit rather than against an earlier figure.
         are_limits = all(goal.less_is_better and goal.basis is not Basis.BEFORE for goal in goals)
-        # Choose the words by the kind of target, and by whether anybody did better than it.
         if any(map(self.is_under_ceiling_so_far, units)):
             # "After six months, 2/3 units are still within the year's limit."
             key = "within_movement" if self.standings.covenant.themed else "within_so_far"
@@ -558,10 +572,6 @@ class Overview:
         else:
             key = "all_exceeded" if exceeded == met else "exceeded"
             yield self._say(key, met, len(units), exceeded)
-        weighted_periods = [period for period in self.standings.covenant.periods if period.weight]
-        if len(weighted_periods) > 1:
-            # "A target counts as met only if it was met in every period."
-            yield self._say("in_every_period")
 
     def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
         """Yield the figures that the ranked units give to the sums of *criteria*, period by period."""

@@ -167,23 +167,29 @@ def ranking_table(standings: Standings) -> PointsTable:
         for content in covenant.contents
     ]
     series += _step_series(covenant, [_steps(standings, card, None) for card in cards])
-    sums = {
-        "total": [card.total for card in cards],
-        "with_bonus": [card.bonus for card in cards],
-        "with_penalty": [card.penalty for card in cards],
-    }
-    for key, values in sums.items():
-        cells = tuple(
+    series += _total_series(covenant, cards)
+    return PointsTable(tuple(series), covenant.rounding.decimals)
+
+
+def _total_series(covenant: Covenant, cards: Sequence[Scorecard]) -> Iterator[Series]:
+    """Yield the column of totals, and one each for the bonus and the penalty if some unit has one."""
+
+    def cells_of(values: Sequence[Interval]) -> tuple[Cell, ...]:
+        return tuple(
             Cell(printed_points(points, covenant.rounding) if card.is_classified else None)
             for card, points in zip(cards, values, strict=True)
         )
-        head = word(f"standings.{key}")
-        if key == "total":
-            series.append(Series(RowKind.TOTAL, "", head, head, cells))
-        elif any(cell.points and cell.points.exact != 0 for cell in cells):
-            # Bonus and penalty each get a column only if some unit has one.
-            series.append(Series(INCLUDED, "", head, word(f"standings.{key}_title"), cells))
-    return PointsTable(tuple(series), covenant.rounding.decimals)
+
+    total = word("standings.total")
+    yield Series(RowKind.TOTAL, "", total, total, cells_of([card.total for card in cards]))
+    included = {
+        "with_bonus": cells_of([card.bonus for card in cards]),
+        "with_penalty": cells_of([card.penalty for card in cards]),
+    }
+    for key, cells in included.items():
+        if any(cell.points and cell.points.exact != 0 for cell in cells):
+            head, title = word(f"standings.{key}"), word(f"standings.{key}_title")
+            yield Series(INCLUDED, "", head, title, cells)
 
 
 def periods_table(standings: Standings) -> PointsTable:
