@@ -300,7 +300,6 @@ def _evaluation(
     card = report.score()
     reported = report.read()
     has_total = card.is_classified and card.unrounded.exact is not None
-    # Only a call with a definite total and no warning of its own is counted towards a shortcut.
     if shortcuts is not None and has_total and reported.warnings == bloc.warnings:
         # Enough calls like this one, with a total and no new warning, earn these names a shortcut.
         short_names = _short_names(bloc.covenant)

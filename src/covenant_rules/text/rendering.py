@@ -80,7 +80,7 @@ def _kind(problem: Diagnostic, language: Language) -> tuple[str, ...]:
 
 
 def _render_kind(problems: Mapping[int, Diagnostic], language: Language) -> dict[int, str]:
-    """Print a group of like diagnostics briefly: the first few in full, and the rest as a summary under them.
+    """Return the texts for a group of like diagnostics: the first few in full, and a summary of the rest under them.
 
     *problems* and the returned texts are keyed by their position in the whole output, so that the caller can keep its
     order.
@@ -110,7 +110,6 @@ def _summary(problems: Sequence[Diagnostic], language: Language) -> str:
     for problem in problems:
         by_message.setdefault(problem.message(language), []).append(problem)
     first = problems[0]
-    # In a new year nearly every unit lacks its targets. They are then listed by unit, which takes far fewer lines.
     if first.code == MISSING_TARGET and len(by_message) > MOST_LINES:
         lines = _missing_target_lines(problems, language)
     else:

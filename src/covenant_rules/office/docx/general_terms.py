@@ -451,11 +451,11 @@ class _GeneralTerms:
             yield self.say("registration_due", day_text(due, year.language))
         slots = [(self.item(node), node.slot) for node in self.covenant.criteria if node.slot]
         # What happens to an incomplete registration is said only while some unit has one.
-        has_empty_slot = self._has_any_unit_an_empty_slot()
+        has_empty_slot = self._any_unit_has_empty_slot()
         if has_empty_slot:
             treatments = [(place, slot.unfilled) for place, slot in slots]
             yield self.say("unfilled", self._treatments_text(treatments))
-        if self._lacks_any_unit_a_target():
+        if self._any_unit_lacks_target():
             yield self.say("no_target")
         yield from self._slot_floors()
         # A bounded slot limits what a rule that is yet to be registered may give.
@@ -463,14 +463,14 @@ class _GeneralTerms:
         if bounded and has_empty_slot:
             yield self.say("bounded", ", ".join(bounded))
 
-    def _has_any_unit_an_empty_slot(self) -> bool:
+    def _any_unit_has_empty_slot(self) -> bool:
         return any(
             criterion.slot and not criterion.items
             for signed in self.year.signed.values()
             for criterion in signed.criteria
         )
 
-    def _lacks_any_unit_a_target(self) -> bool:
+    def _any_unit_lacks_target(self) -> bool:
         return any(
             lacks_target(self.year.signed[registration.unit].lines, registration)
             for registration in self.year.registrations

@@ -96,7 +96,7 @@ def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
 def _columns_and_widths(
     cells_of_units: Sequence[dict[Column, str]],
 ) -> tuple[list[Column], list[int]]:
-    """Return the columns of the first unit that has figures, and their widths over all units with just those."""
+    """Return the columns of the first unit that has figures, and widths that suit all units with these columns."""
     first_filled = next(filter(None, cells_of_units), {})
     columns = list(first_filled)
     rows = [list(cells.values()) for cells in cells_of_units if list(cells) == columns]

@@ -298,7 +298,7 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
 def _change_of_row(
     key: str, answer: str, new_subject: Row, old: Outline, new: Outline, *, is_certain: bool
 ) -> Text | None:
-    """Return why a person should check the *answer* that was copied from the old row *key*; None if nobody need.
+    """Return why a person should check the *answer* copied from the old row *key*; None if there is no reason.
 
     *new_subject* is today's row that the answer is about, and *is_certain* says that the two rows surely match.
     """
