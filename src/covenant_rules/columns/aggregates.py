@@ -61,23 +61,14 @@ class Aggregates:
         # A computed figure has no column to gather, so such a table is scored unit by unit.
         if any(measure.partition("@")[0] in covenant.computed for measure in measures):
             raise NotPlainError
-        # Collect each measure's figures from all parts, with the denominator that they share.
-        schema = {GROUP: pl.Int64(), FIGURE: pl.Int128(), TAKES_PART: pl.Boolean()}
-        gathered = {measure: [pl.DataFrame(schema=schema)] for measure in measures}
-        own_scales = dict.fromkeys(measures, 1)
-        for part in parts:
-            for measure in measures:
-                gathered[measure].append(_figures(part, measure))
-                own_scales[measure] = _full_scale(part, measure)
+        gathered, own_scales = _gather(list(measures), parts)
         any_measure = next(iter(measures))  # each has a row for every unit
         self.blocs = pl.concat(gathered[any_measure]).select(GROUP).unique()
         # Compute each aggregate among the units that take part. A rank differs by unit, so it is kept apart.
         self.scales: dict[str, int] = {}
         self._ranks: dict[str, BlocRanks] = {}
         for name, (kind, measure) in self._keys.items():
-            declared = covenant.measures.get(measure.partition("@")[0])
-            # What the covenant does not declare is a built-in fact of the registration.
-            limits = FACT_LIMITS if declared is None else declared.quantity.range
+            limits = _limits_of(measure, covenant)
             figures = pl.concat(gathered[measure]).filter(TAKES_PART).drop(TAKES_PART)
             if _may_overflow(kind, figures, limits, own_scales[measure]):
                 raise NotPlainError
@@ -147,6 +138,27 @@ class Aggregates:
                 for end in (name, name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX):
                     columns.append(own.fill_null(pl.col(end)).alias(end))
         return evolve(part, table=part.table.with_columns(columns)) if columns else part
+
+
+def _gather(
+    measures: Sequence[str], parts: Iterable[Evidence]
+) -> tuple[dict[str, list[pl.DataFrame]], dict[str, int]]:
+    """Return the figures of each measure from all *parts* of a table, and the denominator that they share."""
+    schema = {GROUP: pl.Int64(), FIGURE: pl.Int128(), TAKES_PART: pl.Boolean()}
+    gathered = {measure: [pl.DataFrame(schema=schema)] for measure in measures}
+    scales = dict.fromkeys(measures, 1)
+    for part in parts:
+        for measure in measures:
+            gathered[measure].append(_figures(part, measure))
+            scales[measure] = _full_scale(part, measure)
+    return gathered, scales
+
+
+def _limits_of(measure: str, covenant: Covenant) -> Interval:
+    """Return the values that *measure*, which may name a period, can take."""
+    declared = covenant.measures.get(measure.partition("@")[0])
+    # What the covenant does not declare is a built-in fact of the registration.
+    return FACT_LIMITS if declared is None else declared.quantity.range
 
 
 def _figures(part: Evidence, measure: str) -> pl.DataFrame:

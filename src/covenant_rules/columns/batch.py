@@ -156,12 +156,7 @@ def _score(
     """
     # A table with a row for each task must first be summed into figures.
     if request.year.tasks and lists_tasks(source):
-        with suppress(NotPlainError):
-            return _score_tasks(request, partial(joined, [source]), original, watch, folder)
-        if isinstance(original, Path) and original.suffix.lower() != ".csv":
-            # A Parquet or Arrow file has been opened already, and its rows are handed on as a frame.
-            original = Given(source.file, source.rows.lazy().drop(ROW).collect())
-        return score_by_unit(request, original)
+        return _score_task_table(request, source, original, watch, folder)
     if _needs_folder_readers(request, source):
         return score_by_unit(request, original)
     try:
@@ -173,19 +168,43 @@ def _score(
             return score_by_unit(request, original)
         outcome = _score_columns(request, table, watch, folder)
     except NotPlainError as refusal:
-        # The slow way gets its turn, unless it cannot help: it knows no columns of targets, so it could not say which
-        # one a misspelt name means, and it takes no table above `MAX_CELLS`. The errors of columns then stand.
-        names_target = any(problem.code == UNKNOWN_TARGET for problem in refusal.problems)
-        is_too_large_for_folder = source.cells > MAX_CELLS
-        if refusal.problems and (names_target or is_too_large_for_folder):
+        if refusal.problems and not _slow_way_may_help(source, refusal.problems):
             raise ReportError(refusal.problems) from None
         return score_by_unit(request, original)
-    # Only a small table is read a second time. But a number with too many decimals for columns
-    # may be valid, which is worth the wait in a larger table too.
-    is_too_fine = any(cell.found.code == TOO_FINE for cell in outcome.bad)
-    if source.cells > (MAX_CELLS if is_too_fine else SMALL_CELLS):
+    if not _is_small_enough_to_reread(source, outcome):
         return outcome
     return _better_of(request, outcome, table, plain, original)
+
+
+def _score_task_table(
+    request: Request, source: Source, original: Path | Given, watch: Watch, folder: Path | None
+) -> Outcome:
+    """Score a table with a row for each task: as columns if possible, and else unit by unit."""
+    with suppress(NotPlainError):
+        return _score_tasks(request, partial(joined, [source]), original, watch, folder)
+    if isinstance(original, Path) and original.suffix.lower() != ".csv":
+        # A Parquet or Arrow file has been opened already, and its rows are handed on as a frame.
+        return score_by_unit(request, Given(source.file, source.rows.lazy().drop(ROW).collect()))
+    return score_by_unit(request, original)
+
+
+def _slow_way_may_help(source: Source, problems: Sequence[Diagnostic]) -> bool:
+    """Say whether scoring unit by unit may do better than columns, which refused *source* with *problems*.
+
+    That way takes no table above `MAX_CELLS`. It also knows no columns of targets, so it could not say which one a
+    misspelt name means.
+    """
+    names_target = any(problem.code == UNKNOWN_TARGET for problem in problems)
+    return source.cells <= MAX_CELLS and not names_target
+
+
+def _is_small_enough_to_reread(source: Source, outcome: Outcome) -> bool:
+    """Say whether a second, slow reading would be worth the wait.
+
+    It is for a small table. A number with too many decimals for columns may be valid, which justifies a larger one.
+    """
+    has_too_many_decimals = any(cell.found.code == TOO_FINE for cell in outcome.bad)
+    return source.cells <= (MAX_CELLS if has_too_many_decimals else SMALL_CELLS)
 
 
 def _needs_folder_readers(request: Request, source: Source) -> bool:

@@ -11,6 +11,7 @@ slots; the *roll* knows each unit's form. A *span* is a place in a file.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from fractions import Fraction
 from pathlib import Path
 
 import polars as pl
@@ -52,6 +53,7 @@ from covenant_rules.text.diagnostics import (
     NumberError,
     ReportError,
     Severity,
+    Span,
 )
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import clean_name, name_key
@@ -77,10 +79,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     registrations = _members(bloc_without_reports, ids_by_name)
     registration_columns = _signing_columns(request.roll)
 
-    # Choose the stage. It may only correct earlier ones, whose cells then count too.
-    reported_stages = list(dict.fromkeys(cell.stage for cell in cells))
-    stage = pick_stage(reported_stages, request.stage, request.year.corrects)
-    counting_stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
+    stage, counting_stages = _stages_to_score(request, cells)
     at_stage = [cell for key in counting_stages for cell in cells if stage_key(cell.stage) == key]
 
     # Cells such as targets amend the units' registrations, and all others are checked as reports. Only errors at the
@@ -106,11 +105,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     stage = find_stage(stage, bloc.stages) or stage
     refused = {unit for cell, _ in errors for unit in ids_by_name[cell.unit]}
     layout, scores = _score_accepted(request, bloc, stage, refused)
-    rows = _heads(bloc, stage, bloc_by_unit, registrations).join(
-        scores, on=UNIT, how="left", maintain_order="left"
-    )
-    # A refused unit has no scores, so its registration says whether it is ranked.
-    rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
+    rows = _with_scores(_heads(bloc, stage, bloc_by_unit, registrations), scores)
 
     # Gather what the caller is told beside the scores.
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
@@ -221,6 +216,37 @@ def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Re
     return {unit: Registration(unit, Text.same(unit)) for (unit,) in units.values() if unit}
 
 
+def _stages_to_score(request: Request, cells: Sequence[Cell]) -> tuple[str, list[str]]:
+    """Return the stage to score, and the keys of all stages whose cells count: any that it corrects, then its own."""
+    corrects = request.year.corrects
+    reported_stages = list(dict.fromkeys(cell.stage for cell in cells))
+    stage = pick_stage(reported_stages, request.stage, corrects)
+    return stage, [*reversed(corrected_stages(stage, corrects)), stage_key(stage)]
+
+
+def _with_scores(units: pl.DataFrame, scores: pl.DataFrame) -> pl.DataFrame:
+    """Return the rows of *units* beside their *scores*, which are null for a refused unit."""
+    rows = units.join(scores, on=UNIT, how="left", maintain_order="left")
+    # Without scores, the registration says whether a unit is ranked.
+    return rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
+
+
+def _with_table_targets(
+    member: Registration,
+    table_targets: Mapping[tuple[str, str], tuple[Cell, Fraction]],
+    problems: list[Diagnostic],
+) -> Registration:
+    """Return *member* with a table's targets in place of its own, and add warnings about that to *problems*."""
+    targets = dict(member.targets)
+    warning_by_column = {}  # a column may serve several lines, but is warned of once
+    for key, (cell, value) in table_targets.items():
+        for warning in replaced_target(targets.get(key), value):
+            warning_by_column[cell.measure] = evolve(warning, span=cell.at)
+        targets[key] = value
+    problems += warning_by_column.values()
+    return evolve(member, targets=targets)
+
+
 def _sign(
     member: Registration, cells: Iterable[Cell], roll: Roll, form: int, problems: list[Diagnostic]
 ) -> Registration:
@@ -254,15 +280,7 @@ def _sign(
             )
             if sign_warning is not None:
                 problems.append(evolve(sign_warning, span=cell.at))
-    # The table's targets replace the registered ones. A column may serve several lines, but is warned of once.
-    targets = dict(member.targets)
-    replaced = {}
-    for key, (cell, value) in settings_by_line(roll.forms[form], table_targets).items():
-        for warning in replaced_target(targets.get(key), value):
-            replaced[cell.measure] = evolve(warning, span=cell.at)
-        targets[key] = value
-    problems += replaced.values()
-    return evolve(member, targets=targets)
+    return _with_table_targets(member, settings_by_line(roll.forms[form], table_targets), problems)
 
 
 def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator[Cell]:
@@ -281,6 +299,18 @@ def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator
             yield cell
 
 
+def _spans_of(cell: Cell) -> list[Span]:
+    """Return the places in the file at which an error about *cell* may point."""
+    origin = cell.origin
+    spans = [cell.at, cell.who]  # its value, and its unit's name
+    is_in_long_table = origin.unit_column and origin.measure_column
+    if is_in_long_table:
+        spans.append(cell.named)  # its measure's name
+    if origin.lists_tasks and isinstance(origin.grid, Grid):  # any cell in the row of a task
+        spans += [origin.grid.span(cell.row, n) for n in origin.grid.filled_columns(cell.row)]
+    return spans
+
+
 def cells_at_fault(
     problems: Iterable[Diagnostic], cells: Iterable[Cell]
 ) -> list[tuple[Cell, Diagnostic]]:
@@ -295,15 +325,7 @@ def cells_at_fault(
     lines = {error.span.line for error in errors if error.span}
     by_span: dict[object, Cell] = {}
     for cell in _on_lines(cells, lines):
-        origin = cell.origin
-        # An error may point at the value, at the unit's name, at the measure's name in a long table,
-        # or at any cell in the row of a task.
-        spans = [cell.at, cell.who]
-        if origin.unit_column and origin.measure_column:
-            spans.append(cell.named)
-        if origin.lists_tasks and isinstance(origin.grid, Grid):
-            spans += [origin.grid.span(cell.row, n) for n in origin.grid.filled_columns(cell.row)]
-        for span in spans:
+        for span in _spans_of(cell):
             by_span.setdefault(span, cell)
 
     def is_general(error: Diagnostic) -> bool:
@@ -358,6 +380,12 @@ def _heads(
     return heads.with_columns(pl.Series(GROUP, BlocNumbers(heads[BLOC]).of(heads[BLOC])))
 
 
+def _fit_decimals(ranges: Iterable[Interval], decimals: int) -> bool:
+    """Say whether all ends of *ranges* can be written exactly with so many *decimals*."""
+    ends = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
+    return all(10**decimals % end.denominator == 0 for end in ends)
+
+
 def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.DataFrame]:
     """Return a row of scores for each of *cards*, as columns would give it, and the layout of those rows.
 
@@ -373,8 +401,7 @@ def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.Data
             # number.
             rounding = layout.roundings[name]
             ranges = [rounded_range(limit, *rounding, if_settled=name != EXACT) for limit in ranges]
-        numbers = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
-        if decimals is not None and any(10**decimals % end.denominator for end in numbers):
+        if decimals is not None and not _fit_decimals(ranges, decimals):
             places[name] = None  # which stands for text
         # A result is a range while a figure is missing, so it has a column for each end.
         ends[name] = folded_column([limit.low for limit in ranges], places[name])

@@ -191,6 +191,14 @@ def _plain_columns(
     return numbers
 
 
+def _allows_both_readings(word: Word) -> bool:
+    """Say whether a measure allows both decimals and values in the thousands, so that `2.500` could be either."""
+    limits = word.quantity.range
+    thousand = Fraction(10**DIGITS_PER_GROUP)
+    allows_thousands = limits.contains(thousand) or limits.contains(-thousand)
+    return word.quantity.decimals != 0 and allows_thousands
+
+
 def _borrowed_marks(
     table: pl.DataFrame,
     words: Mapping[str, Word],
@@ -216,11 +224,7 @@ def _borrowed_marks(
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
     has_own_mark = None  # of each row; found at most once, since it takes a pass over all columns
     for name, word in figures.items():
-        # Two readings are possible only if the measure allows both decimals and values in the thousands.
-        limits = word.quantity.range
-        thousand = Fraction(10**DIGITS_PER_GROUP)
-        holds_thousands = limits.contains(thousand) or limits.contains(-thousand)
-        if name not in not_plain or word.quantity.decimals == 0 or not holds_thousands:
+        if name not in not_plain or not _allows_both_readings(word):
             continue
         cells = table.get_column(name).cast(pl.String)
         has_three_digits = cells.str.contains(THREE_DIGITS)
@@ -390,14 +394,22 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
         floats = _as_floats(cells.filter(is_unread), word)
         if floats.count():
             numbers = filled_at(numbers, is_unread, computed_figures(floats, decimals))
-    # Keep only the numbers that lie within the limits and on the step.
-    limits = quantity.range
-    low = None if limits.low is None else ceil(limits.low * 10**decimals)
-    high = None if limits.high is None else floor(limits.high * 10**decimals)
-    numbers = within(numbers, low, high)
+    return _on_step(_within_limits(numbers, word, 10**decimals), step.numerator)
+
+
+def _within_limits(numerators: pl.Series, word: Word, scale: int) -> pl.Series:
+    """Return *numerators* over *scale*, with null for those beyond the limits of the column's quantity."""
+    limits = word.quantity.range
+    low = None if limits.low is None else ceil(limits.low * scale)
+    high = None if limits.high is None else floor(limits.high * scale)
+    return within(numerators, low, high)
+
+
+def _on_step(numerators: pl.Series, step: int) -> pl.Series:
+    """Return *numerators*, with null for those that are no multiple of *step*."""
     if step == 1:
-        return numbers
-    return only(numbers, numbers % integer_column([step.numerator]) == 0)
+        return numerators
+    return only(numerators, numerators % integer_column([step]) == 0)
 
 
 def _as_floats(cells: pl.Series, word: Word) -> pl.Series:

@@ -89,7 +89,7 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
     known = part.known(plan.symbols())
     gaps = set(known.gaps(plan.symbols()))
     stand_ins = [
-        pl.col(symbol.name).fill_null(ceil((symbol.quantity.low or 0) * known.scales[symbol.name]))
+        _filled_with_lowest(symbol, known.scales[symbol.name])
         for symbol in plan.symbols()
         if symbol.name in gaps
     ]
@@ -106,12 +106,23 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
             is_figure = role is None
             if not is_figure and symbol.name not in gaps:
                 continue  # such as a switch or a target that all rows have
-            is_missing = part.is_empty(symbol.name)
-            if symbol.name.partition("@")[0] in part.covenant.jurors:
-                # The mark of a juror who does not count is not missed.
-                is_missing = is_missing & ~_is_unused(part, symbol.name)
-            rows &= ~is_missing
+            rows &= ~_is_missing(part, symbol.name)
         yield name, rows
+
+
+def _filled_with_lowest(symbol: Symbol, scale: int) -> pl.Expr:
+    """Return the column of *symbol* with its lowest allowed value in empty cells, or 0 if it has no such limit."""
+    lowest = symbol.quantity.low or 0
+    return pl.col(symbol.name).fill_null(ceil(lowest * scale))
+
+
+def _is_missing(part: Evidence, name: str) -> Mask:
+    """Return the rows that lack the value *name*. The mark of a juror who does not count is not missed."""
+    is_empty = part.is_empty(name)
+    measure_id = name.partition("@")[0]
+    if measure_id in part.covenant.jurors:
+        return is_empty & ~_is_unused(part, name)
+    return is_empty
 
 
 @once_per_value
@@ -153,12 +164,18 @@ def judge_rows(
         # Preset the aggregates of the real bloc, or they would be computed from this unit alone.
         for (kind, measure), ranges in of_bloc.items():
             evidence_of(bloc, DEFAULT_STAGE).aggregates[None, kind, measure] = ranges[number]
-        problems: list[Diagnostic] = []
-        # These made-up spans only carry the name of the column back, as their `path`.
-        check_reports(bloc, lambda _unit, _stage, key: Span("", 1, 1, path=key), problems)
-        for problem in problems:
-            column = problem.span.path if problem.span else None
-            yield row[AT], column or UNIT, evolve(problem, span=None)
+        for column, problem in _problems_by_column(bloc):
+            yield row[AT], column, problem
+
+
+def _problems_by_column(bloc: Bloc) -> Iterator[tuple[str, Diagnostic]]:
+    """Check the reports of *bloc*, and yield each problem with the column that it is about, or else that of units."""
+    problems: list[Diagnostic] = []
+    # These made-up spans only carry the name of the column back, as their `path`.
+    check_reports(bloc, lambda _unit, _stage, key: Span("", 1, 1, path=key), problems)
+    for problem in problems:
+        column = problem.span.path if problem.span else None
+        yield column or UNIT, evolve(problem, span=None)
 
 
 def _with_row_targets(

@@ -10,11 +10,12 @@ So 2.25 is 2 and 250_000_000_000_000.
 from __future__ import annotations
 
 from fractions import Fraction
+from typing import NamedTuple
 
 import numpy as np
 import polars as pl
 
-from covenant_rules.columns.arrays import Floats, Ints
+from covenant_rules.columns.arrays import Floats, Ints, Mask
 from covenant_rules.columns.integers import compact, times
 from covenant_rules.columns.results import only
 from covenant_rules.formula.computed_numbers import (
@@ -42,11 +43,7 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     [30, None]
     """
     floats = cells.to_numpy()
-    # Leave out what has over 15 whole digits, and small floats, whose reliable digits reach beyond the tail. Those
-    # further digits do not matter if the measure has exactly 15 decimals.
-    is_read = np.abs(floats) < ONE
-    if decimals != RELIABLE_FLOAT_DIGITS:
-        is_read &= np.abs(floats) >= SMALL
+    is_read = _is_readable(np.abs(floats), decimals)
     sizes = np.where(is_read, np.abs(floats), 0)
     wholes = sizes.astype(np.int64)
     tails = _sure_tails(sizes, wholes)
@@ -55,13 +52,33 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     if decimals >= RELIABLE_FLOAT_DIGITS:
         tails[is_computed] = _meant_tails(wholes[is_computed], tails[is_computed])
     else:  # the measure has fewer decimals, so only typed numbers that fit them are read here
-        tails, lost = np.divmod(tails, 10 ** (RELIABLE_FLOAT_DIGITS - decimals))
-        is_read &= ~is_computed & (lost == 0)
+        tails, further_digits = np.divmod(tails, 10 ** (RELIABLE_FLOAT_DIGITS - decimals))
+        is_read &= ~is_computed & (further_digits == 0)
     signs = np.where(floats < 0, -1, 1)
-    # Put the whole part and the tail together again.
-    numbers = times(pl.Series(signs * wholes), 10**decimals).cast(pl.Int128)
-    numbers += times(pl.Series(signs * tails), 10 ** max(0, decimals - RELIABLE_FLOAT_DIGITS))
-    return compact(only(numbers, pl.Series(is_read)))
+    numerators = _joined_parts(signs * wholes, signs * tails, decimals)
+    return compact(only(numerators, pl.Series(is_read)))
+
+
+def _is_readable(sizes: Floats, decimals: int) -> Mask:
+    """Say for each float, without its sign, whether its whole part and first 15 decimals tell what it means.
+
+    They do not if it has over 15 whole digits, or is so small that its reliable digits reach beyond those decimals.
+    Such further digits do not matter if the measure has exactly 15 *decimals*.
+    """
+    is_readable: Mask = sizes < ONE
+    if decimals != RELIABLE_FLOAT_DIGITS:
+        is_readable &= sizes >= SMALL
+    return is_readable
+
+
+def _joined_parts(wholes: Ints, tails: Ints, decimals: int) -> pl.Series:
+    """Return numerators over `10**decimals`: with two decimals, the whole part 2 and the tail 25 give 225.
+
+    A tail holds at most 15 decimals, so zeros are appended if more are wanted.
+    """
+    appended_zeros = max(0, decimals - RELIABLE_FLOAT_DIGITS)
+    whole_parts = times(pl.Series(wholes), 10**decimals).cast(pl.Int128)
+    return whole_parts + times(pl.Series(tails), 10**appended_zeros)
 
 
 def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
@@ -103,6 +120,27 @@ def _meant_tails(wholes: Ints, tails: Ints) -> Ints:
     return np.clip(meant, typed_below, typed_below + TYPED_STEP)
 
 
+class _Convergents(NamedTuple):
+    """For each row a fraction near its tail; a remainder is their distance, as a tail, times the denominator."""
+
+    numerators: Ints
+    denominators: Ints
+    remainders: Ints
+
+    def of_rows(self, kept: Mask) -> _Convergents:
+        return _Convergents(self.numerators[kept], self.denominators[kept], self.remainders[kept])
+
+
+def _next_convergents(earlier: _Convergents, latest: _Convergents) -> _Convergents:
+    """Return the next, nearer fractions after the last two: one step of Euclid's algorithm."""
+    quotients, remainders = np.divmod(earlier.remainders, latest.remainders)
+    return _Convergents(
+        numerators=earlier.numerators + quotients * latest.numerators,
+        denominators=earlier.denominators + quotients * latest.denominators,
+        remainders=remainders,
+    )
+
+
 def _simple_fractions(tails: Ints) -> tuple[Ints, Ints]:
     """Return the numerators and denominators of the simple fractions within the noise of *tails*; 0/0 for none.
 
@@ -113,23 +151,21 @@ def _simple_fractions(tails: Ints) -> tuple[Ints, Ints]:
     >>> numerators.tolist(), denominators.tolist()
     ([2], [3])
     """
-    simple = np.zeros((2, len(tails)), np.int64)
-    rows = np.arange(len(tails))
-    # The last two convergents of each row, starting from 1/0 and 0/1. Each is three numbers: its numerator,
-    # its denominator (`bottoms`), and its distance from the tail times that denominator (`remainders`).
-    earlier = np.tile([[1], [0], [ONE]], len(tails))
-    latest = np.stack([np.zeros_like(tails), np.ones_like(tails), tails])
-    while len(rows):
-        _, bottoms, remainders = latest
-        is_allowed = bottoms <= MAX_DIVISOR
-        is_found = is_allowed & (remainders <= MAX_NOISE * bottoms)
-        simple[:, rows[is_found]] = latest[:2, is_found]
-        is_open = is_allowed & ~is_found
-        rows = rows[is_open]
-        earlier = earlier[:, is_open]
-        latest = latest[:, is_open]
-        steps, remainders = np.divmod(earlier[2], latest[2])
-        following = np.vstack([earlier[:2] + steps * latest[:2], remainders])
-        earlier = latest
-        latest = following
-    return simple[0], simple[1]
+    numerators = np.zeros(len(tails), np.int64)
+    denominators = np.zeros(len(tails), np.int64)
+    open_rows = np.arange(len(tails))
+    # The algorithm starts from the fractions 1/0 and 0/1.
+    zeros, ones = np.zeros_like(tails), np.ones_like(tails)
+    earlier = _Convergents(numerators=ones, denominators=zeros, remainders=ones * ONE)
+    latest = _Convergents(numerators=zeros, denominators=ones, remainders=tails)
+    while len(open_rows):
+        is_simple = latest.denominators <= MAX_DIVISOR
+        is_near = latest.remainders <= MAX_NOISE * latest.denominators
+        is_found = is_simple & is_near
+        numerators[open_rows[is_found]] = latest.numerators[is_found]
+        denominators[open_rows[is_found]] = latest.denominators[is_found]
+        goes_on = is_simple & ~is_near
+        open_rows = open_rows[goes_on]
+        earlier, latest = earlier.of_rows(goes_on), latest.of_rows(goes_on)
+        earlier, latest = latest, _next_convergents(earlier, latest)
+    return numerators, denominators

@@ -9,7 +9,7 @@ A *form* is the covenant with one choice of indicators in its slots, and the *ro
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import lcm
 
@@ -61,27 +61,45 @@ def _of_form(
     bounds = formulas.denominators(names, shapes, scales)
     if not arguments:
         return bounds
-    # Second try, for the results that looked like fractions. Each has its common denominator so far, and drops out as
-    # soon as one unit's divisors make it a fraction.
-    decimal_candidates = {name: 1 for name in names if places_of(bounds[name]) is None}
-    divisors = sorted(_divisors(formulas, list(decimal_candidates)) & arguments.keys())
+    # Second try, for the results that looked like fractions: with the divisors that the units really chose.
+    seeming_fractions = [name for name in names if places_of(bounds[name]) is None]
+    divisors = sorted(_divisors(formulas, seeming_fractions) & arguments.keys())
     if not divisors:
         return bounds
-    divisors_by_unit = zip(*(arguments[name] for name in divisors), strict=True)
-    for numbers in dict.fromkeys(divisors_by_unit):
-        registered_divisors = dict(zip(divisors, numbers, strict=True))
-        own_shapes = shapes | registered_divisors
-        with_divisors = formulas.denominators(list(decimal_candidates), own_shapes, scales)
-        for name, own_bounds in with_divisors.items():
-            if places_of(own_bounds) is None:
-                del decimal_candidates[name]
+    cases = ({**shapes, **choice} for choice in _distinct_choices(divisors, arguments))
+    return bounds | _decimal_in_all_cases(formulas, seeming_fractions, cases, scales)
+
+
+def _distinct_choices(
+    divisors: Sequence[str], arguments: Mapping[str, Sequence[Fraction]]
+) -> Iterator[dict[str, Fraction]]:
+    """Yield each combination of *divisors* that some unit chose; *arguments* has each one's numbers, unit by unit."""
+    numbers_by_unit = zip(*(arguments[name] for name in divisors), strict=True)
+    for numbers in dict.fromkeys(numbers_by_unit):
+        yield dict(zip(divisors, numbers, strict=True))
+
+
+def _decimal_in_all_cases(
+    formulas: Plan,
+    names: Sequence[str],
+    cases: Iterable[Mapping[str, Shape | Fraction]],
+    scales: Mapping[str, int],
+) -> Denominators:
+    """Return those of the results *names* that are decimals in all *cases*, each with its common denominator.
+
+    A case says what is known of the variables, such as that a divisor is 2.5.
+    """
+    common = dict.fromkeys(names, 1)
+    for case in cases:
+        for name, bounds in formulas.denominators(list(common), case, scales).items():
+            is_decimal = places_of(bounds) is not None
+            if is_decimal:
+                common[name] = lcm(common[name], *bounds)
             else:
-                decimal_candidates[name] = lcm(decimal_candidates[name], *own_bounds)
-        if not decimal_candidates:
+                del common[name]
+        if not common:
             break
-    return bounds | {
-        name: (denominator, denominator) for name, denominator in decimal_candidates.items()
-    }
+    return {name: (denominator, denominator) for name, denominator in common.items()}
 
 
 def _arguments(roll: Roll, form: int) -> dict[str, list[Fraction]]:

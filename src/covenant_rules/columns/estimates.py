@@ -51,17 +51,27 @@ def decide(
         for number, step in steps:
             estimates[number] = _apply(step.code, *(estimates[arg] for arg in step.args))
         left, right = (estimates[arg] for arg in decision.args)
-        if decision.code is Code.AT_LEAST:  # it is sure if the sides differ by more than the error
-            difference = _apply(Code.SUBTRACT, left, right)
-            is_sure = np.abs(difference.value) > difference.error
-            return (difference.value >= 0).astype(np.int64), ~is_sure
-        # A quotient is sure if it rounds down to the same whole number on both sides of its error.
-        quotient = left.value / right.value
-        least_divisor = right.value - right.error
-        error = (left.error + np.abs(quotient) * right.error) / least_divisor
-        low = np.floor(quotient - 2 * error)
-        is_sure = (least_divisor > 0) & (low == np.floor(quotient + 2 * error)) & np.isfinite(low)
-        return np.where(is_sure, low, 0).astype(np.int64), ~is_sure
+        if decision.code is Code.AT_LEAST:
+            return _is_at_least(left, right)
+        return _floor_quotient(left, right)
+
+
+def _is_at_least(left: _Estimate, right: _Estimate) -> tuple[Ints, Mask]:
+    """Return 1 where *left* is at least *right* and else 0, and the rows where they are too close to tell."""
+    difference = _apply(Code.SUBTRACT, left, right)
+    is_sure = np.abs(difference.value) > difference.error
+    return (difference.value >= 0).astype(np.int64), ~is_sure
+
+
+def _floor_quotient(dividend: _Estimate, divisor: _Estimate) -> tuple[Ints, Mask]:
+    """Return the quotient rounded down, and the rows where its error could make that another whole number."""
+    quotient = dividend.value / divisor.value
+    least_divisor = divisor.value - divisor.error
+    error = (dividend.error + np.abs(quotient) * divisor.error) / least_divisor
+    margin = 2 * error  # doubled for safety
+    low, high = np.floor(quotient - margin), np.floor(quotient + margin)
+    is_sure = (least_divisor > 0) & (low == high) & np.isfinite(low)
+    return np.where(is_sure, low, 0).astype(np.int64), ~is_sure
 
 
 def _rounded(column: Column) -> _Estimate:

@@ -65,15 +65,20 @@ def _losing_rows(part: Evidence, roll: Roll) -> dict[str, Ints]:
         is_at_stake = np.array([key in keys for keys in at_stake])[part.situation_of]
         empty = np.flatnonzero(is_at_stake & part.is_empty(key))
         if len(empty):
-            # Evaluating a rule is slow, and rows with the same registration and situation get the same answer. So
-            # each such pair gets a number (with 3 situations, registration 2 in situation 1 is 7), only its first row
-            # is examined, and the answer is copied to the others.
-            members = part.table[MEMBER].to_numpy()[empty].astype(np.int64)
-            pairs = members * len(at_stake) + part.situation_of[empty]
-            _, first, pair_of = np.unique(pairs, return_index=True, return_inverse=True)
-            answers = np.array([loses(key, row) for row in empty[first].tolist()])
-            losing[key] = empty[answers[pair_of]]
+            # Evaluating a rule is slow, so one row answers for all that are like it.
+            examples, example_of = _group_like_rows(part, empty)
+            answers = np.array([loses(key, row) for row in examples.tolist()])
+            losing[key] = empty[answers[example_of]]
     return losing
+
+
+def _group_like_rows(part: Evidence, rows: Ints) -> tuple[Ints, Ints]:
+    """Group *rows* by registration and situation; return the first row of each group, and each row's group."""
+    members = part.table[MEMBER].to_numpy()[rows].astype(np.int64)
+    # Each pair gets one number: with 3 situations, registration 2 in situation 1 is 7.
+    pairs = members * len(part.situations) + part.situation_of[rows]
+    _, first_of_each, group_of = np.unique(pairs, return_index=True, return_inverse=True)
+    return rows[first_of_each], group_of
 
 
 def split_unit_rows(numbers: pl.DataFrame, words: Mapping[str, Word]) -> Iterator[Wrong]:

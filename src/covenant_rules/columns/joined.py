@@ -71,21 +71,7 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
     if sum(source.count for source in sources if lists_tasks(source)) < MANY_TASKS:
         raise NotPlainError
     vocabulary = Vocabulary.of(roll.bloc)
-    # Sort the files into those of tasks and those of figures. The rows of all files are numbered through, and each
-    # file is kept under the number of its first row.
-    task_tables = {}
-    figures = {}
-    parts = []
-    count = 0
-    for source in sources:
-        heads = source.header
-        if lists_tasks(source):
-            task_tables[count] = TaskTable(source, vocabulary)
-            heads = _long_header(task_tables[count])
-        else:
-            figures[count] = source
-        parts.append(Part(count, source.file, source.above, tuple(heads)))
-        count += source.count
+    parts, task_tables, figures = _sort_files(sources, vocabulary)
     # Only figures in long form can stand in one table with the sums.
     if any(not set(LONG_TABLE_COLUMNS) <= set(source.header) for source in figures.values()):
         raise NotPlainError
@@ -100,9 +86,10 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
             rows = source.rows.lazy().with_columns(pl.col(ROW) + part.start)
             warnings += source.warnings
         else:  # a file of tasks, of which only the sums are kept
-            end = part.start + task_tables[part.start].source.count
-            rows = sums.rows.lazy().filter(pl.col(ROW).is_between(part.start, end, closed="left"))
-            rows = rows.drop({STAGE, BLOC} - all_heads)
+            row_count = task_tables[part.start].source.count
+            rows = _rows_from(sums.rows.lazy(), part.start, row_count).drop(
+                {STAGE, BLOC} - all_heads
+            )
         if STAGE in all_heads and STAGE not in part.heads:
             rows = rows.with_columns(pl.lit(DEFAULT_STAGE).alias(STAGE))
         tables.append(rows.collect())
@@ -115,6 +102,34 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
         warnings=(*warnings, *sums.warnings),
         parts=tuple(parts),
     )
+
+
+def _sort_files(
+    sources: Sequence[Source], vocabulary: Vocabulary
+) -> tuple[list[Part], dict[int, TaskTable], dict[int, Source]]:
+    """Return where each file will stand in the joined table, then the files of tasks, and those of figures.
+
+    The rows of all files are numbered through, and each file is kept under the number of its first row.
+    """
+    parts = []
+    task_tables = {}
+    figures = {}
+    start = 0
+    for source in sources:
+        if lists_tasks(source):
+            task_tables[start] = TaskTable(source, vocabulary)
+            heads = _long_header(task_tables[start])
+        else:
+            figures[start] = source
+            heads = source.header
+        parts.append(Part(start, source.file, source.above, tuple(heads)))
+        start += source.count
+    return parts, task_tables, figures
+
+
+def _rows_from(rows: pl.LazyFrame, start: int, count: int) -> pl.LazyFrame:
+    """Return the rows whose `ROW` is one of the *count* numbers from *start* on."""
+    return rows.filter(pl.col(ROW).is_between(start, start + count, closed="left"))
 
 
 def _long_header(tasks: TaskTable) -> list[str]:

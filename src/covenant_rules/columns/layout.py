@@ -106,20 +106,26 @@ class Layout:
         columns[TOTAL] = only(columns[TOTAL], ~unclassified)
         columns["low"] = ends[TOTAL]
         columns["high"] = ends[TOTAL + HIGH_END_SUFFIX]
-        ranking = self.covenant.ranking
-        # The columns by which units are ranked.
-        compared = TOTAL if ranking.rounded else EXACT
-        columns[LOW] = ends[compared]
-        columns[HIGH] = ends[compared + HIGH_END_SUFFIX]
-        if SETTLED in columns:
-            columns[IS_OPEN] = columns[SETTLED].is_null()
-        columns |= {f"{TIE}{n}": columns[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
+        columns |= self._ranking_columns(ends, columns)
         if self.has_vetoes:
             columns[VETOES] = ends[VETOES] if VETOES in ends else _list_vetoes(ends)
         # What these units lack, such as a line of another form, is null.
         for name in self.schema.keys() - columns.keys():
             columns[name] = pl.Series(dtype=self.schema[name]).clear(len(ends))
         return pl.DataFrame({name: columns[name] for name in self.schema})
+
+    def _ranking_columns(
+        self, ends: pl.DataFrame, results: Mapping[str, pl.Series]
+    ) -> dict[str, pl.Series]:
+        """Return the hidden columns by which units are ranked: the two ends of the total, and the tie-breakers."""
+        ranking = self.covenant.ranking
+        compared = TOTAL if ranking.rounded else EXACT
+        columns = {LOW: ends[compared], HIGH: ends[compared + HIGH_END_SUFFIX]}
+        if SETTLED in results:  # the ends are estimates, so only this shows whether they differ
+            columns[IS_OPEN] = results[SETTLED].is_null()
+        for number in range(len(ranking.tie_breakers)):
+            columns[f"{TIE}{number}"] = results[f"tie:{number}"]
+        return columns
 
 
 _STATUSES = (Status.FINAL, Status.PENDING, Status.EXCLUDED, Status.NOT_CLASSIFIED)
@@ -167,13 +173,10 @@ def layout_of(
     """
     covenant = roll.bloc.covenant
 
-    # Choose the results. Units with different indicators have different lines, so all forms are asked.
+    # Units with different indicators have different lines, so all forms are asked for their results.
     plans = [plan(form, frozenset()) for form in roll.forms]
     results = dict.fromkeys(name for own in plans for name in own.results)
-    names = [TOTAL, "bonus", "penalty", *(f"points:{content.id}" for content in covenant.contents)]
-    names += [name for name in results if name.startswith(("line:", "tie:") if lines else "tie:")]
-    if not covenant.ranking.rounded:
-        names.append(EXACT)
+    names = _wanted_results(covenant, list(results), with_lines=lines)
     # Find how many decimals each needs; None means that it is written as text, such as `25/3`.
     places, wide = _needed_places(roll, words, names)
     if fractions or any(word.kind is Kind.STATED for word in words.values()):
@@ -181,18 +184,49 @@ def layout_of(
         is_rounded = rounds_total(covenant.rounding)
         places |= {name: None for name in names if name != TOTAL or not is_rounded}
     roundings = _roundings(covenant, names, decimals)
-    # Fractions beyond 64 bits are slow. If they decide ranks, they may be rounded to an estimate, and only units with
-    # equal estimates are later compared exactly.
-    deciding_ranks = [name for name in names if name == EXACT or name.startswith("tie:")]
-    estimated = tuple(
-        name for name in deciding_ranks if estimates and name in wide and name not in roundings
-    )
+    estimated = _worth_estimating(names, wide, roundings) if estimates else ()
     roundings |= dict.fromkeys(estimated, ESTIMATE)
     if EXACT in estimated:  # equal estimates of its two ends do not show whether it is settled
         roundings[SETTLED] = ESTIMATE
     places |= {name: rounded_places for name, (rounded_places, _) in roundings.items()}
     has_vetoes = any(name.startswith(VETO) for name in results)
     return Layout(covenant, places, has_vetoes, roundings, estimated)
+
+
+def _wanted_results(covenant: Covenant, available: Sequence[str], *, with_lines: bool) -> list[str]:
+    """Return the names of the results to compute: those that users see, and those by which units are ranked."""
+    names = [TOTAL, "bonus", "penalty", *(f"points:{content.id}" for content in covenant.contents)]
+    prefixes = ("line:", "tie:") if with_lines else ("tie:",)
+    names += [name for name in available if name.startswith(prefixes)]
+    if not covenant.ranking.rounded:  # ranks compare the total before rounding
+        names.append(EXACT)
+    return names
+
+
+def _worth_estimating(
+    names: Sequence[str], wide: set[str], roundings: Roundings
+) -> tuple[str, ...]:
+    """Return the results that decide ranks, are not rounded anyway, and are *wide*, which means beyond 64 bits.
+
+    Such fractions are slow. So they are rounded to an estimate, and only units with equal estimates are later
+    compared exactly.
+    """
+    deciding_ranks = [name for name in names if name == EXACT or name.startswith("tie:")]
+    return tuple(name for name in deciding_ranks if name in wide and name not in roundings)
+
+
+def _target_scales(roll: Roll, words: Mapping[str, Word]) -> dict[str, int]:
+    """Return the denominator of each target that has a column in the table, by its name in formulas."""
+    target_columns = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
+    targets = [key for form in roll.forms for key in settings_by_line(form, target_columns)]
+    return {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
+
+
+def _more_places(first: int | None, second: int | None) -> int | None:
+    """Return the greater of two numbers of decimals; None, for a fraction that no decimals can write, exceeds all."""
+    if first is None or second is None:
+        return None
+    return max(first, second)
 
 
 def _needed_places(
@@ -204,9 +238,7 @@ def _needed_places(
     share one table of scores, so a result gets the most that any of them needs.
     """
     # A target with a column in the table may differ in each row, whatever the units registered.
-    target_columns = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
-    targets = [key for form in roll.forms for key in settings_by_line(form, target_columns)]
-    target_scales = {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
+    target_scales = _target_scales(roll, words)
     # A value that all units share is a constant of the formula. Dividing by the constant 4 gives decimals, while
     # dividing by a column may give any fraction.
     constants = {
@@ -218,11 +250,7 @@ def _needed_places(
     wide = set()
     for of_form in denominators_of(roll, names, constants, {**roll.scales, **target_scales}):
         for name, denominators in of_form.items():
-            places_so_far = places[name]
-            needed = places_of(denominators)
-            places[name] = (
-                None if needed is None or places_so_far is None else max(needed, places_so_far)
-            )
+            places[name] = _more_places(places[name], places_of(denominators))
             if max(denominators) > LARGEST:
                 wide.add(name)
     return places, wide

@@ -96,6 +96,22 @@ def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source
     return source, [unit.is_in(still_unknown.implode())] if len(still_unknown) else []
 
 
+def _lacks_figures(source: Source, vocabulary: Vocabulary) -> pl.Expr:
+    """Return the condition that a row has no number in any column of figures."""
+    figures = [name for name in source.header if name == VALUE or vocabulary.measure(name)]
+    has_number = [as_text(name).str.contains("^[0-9][0-9.,]*$") for name in figures]
+    return ~pl.any_horizontal(has_number or [False])
+
+
+def _is_unnumbered(serial: pl.Expr) -> pl.Expr:
+    return ~serial.str.contains("^[0-9]+$")
+
+
+def _may_be_heading(serial: pl.Expr, lacks_figures: pl.Expr) -> pl.Expr:
+    """Return the condition that a row is numbered like `II`, or has neither a serial number nor figures."""
+    return serial.str.contains("^[^0-9]") | (_is_unnumbered(serial) & lacks_figures)
+
+
 def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) -> list[pl.Expr]:
     """Return conditions of which one holds in every row that may be no unit, in a table without registrations.
 
@@ -118,17 +134,13 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
     # A suspect name makes its row odd, except that of a signer, such as "Chủ tịch" (chair), which must also lack
     # figures.
     is_signer = unaccented.str.contains(SIGNER) & ~unaccented.str.contains(NO_UNIT)
-    figures = [name for name in source.header if name == VALUE or vocabulary.measure(name)]
-    has_figures = [as_text(name).str.contains("^[0-9][0-9.,]*$") for name in figures]
-    lacks_figures = ~pl.any_horizontal(has_figures or [False])
+    lacks_figures = _lacks_figures(source, vocabulary)
     is_odd = unit.is_in(names.filter(~is_signer).implode())
     if is_signer.any():  # with figures, the holder of a post is somebody who is scored
         is_odd |= unit.is_in(names.filter(is_signer).implode()) & lacks_figures
     # Where rows are numbered, a row without a plain number may be a heading.
-    unnumbered = [~serial.str.contains("^[0-9]+$") for serial in serial_columns]
-    if unnumbered and source.column(unnumbered[0]).any():
-        # A heading is numbered like `II`, or has neither a number nor figures.
-        is_odd |= serial_columns[0].str.contains("^[^0-9]") | (unnumbered[0] & lacks_figures)
+    if serial_columns and source.column(_is_unnumbered(serial_columns[0])).any():
+        is_odd |= _may_be_heading(serial_columns[0], lacks_figures)
     elif not len(names):  # all rows are numbered, and no name is suspect
         return []
     # Under a signature, rows without figures are names of signers.
@@ -162,6 +174,53 @@ def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
     return [row for rows in source.rows.lazy().select(lists).collect().row(0) for row in rows]
 
 
+def _rows_with_split_numbers(source: Source) -> set[int]:
+    """Return the rows of a CSV file that were refused since a decimal comma, as in `95,5`, may have split a number."""
+    return {row for row, (cell,) in source.bad.items() if cell.found.code == PARTED_NUMBER}
+
+
+def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> set[int]:
+    """Return the rows that were refused for a split number, where the readers' *problems* name none."""
+    first_line = source.above + 1  # the line of the file on which row 0 stands
+    confirmed = {
+        error.span.line - first_line
+        for error in problems
+        if error.span and error.code == PARTED_NUMBER
+    }
+    return _rows_with_split_numbers(source) - confirmed
+
+
+def _as_sheet(source: Source, sample: pl.DataFrame) -> Grid:
+    """Return the header and the rows of *sample* on the lines that they have in the file, where messages must point."""
+    header_line = source.above
+    rows = sample.select(ROW, *source.header).rows()
+    cells_by_line = {header_line + 1 + row: cells for row, *cells in rows}
+    return Grid(
+        source.file,
+        {header_line: source.header, **cells_by_line},
+        delimiter="," if _rows_with_split_numbers(source) else "",
+        is_excerpt=len(sample) < source.count,
+    )
+
+
+def _has_assumed_layout(table: Table, source: Source, unit_column: str) -> bool:
+    """Say whether the readers of a folder found the units and the header of *table* where columns assumed them."""
+    layout = table.layout
+    unit_column_number = source.header.index(unit_column) + 1
+    header_line = source.above
+    return layout.roles.get(UNIT) == unit_column_number and list(layout.header.rows) == [
+        header_line
+    ]
+
+
+def _names_for_unread_columns(table: Table, header: Sequence[str]) -> dict[str, str]:
+    """Return a new name, `SKIPPED` and its number from 1, for each column that the readers of a folder did not read."""
+    layout = table.layout
+    all_columns = set(range(1, len(header) + 1))
+    unread = {*layout.skipped, *(all_columns - layout.read_columns)}
+    return {header[column - 1]: f"{SKIPPED}{column}" for column in unread}
+
+
 def _as_read(
     source: Source, sample: pl.DataFrame, unit_column: str, vocabulary: Vocabulary
 ) -> Source:
@@ -170,26 +229,14 @@ def _as_read(
     The rows that they skip are dropped, the names that they know become ids, and the columns that they do not read
     are marked as `SKIPPED`.
     """
-    header = source.header
-    # Lay the sample out as a sheet, each row on the line that it has in the file, so that messages point there.
-    first_line = source.above + 1
-    values = {row + first_line: cells for row, *cells in sample.select(ROW, *header).rows()}
-    # Rows in which a decimal comma, as in `95,5`, may have split a number into two cells of a CSV file.
-    parted = {row for row, (cell,) in source.bad.items() if cell.found.code == PARTED_NUMBER}
-    grid = Grid(
-        source.file,
-        {source.above: header, **values},
-        delimiter="," if parted else "",
-        is_excerpt=len(sample) < source.count,
-    )
+    first_line = source.above + 1  # the line of the file on which row 0 stands
+    grid = _as_sheet(source, sample)
     tables = find_tables(grid, vocabulary)
     if not tables or tables[0].layout.unknown or tables[0].layout.repeated:
         return source  # `table_of` says what is wrong with the header
-    layout = tables[0].layout
-    # The readers must find the units and the header where columns assumed them.
-    is_as_assumed = layout.roles.get(UNIT) == header.index(unit_column) + 1
-    is_as_assumed &= list(layout.header.rows) == [source.above]
-    if not is_as_assumed or not all(_is_like_first(table, tables[0]) for table in tables):
+    first = tables[0]
+    is_as_assumed = _has_assumed_layout(first, source, unit_column)
+    if not is_as_assumed or not all(_is_like_first(table, first) for table in tables):
         raise NotPlainError
     # Read the sample. The readers add their warnings and errors to `problems`.
     problems: list[Diagnostic] = []
@@ -197,19 +244,12 @@ def _as_read(
     names = {cell.unit for cell in cells}
     kept = {line - first_line for table in tables for line in table.rows}
     skipped = set(sample[ROW]) - kept
-    # Apply their verdict to all rows. They count columns from 1.
+    # Apply their verdict to all rows.
     rows = source.rows.filter(~pl.col(ROW).is_in(list(skipped))) if skipped else source.rows
     if ids := _ids_by_spelling(sample[unit_column], names, vocabulary):
         rows = rows.with_columns(pl.col(unit_column).cast(pl.String).replace(ids))
-    unread = {*layout.skipped, *(set(range(1, len(header) + 1)) - layout.read_columns)}
-    rows = rows.rename({header[column - 1]: f"{SKIPPED}{column}" for column in unread})
-    # A row that was refused earlier is cleared if it is skipped anyway, or if the readers saw no split number in it.
-    refused = {
-        error.span.line - first_line
-        for error in problems
-        if error.span and error.code == PARTED_NUMBER
-    }
-    no_longer_bad = skipped | (parted - refused)
+    rows = rows.rename(_names_for_unread_columns(first, source.header))
+    no_longer_bad = skipped | _wrongly_suspected_rows(source, problems)
     return evolve(
         source,
         rows=rows,

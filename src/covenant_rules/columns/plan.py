@@ -355,16 +355,7 @@ class Plan:
 
         The columns are those that `run` describes: the least and the greatest value of each result.
         """
-        nodes = [self.results[name] for name in places]
-        calculation = self._once(("calculation", *places), lambda: Calculation.of(nodes))
-        columns = {symbol.name: known.ranges(symbol) for symbol in self.symbols(places)}
-        rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(known.table)
-        # Rows with equal inputs are folded once.
-        by_inputs = {
-            row: _fold(nodes, dict(zip(columns, row, strict=True)), calculation)
-            for row in dict.fromkeys(rows)
-        }
-        folded_rows = [by_inputs[row] for row in rows]
+        folded_rows = self._ranges_by_row(known, places)
         results = {}
         # Turn the rows into two columns for each result, rounded where that was asked for.
         for index, (name, decimals) in enumerate(places.items()):
@@ -379,6 +370,18 @@ class Plan:
                 [end.high for end in ends], decimals, high=True
             )
         return _with_one_end(results, if_settled)
+
+    def _ranges_by_row(self, known: Known, names: Collection[str]) -> list[Sequence[Interval]]:
+        """Return for each row the range of each of the results *names*; rows with equal inputs are computed once."""
+        nodes = [self.results[name] for name in names]
+        calculation = self._once(("calculation", *names), lambda: Calculation.of(nodes))
+        columns = {symbol.name: known.ranges(symbol) for symbol in self.symbols(names)}
+        rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(known.table)
+        by_inputs = {
+            row: _fold(nodes, dict(zip(columns, row, strict=True)), calculation)
+            for row in dict.fromkeys(rows)
+        }
+        return [by_inputs[row] for row in rows]
 
 
 def places_of(denominators: tuple[int, int]) -> int | None:
@@ -475,6 +478,12 @@ def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) ->
     return columns.with_columns(settled_columns).drop(dropped) if dropped else columns
 
 
+def _spread_out(values: pl.Series, has_value: Mask) -> pl.Series:
+    """Return *values* in the rows that have one, and null in the others: 7, 9 over yes, no, yes give 7, null, 9."""
+    positions = pl.Series(np.cumsum(has_value) - 1)
+    return values.gather(only(positions, pl.Series(has_value)))
+
+
 def _columns(
     places: Places, numbers: Results, left_out: Mask, if_settled: Collection[str]
 ) -> pl.DataFrame:
@@ -495,13 +504,10 @@ def _columns(
         if name in numbers:  # a pass of complete rows, which gives values and no ends
             columns[name] = _column(numbers, name, decimals, kept)
         elif is_rounded or is_text_if_settled:
-            # Only settled rows are written, since text is costly. They are then spread out again: for the rows
-            # settled, open, settled, the positions are 0, null, 1.
+            # Only settled rows are written, since text is costly.
             is_settled = _ends_meet(numbers, unrounded if is_rounded else name) & ~left_out
-            positions = only(
-                pl.Series(np.cumsum(is_settled[kept]) - 1), pl.Series(is_settled[kept])
-            )
-            columns[name] = _column(numbers, low_name, decimals, is_settled).gather(positions)
+            values = _column(numbers, low_name, decimals, is_settled)
+            columns[name] = _spread_out(values, is_settled[kept])
         else:
             columns[name] = _column(numbers, low_name, decimals, kept)
             columns[high_name] = _column(numbers, high_name, decimals, kept)

@@ -17,6 +17,7 @@ import numpy as np
 import polars as pl
 from attrs import define, field
 
+from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.cells import Wrong
 from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.integers import integer_array
@@ -94,14 +95,7 @@ class ScaleSample:
         # Per cents between 0 and 1: 0.95 may mean 95 %.
         fractions = small[values[small] < scale]
         if is_percent and len(fractions):
-            if cells.dtype == pl.String:  # `0.5%` means what it says
-                fractions = fractions[~cells.gather(fractions).str.contains("%").to_numpy()]
-            # Keep the first few rows, which a warning names, and the first row of each distinct value.
-            _, first_of_each = np.unique(values[fractions], return_index=True)
-            self.fractions += map(
-                with_unit_and_place,
-                np.union1d(fractions[: MAX_RELATED + 1], fractions[first_of_each]),
-            )
+            self.fractions += map(with_unit_and_place, _fractions_to_keep(fractions, values, cells))
 
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
         """Yield the warnings about outliers and fractions that a folder with the same figures would get."""
@@ -124,6 +118,17 @@ class ScaleSample:
             yield from reported_fraction_warnings(
                 bloc, self.name, self.quantity.high, self.fractions, self.extremes
             )
+
+
+def _fractions_to_keep(rows: Ints, values: Ints, cells: pl.Series) -> Ints:
+    """Return those of the *rows* with a per cent below 1 that a warning may need.
+
+    These are the first few, which it names, and the first of each distinct value.
+    """
+    if cells.dtype == pl.String:  # `0.5%` means what it says
+        rows = rows[~cells.gather(rows).str.contains("%").to_numpy()]
+    _, first_of_each = np.unique(values[rows], return_index=True)
+    return np.union1d(rows[: MAX_RELATED + 1], rows[first_of_each])
 
 
 @once_per_value

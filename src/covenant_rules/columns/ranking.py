@@ -76,32 +76,52 @@ def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
     only the places that each unit may still take.
     """
     blocs = table[GROUP].to_numpy().astype(np.int64)
-    (low, high), last_key = _descending_keys(table[LOW], table[HIGH])
-    # One number orders by bloc, and within it from the best total to the worst: if `last_key` is 9, bloc 1 has the
-    # keys 10 to 19, and bloc 2 those from 20. A total without a limit is last at worst, or first at best.
-    bloc_offsets = blocs * (last_key + 1)
-    at_worst = bloc_offsets + low.fill_null(last_key).to_numpy()
-    at_best = bloc_offsets + high.fill_null(0).to_numpy()
-    is_open = at_best != at_worst
-    # Tie-breakers are further keys. One that is not known leaves a tied unit's place open too.
-    keys = [at_best]
-    if ranking.tie_breakers:
-        is_tied = pl.Series(at_best).is_duplicated()
-        for number, _ in enumerate(ranking.tie_breakers):
-            (breaker,), _ = _descending_keys(table[f"{TIE}{number}"])
-            is_open |= (is_tied & breaker.is_null()).to_numpy()  # it matters only in a tie
-            keys.append(breaker.fill_null(0).to_numpy())
+    at_best, at_worst = _total_keys(table, blocs)
+    breakers = [_breaker_keys(table, number) for number in range(len(ranking.tie_breakers))]
+    keys = [at_best, *breakers]
+    is_open = _has_open_place(at_best, at_worst, breakers)
     if not is_open.any():  # each rank is also the best and the worst place
         return np.stack([_final_ranks(blocs, keys, ranking)] * len(RANKS))
     # One unit with an open place makes its whole bloc wait. The other blocs get their ranks.
     waits = (np.bincount(blocs, is_open) > 0)[blocs]
     places = np.zeros((len(RANKS), len(table)), np.int32)
     places[:, ~waits] = _final_ranks(blocs[~waits], [key[~waits] for key in keys], ranking)
-    breakers = [key[waits] for key in keys[1:]]
-    places[1, waits], places[2, waits] = _possible_places(
-        blocs[waits], (at_best[waits], at_worst[waits]), breakers, ranking
+    _, best_places, worst_places = places  # views, through which `places` is filled
+    best_places[waits], worst_places[waits] = _possible_places(
+        blocs[waits], (at_best[waits], at_worst[waits]), [key[waits] for key in breakers], ranking
     )
     return places
+
+
+def _total_keys(table: pl.DataFrame, blocs: Ints) -> tuple[Ints, Ints]:
+    """Return each unit's sort key for its greatest possible total, and that for its least.
+
+    One number orders by bloc, and within it from the best total to the worst: if `last_key` is 9, bloc 1 has the
+    keys 10 to 19, and bloc 2 those from 20.
+    """
+    (low, high), last_key = _descending_keys(table[LOW], table[HIGH])
+    bloc_offsets = blocs * (last_key + 1)
+    # A total without a limit is first at best, or last at worst.
+    at_best = bloc_offsets + high.fill_null(0).to_numpy()
+    at_worst = bloc_offsets + low.fill_null(last_key).to_numpy()
+    return at_best, at_worst
+
+
+def _breaker_keys(table: pl.DataFrame, number: int) -> Ints:
+    """Return each unit's sort key for one tie-breaker: from 1 for the best, and 0 where it is not known."""
+    (keys,), _ = _descending_keys(table[f"{TIE}{number}"])
+    return keys.fill_null(0).to_numpy()
+
+
+def _has_open_place(at_best: Ints, at_worst: Ints, breakers: Sequence[Ints]) -> Mask:
+    """Say for each unit whether its total is still a range, or it is tied and lacks a tie-breaker."""
+    is_open: Mask = at_best != at_worst
+    if breakers:
+        is_tied = pl.Series(at_best).is_duplicated().to_numpy()
+        for breaker in breakers:
+            is_unknown = breaker == 0
+            is_open |= is_tied & is_unknown
+    return is_open
 
 
 def _descending_keys(*columns: pl.Series) -> tuple[list[pl.Series], int]:
@@ -223,17 +243,31 @@ def _places_taken(
     order = order[_differs_from_previous([*group_keys, at_worst[rows]], order)]
     begins_group = _differs_from_previous(group_keys, order).tolist()
     rows = rows[order]
-    # Greedily, a unit that cannot join the latest place opens a new one, as far back as it can stand.
+    openers = _place_openers(rows, begins_group, ends)
+    return _count_before(at_worst[openers], blocs[openers], limits=at_best, blocs=blocs)
+
+
+def _place_openers(rows: Ints, begins_group: Sequence[bool], ends: tuple[Ints, Ints]) -> list[int]:
+    """Return those of *rows* that need a new place, if units share places wherever their ranges of keys allow.
+
+    The *rows* are sorted by group, and then by their worst key. Units of different groups never share a place.
+    """
+    at_best, at_worst = ends
     openers = []
     latest_place = 0
     ranges = zip(at_best[rows].tolist(), at_worst[rows].tolist(), strict=True)
     for row, is_first, (best, worst) in zip(rows.tolist(), begins_group, ranges, strict=True):
         if is_first or best > latest_place:
             openers.append(row)
-            latest_place = worst
-    # Count the places that lie before each unit's best key, less those that belong to earlier blocs.
-    in_earlier_blocs = np.searchsorted(np.sort(blocs[openers]), blocs)
-    return np.searchsorted(np.sort(at_worst[openers]), at_best) - in_earlier_blocs
+            latest_place = worst  # as far back as it can stand, so that most others can join it
+    return openers
+
+
+def _count_before(keys: Ints, blocs_of_keys: Ints, *, limits: Ints, blocs: Ints) -> Ints:
+    """Return for each unit how many *keys* of its own bloc are lower than its limit."""
+    # The keys of earlier blocs are all lower too, and so are subtracted.
+    in_earlier_blocs = np.searchsorted(np.sort(blocs_of_keys), blocs)
+    return np.searchsorted(np.sort(keys), limits) - in_earlier_blocs
 
 
 def _possible_places(
@@ -250,20 +284,35 @@ def _possible_places(
     ends = _combined_keys(totals, breakers)
     at_best, at_worst = ends
     is_open = at_best != at_worst
-    # `searchsorted` counts the lower keys of all blocs, so the units of earlier blocs are subtracted.
-    starts = _starts(blocs)
-    ahead = np.searchsorted(np.sort(at_worst), at_best) - starts
-    if ranking.method is Method.DENSE:
-        # With ranks like 1, 1, 2, places count rather than units. At best, those above tie wherever they can.
-        ahead = _places_taken(blocs, ends, np.ones(len(blocs), dtype=bool), groups=())
-        if breakers:
-            # Units whose tie-breakers are known and differ never share a place, even if their totals meet.
-            is_known = np.all([breaker != 0 for breaker in breakers], axis=0)
-            ahead = np.maximum(ahead, _places_taken(blocs, ends, is_known, breakers))
-        # At worst, each unit whose key is still a range takes a place of its own, as does each distinct known key.
-        in_earlier_blocs = np.searchsorted(np.sort(blocs[is_open]), blocs)
-        open_ahead = np.searchsorted(np.sort(at_best[is_open]), at_worst) - in_earlier_blocs
-        maybe_ahead = _finished_before(blocs, ends, at_worst) + open_ahead
+    if ranking.method is Method.DENSE:  # with ranks like 1, 1, 2, places count rather than units
+        ahead = _fewest_places_ahead(blocs, ends, breakers)
+        maybe_ahead = _most_places_ahead(blocs, ends)
     else:
-        maybe_ahead = np.searchsorted(np.sort(at_best), at_worst) - starts
+        # `searchsorted` counts the lower keys of all blocs, so the units of earlier blocs are subtracted.
+        in_earlier_blocs = _starts(blocs)
+        ahead = np.searchsorted(np.sort(at_worst), at_best) - in_earlier_blocs
+        maybe_ahead = np.searchsorted(np.sort(at_best), at_worst) - in_earlier_blocs
     return ahead + 1, maybe_ahead - is_open + 1  # an open unit's own best key was counted
+
+
+def _fewest_places_ahead(blocs: Ints, ends: tuple[Ints, Ints], breakers: Sequence[Ints]) -> Ints:
+    """Return for each unit how many dense ranks the units surely above it take, if they tie wherever they can."""
+    everyone = np.ones(len(blocs), dtype=bool)
+    places = _places_taken(blocs, ends, counted=everyone, groups=())
+    if not breakers:
+        return places
+    # Units whose tie-breakers are known and differ never share a place, even if their totals meet.
+    is_known = np.all([breaker != 0 for breaker in breakers], axis=0)
+    places_if_parted = _places_taken(blocs, ends, counted=is_known, groups=breakers)
+    return cast("Ints", np.maximum(places, places_if_parted))
+
+
+def _most_places_ahead(blocs: Ints, ends: tuple[Ints, Ints]) -> Ints:
+    """Return for each unit how many dense ranks may come before its worst key; an open unit counts itself too.
+
+    Each unit whose key is still a range takes a place of its own, as does each distinct known key.
+    """
+    at_best, at_worst = ends
+    is_open = at_best != at_worst
+    open_ahead = _count_before(at_best[is_open], blocs[is_open], limits=at_worst, blocs=blocs)
+    return _finished_before(blocs, ends, at_worst) + open_ahead

@@ -19,7 +19,7 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.aggregates import Aggregates
-from covenant_rules.columns.arrays import Mask
+from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import BadCell, Wrong, read_cells
 from covenant_rules.columns.checks import judge_rows, suspect_rows
 from covenant_rules.columns.evidence import AT, Evidence
@@ -35,6 +35,7 @@ from covenant_rules.columns.plausibility import (
 )
 from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED
 from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, roll_of
+from covenant_rules.columns.situations import Situation
 from covenant_rules.columns.sources import ROW
 from covenant_rules.columns.tables import Table
 from covenant_rules.compiled.roster import roster_of
@@ -236,7 +237,7 @@ class Scorer:
         yes_no_columns = [name for name, word in words.items() if word.kind in MARKS]
         if not (stated_columns or yes_no_columns) and numbers[PEER].eq_missing(0).all():
             # The usual case: one part, with one situation.
-            situation_of = np.zeros(len(numbers), np.int64)
+            situation_of: Ints = np.zeros(len(numbers), np.int64)
             yield Evidence(
                 roll.forms[0], numbers, scales, roll.same, [roll.situation(0)], situation_of
             )
@@ -247,19 +248,9 @@ class Scorer:
         # A unit that nobody registered has no form, and is in no part.
         keys = numbers.select(AT, FORM, PEER, *is_set).drop_nulls(FORM)
         for (form, *_), rows in keys.partition_by(FORM, *stated_columns, as_dict=True).items():
-            combinations = rows.drop(AT, FORM).unique(maintain_order=True)
-            situations = [
-                roll.situation(peer, tuple(compress([*stated_columns, *yes_no_columns], flags)))
-                for peer, *flags in combinations.iter_rows()
-            ]
-            # Each row gets the index of its situation, under `ROW`.
-            numbered = rows.join(
-                combinations.with_row_index(ROW), on=combinations.columns, maintain_order="left"
-            )
+            situations, situation_of = _situations(rows, [*stated_columns, *yes_no_columns], roll)
             table = numbers if len(rows) == len(numbers) else numbers[rows[AT]]
-            yield Evidence(
-                roll.forms[form], table, scales, roll.same, situations, numbered[ROW].to_numpy()
-            )
+            yield Evidence(roll.forms[form], table, scales, roll.same, situations, situation_of)
 
     def _add_to_samples(
         self, chunk: pl.DataFrame, numbers: pl.DataFrame, scales: Mapping[str, int]
@@ -356,23 +347,32 @@ class Scorer:
         if not findings and not self.table.bad:
             return is_refused
         units = chunk[UNIT].cast(pl.String).replace("", None)
-        cells: list[BadCell] = []
+        earlier_cells: list[BadCell] = []
         if self.table.bad:  # rows that were refused before any cell was read
             is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
             for at in np.flatnonzero(is_refused).tolist():
-                cells += [evolve(cell, unit=units[at]) for cell in self.table.bad[chunk[ROW][at]]]
+                of_row = self.table.bad[chunk[ROW][at]]
+                earlier_cells += [evolve(cell, unit=units[at]) for cell in of_row]
         # Names of units that already have an error from an earlier reading are not refused a second time.
-        named = {cell.unit for cell in cells if cell.column == UNIT and cell.found.span}
+        refused_names = {
+            cell.unit for cell in earlier_cells if cell.column == UNIT and cell.found.span
+        }
+        cells = []
         # Agreed points were renamed to be scored as stated ones; messages use the table's own heading.
         headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
         chunk = chunk.rename(headings)
         for at, name, problem in sorted(findings, key=lambda finding: finding[:2]):
-            if name == UNIT and units[at] in named:
+            if name == UNIT and units[at] in refused_names:
                 continue
             column = headings.get(name, name)
             value = chunk[column][at] if column in chunk else None
             cells.append(BadCell(_row_of(chunk, at, column), column, value, problem, units[at]))
             is_refused[at] |= problem.severity is Severity.ERROR
+        self._store_problems([*earlier_cells, *cells])
+        return is_refused
+
+    def _store_problems(self, cells: Iterable[BadCell]) -> None:
+        """Give the problem of each cell its place in the file; keep errors in `bad`, and the rest as warnings."""
         for cell in cells:
             span = cell.found.span or self.table.place(cell.row, cell.column)
             located = evolve(cell.found, span=span)
@@ -380,7 +380,6 @@ class Scorer:
                 self.bad.append(evolve(cell, found=located))
             else:
                 self._warnings.append(located)
-        return is_refused
 
     def _warn_of_gaps(self, chunk: pl.DataFrame, gaps: Sequence[Wrong], is_refused: Mask) -> None:
         for at, column, warning in gaps:
@@ -427,6 +426,24 @@ class Scorer:
 def _plan_of(part: Evidence) -> Plan:
     """Return the formulas of a part; all its situations state the same points, so the first speaks for them."""
     return plan(part.covenant, part.situations[0].evidence.participation.stated)
+
+
+def _situations(
+    rows: pl.DataFrame, special_columns: Sequence[str], roll: Roll
+) -> tuple[list[Situation], Ints]:
+    """Return the distinct situations of *rows*, and for each row the index of its own.
+
+    A situation follows from a row's `PEER`, which stands for its registration, and from the *special_columns* that
+    it uses, such as a waiver. *rows* has a yes or no for each of those.
+    """
+    combinations = rows.drop(AT, FORM).unique(maintain_order=True)
+    situations = [
+        roll.situation(peer, tuple(compress(special_columns, is_used)))
+        for peer, *is_used in combinations.iter_rows()
+    ]
+    numbered = combinations.with_row_index(ROW)
+    indexes = rows.join(numbered, on=combinations.columns, maintain_order="left")[ROW]
+    return situations, indexes.to_numpy()
 
 
 def _row_of(chunk: pl.DataFrame, at: int, column: str) -> int:

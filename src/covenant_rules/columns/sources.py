@@ -169,15 +169,7 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
         frame = normalise_frame(frame, vocabulary)
         if has_columns(frame) and not isinstance(frame, Mapping | pl.DataFrame):
             return _from_arrow(arrow_table(frame, "frame", vocabulary))  # such as one of pandas
-        if isinstance(frame, Sequence) and all(isinstance(row, Mapping) for row in frame):
-            # Turn the rows into a mapping of columns.
-            names = dict.fromkeys(chain.from_iterable(frame))
-            frame = {name: [row.get(name) for row in frame] for name in names}
-        columns: Any = frame
-        if isinstance(frame, Mapping):
-            check_columns(frame, "frame", (Mapping, set, frozenset))  # polars repeats a text
-            columns = {str(name): _of_one_type(cells) for name, cells in frame.items()}
-        rows = pl.DataFrame(columns)
+        rows = pl.DataFrame(_columns_for_polars(frame))
     except CovenantError:
         raise
     except (*UNREADABLE, TypeError, OverflowError) as error:
@@ -190,6 +182,20 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
     return rows.drop(pl.selectors.matches(UNNAMED_LEVEL))
 
 
+def _columns_for_polars(frame: object) -> Any:
+    """Return Python's own rows or columns as columns of one type each; leave anything else to polars."""
+    if isinstance(frame, Sequence) and all(isinstance(row, Mapping) for row in frame):
+        names = dict.fromkeys(chain.from_iterable(frame))
+        columns: Mapping[Any, Any] = {name: [row.get(name) for row in frame] for name in names}
+    elif isinstance(frame, Mapping):
+        columns = frame
+    else:
+        return frame
+    # Refuse what is no column: polars would repeat a single text in every row.
+    check_columns(columns, "frame", (Mapping, set, frozenset))
+    return {str(name): _of_one_type(cells) for name, cells in columns.items()}
+
+
 def _of_one_type(cells: Any) -> Any:
     """Return the cells of a column so that polars keeps their meaning; those of several types become texts.
 
@@ -198,17 +204,21 @@ def _of_one_type(cells: Any) -> Any:
     if isinstance(cells, Mapping):  # its keys are the units
         cells = list(cells)
     types = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
-    if types == {int} and max(map(abs, filter(None, cells)), default=0) > sys.maxsize:
-        return [None if cell is None else str(cell) for cell in cells]  # too large for 64 bits
+    if types == {int} and _exceeds_64_bits(cells):
+        return [None if cell is None else str(cell) for cell in cells]
     # Polars reads a list of one built-in type rightly. An array has no `types` here, and passes too.
     if len(types) <= 1 and all(kind.__module__ == "builtins" for kind in types):
         return cells
     # Scalars of numpy or pandas may be of one type once they are Python's own.
     scalars = [to_python_scalar(cell) for cell in cells]
     is_mixed = len({type(cell) for cell in scalars} - {NoneType}) > 1
-    return (
-        [None if cell is None else scalar_text(cell) for cell in scalars] if is_mixed else scalars
-    )
+    if not is_mixed:
+        return scalars
+    return [None if cell is None else scalar_text(cell) for cell in scalars]
+
+
+def _exceeds_64_bits(integers: Sequence[int | None]) -> bool:
+    return max(map(abs, filter(None, integers)), default=0) > sys.maxsize
 
 
 class FileError(CovenantError, OSError):
@@ -325,17 +335,7 @@ def _scan_csv(path: Path) -> Source:
     # large enough to gain from columns, and every line has the header's number of cells and no quotes.
     if UNIT not in names and (lines < MANY_ROWS or not is_regular):
         raise NotPlainError
-    rows = pl.scan_csv(  # every cell stays the text that it is
-        path,
-        separator=delimiter,
-        quote_char=None if is_regular else '"',  # lines without quotes are found sooner
-        has_header=False,
-        skip_lines=above,
-        row_index_name=ROW,
-        glob=False,
-        schema=dict.fromkeys(names, pl.String()),
-        **_ragged_rows_allowed(),
-    )
+    rows = _scan_as_text(path, delimiter, names, skip_lines=above, may_have_quotes=not is_regular)
     is_small = lines * len(names) <= SMALL_CELLS
     if is_small:
         rows = rows.collect(engine="in-memory").lazy()
@@ -358,6 +358,23 @@ def _scan_csv(path: Path) -> Source:
         bad,
         has_stray_quotes=has_stray_quotes,
         delimiter=delimiter,
+    )
+
+
+def _scan_as_text(
+    path: Path, delimiter: str, names: Sequence[str], *, skip_lines: int, may_have_quotes: bool
+) -> pl.LazyFrame:
+    """Return the numbered rows of a CSV file under the column *names*; every cell stays the text that it is."""
+    return pl.scan_csv(
+        path,
+        separator=delimiter,
+        quote_char='"' if may_have_quotes else None,  # lines without quotes are found sooner
+        has_header=False,
+        skip_lines=skip_lines,
+        row_index_name=ROW,
+        glob=False,
+        schema=dict.fromkeys(names, pl.String()),
+        **_ragged_rows_allowed(),
     )
 
 

@@ -112,6 +112,22 @@ def refused(
     return _score_partitions(df, Request(minimal_bloc(covenant, registrations), stage), to_output)
 
 
+def _output_schema(
+    input_schema: pa.Schema,
+    request: Request,
+    to_output: Callable[[ScoredFrame], pa.Table],
+    *,
+    has_blocs: bool,
+) -> pa.Schema:
+    """Return the columns and types that *to_output* will give, found by scoring a table without rows."""
+    schema = _score_table(input_schema.empty_table(), request, to_output).schema
+    # The scores of an empty table may lack the column of blocs. A list of refused cells never has one.
+    is_table_of_scores = "status" in schema.names
+    if has_blocs and is_table_of_scores and BLOC not in schema.names:
+        return schema.insert(1, pa.field(BLOC, pa.string()))
+    return schema
+
+
 def _score_partitions(
     df: DataFrame,
     request: Request,
@@ -149,12 +165,8 @@ def _score_partitions(
     # Stated or agreed points anywhere make the results text in all partitions.
     fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
     request = evolve(request, fractions=fractions, names_elsewhere=reported)
-    # Scoring a table without rows gives the columns and their types.
-    schema = _score_table(to_arrow_schema(df.schema).empty_table(), request, to_output).schema
-    # The scores of an empty table may lack the column of blocs. Refused cells have neither it nor a status.
-    has_blocs = bloc_column or any(member.bloc for member in registrations)
-    if has_blocs and "status" in schema.names and BLOC not in schema.names:
-        schema = schema.insert(1, pa.field(BLOC, pa.string()))
+    has_blocs = bool(bloc_column) or any(member.bloc for member in registrations)
+    schema = _output_schema(to_arrow_schema(df.schema), request, to_output, has_blocs=has_blocs)
 
     def score_partition(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
         if all_batches := list(batches):

@@ -180,15 +180,11 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     elif isinstance(source.rows, pl.DataFrame):  # what was in memory stays there
         wide = rows.collect()
 
-    # Warn of the table as a whole.
+    # A warning about the table as a whole stands at its first unit.
     if not source.count:
         findings.append((0, UNIT, diagnostic(NO_ROWS)))
-    elif STAGE not in heads:
-        stage = stage or DEFAULT_STAGE
-        # Such a stage only corrects an earlier one, which a table of one stage cannot have.
-        if earlier := corrected_stages(stage, roll.bloc.covenant.corrects):
-            warning = diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
-            findings.append((0, UNIT, warning))
+    elif STAGE not in heads and (warning := _nothing_to_correct(stage or DEFAULT_STAGE, roll)):
+        findings.append((0, UNIT, warning))
     has_blocs = BLOC in heads or not roll.blocs.is_empty()
     table = Table(source, wide, words, heads, bad, has_blocs, warnings)
     if not roll.bloc.registrations:
@@ -336,6 +332,20 @@ def pick_stage(stages: Sequence[str], wanted: str | None, corrects: Mapping[str,
     return choose_stage_among(list(spellings.values()), wanted, corrects)
 
 
+def _nothing_to_correct(stage: str, roll: Roll) -> Diagnostic | None:
+    """Return a warning if *stage* only corrects an earlier one, which a table without stages cannot have."""
+    earlier = corrected_stages(stage, roll.bloc.covenant.corrects)
+    if not earlier:
+        return None
+    return diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
+
+
+def _share_a_figure(rows: pl.LazyFrame, other_rows: pl.LazyFrame) -> bool:
+    """Say whether some unit reports the same measure in both."""
+    shared = _filled_cells(rows).join(_filled_cells(other_rows), on=[UNIT, MEASURE], how="semi")
+    return not shared.collect().is_empty()
+
+
 def _at_stage(
     rows: pl.LazyFrame, wanted: str | None, corrects: Mapping[str, str]
 ) -> tuple[pl.LazyFrame, list[Wrong]]:
@@ -363,11 +373,9 @@ def _at_stage(
         warnings.append((first_rows[""], STAGE, diagnostic(BLANK_STAGE, stage=others[0])))
     for stage, near in similarly_spelt_stages(stages):
         # If no unit has the same measure under both, they are likely one stage.
-        shared = _filled_cells(rows_of(stage)).join(
-            _filled_cells(rows_of(near)), on=[UNIT, MEASURE], how="semi"
-        )
-        if shared.collect().is_empty():
-            row = first_rows[spellings_by_key[stage_key(stage)][0]]
+        if not _share_a_figure(rows_of(stage), rows_of(near)):
+            first_spelling = spellings_by_key[stage_key(stage)][0]
+            row = first_rows[first_spelling]
             warnings.append((row, STAGE, diagnostic(SIMILAR_STAGES, stage=stage, near=near)))
     return rows_of(pick_stage(stages, wanted, corrects)).drop(STAGE), warnings
 
@@ -396,41 +404,80 @@ def _pivot(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.Da
     used = pl.Series(name_of[is_filled]).unique(maintain_order=True)
     meanings = {number: known.read(names[number]) for number in used}
     unknown = {number: why for number, why in meanings.items() if isinstance(why, Diagnostic)}
-    bad: dict[int, list[BadCell]] = {}
 
-    def refuse(at: int, *cells: BadCell) -> None:
-        """Keep *cells* under the first row of their unit, which becomes its row in the wide table."""
-        bad.setdefault(heads[ROW][int(unit_of[at])], []).extend(cells)
-
-    # Refuse the rows that were bad already, and those with an unknown measure.
-    earlier = dict(source.bad)
-    for at in rows[ROW].is_in(list(source.bad)).arg_true():
-        refuse(at, *earlier.pop(rows[ROW][at], ()))
+    refusals = _earlier_refusals(rows, source)
     is_unknown = is_filled & np.isin(name_of, list(unknown))
     for at in np.flatnonzero(is_unknown).tolist():
         number = int(name_of[at])
-        refuse(at, BadCell(rows[ROW][at] + 1, MEASURE, names[number], unknown[number]))
+        cell = BadCell(rows[ROW][at] + 1, MEASURE, names[number], unknown[number])
+        refusals.append((at, (cell,)))
 
-    # Each accepted row fills one cell of the wide table, given by its column and its unit.
-    accepted = np.flatnonzero(is_filled & ~is_unknown).astype(np.uint32)
+    is_accepted = is_filled & ~is_unknown
     measures = [number for number in used if number not in unknown]
-    column_of = np.zeros(len(names), np.uint32)
+    positions, repeats = _first_positions(
+        is_accepted, name_of, unit_of, measures, name_count=len(names), unit_count=len(heads)
+    )
+    for first, at in repeats:
+        cell = _reported_twice(rows, source, names[int(name_of[at])], first, at)
+        refusals.append((at, (cell,)))
+
+    columns = _wide_columns(rows, positions, [names[number] for number in measures])
+    return heads.hstack(columns), _refusals_by_unit(refusals, heads[ROW], unit_of)
+
+
+def _earlier_refusals(rows: pl.DataFrame, source: Source) -> list[tuple[int, tuple[BadCell, ...]]]:
+    """Return the position of each of *rows* that was refused when *source* was read, with its refused cells."""
+    unclaimed = dict(
+        source.bad
+    )  # several rows may have one `ROW`, and only the first gets its cells
+    positions = rows[ROW].is_in(list(source.bad)).arg_true()
+    return [(at, unclaimed.pop(rows[ROW][at], ())) for at in positions]
+
+
+def _first_positions(
+    is_accepted: Mask,
+    name_of: Ints,
+    unit_of: Ints,
+    measures: Sequence[int],
+    *,
+    name_count: int,
+    unit_count: int,
+) -> tuple[Ints, list[tuple[int, int]]]:
+    """Return which accepted row of a long table fills each cell of the wide one, and the rows that repeat a cell.
+
+    *name_of* and *unit_of* number the measure and the unit of each row. `positions[m, u]` is the first row that gives
+    `measures[m]` of unit u, or the number of rows if none does. A repeat is a pair of that row and a later one.
+    """
+    accepted = np.flatnonzero(is_accepted).astype(np.uint32)
+    column_of = np.zeros(name_count, np.uint32)
     column_of[measures] = np.arange(len(measures))
     cells = (column_of[name_of[accepted]], unit_of[accepted])
-    # `positions[m, u]` becomes the first row that gives measure m of unit u, and stays `len(rows)` if none does. Any
-    # later row for the same cell reports that figure twice, and is refused.
-    positions = np.full((len(measures), len(heads)), len(rows), np.uint32)
+    positions = np.full((len(measures), unit_count), len(is_accepted), np.uint32)
     np.minimum.at(positions, cells, accepted)
-    repeated = accepted[positions[cells] != accepted]
-    for at in repeated.tolist():
-        name = names[int(name_of[at])]
-        first = int(positions[column_of[name_of[at]], unit_of[at]])
-        if source.part_of(rows[ROW][first]) is not source.part_of(rows[ROW][at]):
-            raise NotPlainError  # the two rows are in different files, and those readers name both
-        twice = diagnostic(REPORTED_TWICE, unit=rows[UNIT][at], measure=name)
-        refuse(at, BadCell(rows[ROW][at] + 1, name, rows[VALUE][at], twice))
-    columns = _wide_columns(rows, positions, [names[number] for number in measures])
-    return heads.hstack(columns), {row: tuple(own) for row, own in bad.items()}
+    first_rows = positions[cells]
+    is_repeat = first_rows != accepted
+    repeats = zip(first_rows[is_repeat].tolist(), accepted[is_repeat].tolist(), strict=True)
+    return positions, list(repeats)
+
+
+def _reported_twice(
+    rows: pl.DataFrame, source: Source, measure: str, first: int, at: int
+) -> BadCell:
+    """Return the refused cell of the row *at*, which gives the figure that the row *first* gave already."""
+    if source.part_of(rows[ROW][first]) is not source.part_of(rows[ROW][at]):
+        raise NotPlainError  # they are in different files, and the readers of a folder name both
+    error = diagnostic(REPORTED_TWICE, unit=rows[UNIT][at], measure=measure)
+    return BadCell(rows[ROW][at] + 1, measure, rows[VALUE][at], error)
+
+
+def _refusals_by_unit(
+    refusals: Sequence[tuple[int, tuple[BadCell, ...]]], first_rows: pl.Series, unit_of: Ints
+) -> Bad:
+    """Gather the refused cells of a long table under the first row of their unit, which is its row in the wide one."""
+    by_row: dict[int, list[BadCell]] = {}
+    for at, cells in refusals:
+        by_row.setdefault(first_rows[int(unit_of[at])], []).extend(cells)
+    return {row: tuple(cells) for row, cells in by_row.items()}
 
 
 def _counting_rows(rows: pl.DataFrame, names: pl.Series, name_of: Ints) -> Mask:

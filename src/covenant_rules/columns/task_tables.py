@@ -16,6 +16,7 @@ from typing import Any
 import numpy as np
 import polars as pl
 
+from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.cells import FINEST, read_cells
 from covenant_rules.columns.names import Kind, NotPlainError, Word
 from covenant_rules.columns.results import LARGEST
@@ -35,7 +36,7 @@ from covenant_rules.files.tabular.labels import (
 )
 from covenant_rules.files.tabular.long_tables import is_long_table
 from covenant_rules.files.tabular.row_facts import read_facts
-from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, find_tables
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, Table, find_tables
 from covenant_rules.files.tabular.task_lists import (
     COEFFICIENT,
     COUNT,
@@ -82,17 +83,13 @@ class TaskTable:
         if not vocabulary.covenant.tasks or len(tables) != 1 or not is_long_table(tables[0]):
             raise NotPlainError
         self._table = tables[0]
-        layout = self._table.layout
-        reads_all_columns = len(layout.read_columns) == len(source.header)
-        has_header_on_top = list(layout.header.rows) == [source.above]
-        if TASK not in layout.roles or not has_header_on_top or not reads_all_columns:
+        if not _has_simple_task_header(self._table, source):
             raise NotPlainError
-        # A number that a decimal comma split only makes its list odd; a row of the wrong length is worse.
-        has_wrong_lengths = any(cell.found.code != PARTED_NUMBER for (cell,) in source.bad.values())
-        if has_wrong_lengths or any(map(_is_unusual, head.schema.values())):
+        if _has_rows_of_wrong_length(source) or any(map(_is_unusual, head.schema.values())):
             raise NotPlainError
         # The name of each column by its role, and the roles that together tell one list from another.
-        self.columns = {role: source.header[column - 1] for role, column in layout.roles.items()}
+        column_numbers = self._table.layout.roles  # counted from 1
+        self.columns = {role: source.header[number - 1] for role, number in column_numbers.items()}
         self._keys = [role for role in (UNIT, STAGE, BLOC, PERIOD, LIST) if role in self.columns]
 
     def grid(self, rows: pl.DataFrame) -> Grid:
@@ -117,49 +114,54 @@ class TaskTable:
             contents.append(tasks.select(CONTENT).collect().to_series().to_numpy())
             parts.append(self._sum_by_list(tasks))
         lists = self._sum_by_list(pl.concat(parts).lazy())  # a list may lie in several chunks
-        # A task that stands twice makes its list odd. Equal tasks have equal hashes, which sorting puts side by side.
-        hashes = np.concatenate(contents)
-        hashes.sort()
-        repeated = hashes[1:][hashes[1:] == hashes[:-1]]
+        # A task that stands twice makes its list odd. Equal tasks have equal hashes.
+        repeated = _repeated_values(np.concatenate(contents))
         if len(repeated):
             is_repeated = pl.col(ROW).is_in(self._first_rows(lists, repeated).implode())
             lists = lists.with_columns(pl.col(IS_ODD) | is_repeated)
         return self._with_ids(self._in_decimals(lists))
 
     def _tasks(self, chunk: pl.DataFrame) -> pl.LazyFrame:
-        """Return for each task what it adds to the sums of its list, whether it is odd, and a hash of its content.
+        """Return for each task what it adds to the sums of its list, whether it is odd, and a hash of its content."""
+        tasks = self._read_tasks(chunk)
+        return pl.concat([self._weighted_counts(own, rules) for rules, own in self._by_list(tasks)])
+
+    def _read_tasks(self, chunk: pl.DataFrame) -> pl.DataFrame:
+        """Return the name and the numbers of each task, whether it is odd, and a hash by which to find duplicates.
 
         A task is odd, and so left to the slow readers, if its name is suspect or one of its numbers is missing or
-        unreadable. The hash serves to find tasks that stand twice.
+        unreadable.
         """
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
         cells = read_cells(rows, WORDS, decimal_mark=lambda: None)
         names, is_odd = _task_names(rows.select(as_text(TASK)).to_series())
-        for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
+        # A stage or note of mere digits may be the second half of a number that a decimal comma split.
+        for role in {STAGE, NOTE} & self.columns.keys():
             is_odd |= rows.select(as_text(role).str.contains(DIGITS_PATTERN)).to_series()
-        # Each chunk may have its own scale, so all coefficients are brought to the finest one.
-        weight = pl.col("coefficient") * (10**FINEST // cells.scales["coefficient"])
-        tasks = rows.select(ROW, *self._keys).hstack(cells.numbers.get_columns())
-        tasks = tasks.with_columns(weight, names.alias(TASK), is_odd.alias(IS_ODD))
+        # Each chunk may have its own denominator, so all coefficients are brought to the finest one.
+        coefficient = pl.col("coefficient") * (10**FINEST // cells.scales["coefficient"])
+        numbers = rows.select(ROW, *self._keys).hstack(cells.numbers.get_columns())
+        tasks = numbers.with_columns(coefficient, names.alias(TASK), is_odd.alias(IS_ODD))
         lacks_number = pl.any_horizontal(pl.col(*TASK_NUMBERS).is_null())
-        tasks = tasks.with_columns(
+        return tasks.with_columns(
             pl.col(IS_ODD) | lacks_number,
             pl.col(ROW).alias(LAST_ROW),
             tasks.drop(ROW, IS_ODD).hash_rows().alias(CONTENT),
         )
-        # Each list has its own rules for what a defect or a delay costs. The coefficient weights what is left.
-        counts: list[Any] = [pl.col(name) for name in TASK_NUMBERS[1:]]  # all but the coefficient
-        parts = []
-        for rules, own in self._by_list(tasks):
-            added = task_counts(*counts, rules=rules, maximum=pl.max_horizontal)
-            sums = {
-                name: pl.col("coefficient") * part for name, part in zip(SUMS, added, strict=True)
-            }
-            # Sums of integers may overflow silently, so their size is added up in floats beside them.
-            size = pl.col("coefficient").cast(pl.Float64) * pl.max_horizontal("assigned", "done")
-            kept = (*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT)
-            parts.append(own.lazy().select(*kept, size.alias(SIZE), **sums))
-        return pl.concat(parts)
+
+    def _weighted_counts(self, tasks: pl.DataFrame, rules: TaskList) -> pl.LazyFrame:
+        """Return what each of *tasks* adds to the `SUMS` of its list: its counts, times its coefficient.
+
+        The list's *rules* say what a defect or a delay takes away from the count of done work.
+        """
+        coefficient = pl.col("coefficient")
+        reported: list[Any] = [pl.col(name) for name in TASK_NUMBERS if name != "coefficient"]
+        counts = task_counts(*reported, rules=rules, maximum=pl.max_horizontal)
+        weighted = {name: coefficient * count for name, count in zip(SUMS, counts, strict=True)}
+        # Sums of integers may overflow silently, so their size is added up in floats beside them.
+        size = coefficient.cast(pl.Float64) * pl.max_horizontal("assigned", "done")
+        kept_columns = (*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT)
+        return tasks.lazy().select(*kept_columns, size.alias(SIZE), **weighted)
 
     def _by_list(self, rows: pl.DataFrame) -> Iterator[tuple[TaskList, pl.DataFrame]]:
         """Yield the rows of each list with its rules; those of an unknown one get any, and are odd later."""
@@ -195,11 +197,14 @@ class TaskTable:
         """
         parts = []
         for rules, own in self._by_list(lists):
-            # So far a task counted as this many parts, so that a fault's per cent is a whole number of them.
-            whole = 100 * rules.each_fault.denominator
-            is_odd = pl.col(IS_ODD) | (pl.col(SIZE) > min(MOST_SUMMED, LARGEST // (2 * whole)))
-            is_odd |= pl.any_horizontal(pl.col(*SUMS) % whole != 0)
-            parts.append(own.with_columns(is_odd, pl.col(*SUMS) // whole).drop(SIZE))
+            # The sums are too large by this factor, which kept them whole: where a defect costs 25 %, a task
+            # counted as 100, and one with a defect as 75. `SIZE`, a float that bounds them, lacks the factor.
+            factor = 100 * rules.each_fault.denominator
+            safe_in_64_bits = LARGEST // 2  # half the range, to leave a margin
+            is_too_large = pl.col(SIZE) > min(MOST_SUMMED, safe_in_64_bits // factor)
+            needs_more_decimals = pl.any_horizontal(pl.col(*SUMS) % factor != 0)
+            is_odd = pl.col(IS_ODD) | is_too_large | needs_more_decimals
+            parts.append(own.with_columns(is_odd, pl.col(*SUMS) // factor).drop(SIZE))
         return pl.concat(parts).sort(ROW)
 
     def _with_ids(self, lists: pl.DataFrame) -> pl.DataFrame:
@@ -219,8 +224,7 @@ class TaskTable:
             LIST: _each(lists[LIST], self._list),
         }
         # The first list of each stage counts as odd, so that the readers give their warnings about the whole table.
-        kinds = pl.DataFrame([lists[STAGE], ids[UNIT].is_null().alias(UNIT)])
-        is_odd = lists[IS_ODD] | kinds.to_struct().is_first_distinct()
+        is_odd = lists[IS_ODD] | _first_list_of_each_stage(lists[STAGE], ids[UNIT])
         for column in ids.values():
             is_odd |= column.is_null()
         return lists.with_columns(is_odd, **ids)
@@ -247,6 +251,39 @@ class TaskTable:
 
     def _list(self, cell: object) -> str | None:
         return resolve_list_id(cell_text(cell), self._vocabulary.covenant.tasks)
+
+
+def _has_simple_task_header(table: Table, source: Source) -> bool:
+    """Say whether *table* has a column of tasks, only known columns, and the first line of *source* as its header."""
+    layout = table.layout
+    header_line = source.above
+    return (
+        TASK in layout.roles
+        and list(layout.header.rows) == [header_line]
+        and len(layout.read_columns) == len(source.header)
+    )
+
+
+def _has_rows_of_wrong_length(source: Source) -> bool:
+    """Say whether some row of a CSV file has more or fewer cells than its header.
+
+    Rows are also refused if a decimal comma may have split a number, as in `95,5`. That only makes their list odd.
+    """
+    errors = (refused_cell.found for (refused_cell,) in source.bad.values())
+    return any(error.code != PARTED_NUMBER for error in errors)
+
+
+def _repeated_values(values: Ints) -> Ints:
+    """Return the *values* that occur more than once. To save memory, they are sorted in place."""
+    values.sort()
+    repeated: Ints = values[1:][values[1:] == values[:-1]]
+    return repeated
+
+
+def _first_list_of_each_stage(stages: pl.Series, unit_ids: pl.Series) -> pl.Series:
+    """Say for each list whether it is the first of its stage, among those with a known unit or those without."""
+    kinds = pl.DataFrame([stages, unit_ids.is_null().alias(UNIT)])
+    return kinds.to_struct().is_first_distinct()
 
 
 def _is_unusual(kind: pl.DataType) -> bool:

@@ -60,7 +60,7 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
     """Return the id for each title among the column *names*, or nothing if renaming alone would not do.
 
     It does only for a table with one column of units, a column for each measure, no stages, and no two titles that
-    mean the same. A column whose figures would need converting, as from thousands to millions, keeps its title.
+    mean the same.
     """
     columns = dict(enumerate(names, 1))
     unit_columns = [
@@ -70,11 +70,26 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
     ]
     if len(unit_columns) != 1 or any(column_role(name) in (MEASURE, STAGE) for name in names):
         return {}
-    # Let the readers of a folder lay out a header of this one row.
+    ids = _ids_by_column(columns, unit_columns[0], vocabulary)
+    has_duplicates = len(set(ids.values())) < len(ids)
+    if has_duplicates:
+        return {}
+    return {name: ids[column] for column, name in columns.items() if name != ids[column]}
+
+
+def _ids_by_column(
+    columns: dict[int, str], unit_column: int, vocabulary: Vocabulary
+) -> dict[int, str]:
+    """Return the titles of the numbered *columns*, with ids for those that the readers of a folder recognise.
+
+    A column whose figures would need converting, as from thousands to millions, keeps its title.
+    """
+    # Let those readers lay out a header of this one row.
     labels = {column: (clean_name(name),) for column, name in columns.items()}
     header_rows = (0,)
-    column_by_role = {UNIT: unit_columns[0]}
-    layout = layout_of(Header(header_rows, labels, column_by_role, UNIT in names), vocabulary)
+    column_by_role = {UNIT: unit_column}
+    has_ids = UNIT in columns.values()
+    layout = layout_of(Header(header_rows, labels, column_by_role, has_ids), vocabulary)
     ids = dict(columns)
     for role, name in ((UNIT, UNIT), (BLOC, BLOC), (ROW_NUMBER, SERIAL)):
         if role in layout.roles:
@@ -86,9 +101,7 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
             and conversion_factor(figures.unit_of_measure, measure.quantity, measure.title.vi) == 1
         ):
             ids[column] = figures.measure
-    if len(set(ids.values())) < len(ids):
-        return {}
-    return {name: ids[column] for column, name in columns.items() if name != ids[column]}
+    return ids
 
 
 def _are_bare_names(names: pl.Series) -> bool:

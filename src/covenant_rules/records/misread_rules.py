@@ -7,14 +7,14 @@ To verify an old record, each such rule gets back the *former* reading that has 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
 from copy import copy
 from functools import partial
 from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.compat.corrections import rule_corrections_since
+from covenant_rules.compat.corrections import Correction, rule_corrections_since
 from covenant_rules.compat.former_tracing import former_readings
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.records.record import Record
@@ -62,17 +62,21 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
         plugins.append(former_plugin)
         former_registry = Registry((former_plugin,))
         for name in rules_that_differ:
-            if not _has(former_registry, name, fingerprints[name]):
-                continue  # no former reading explains the change
-            correction_name = _correction_of(former_registry[name])
-            warnings += [
-                diagnostic(
-                    MISREAD, rule=name, name=correction.name, description=correction.description
-                )
-                for correction in corrections
-                if correction.name == correction_name
-            ]
+            if _has(former_registry, name, fingerprints[name]):
+                warnings += _misreading_warnings(name, former_registry[name], corrections)
     return evolve(registry, plugins=tuple(plugins)), warnings
+
+
+def _misreading_warnings(
+    name: str, former_rule: Rule, corrections: Iterable[Correction]
+) -> list[Diagnostic]:
+    """Return the warning that the rule *name* was misread, naming that one of *corrections* which mended the fault."""
+    correction_name = _correction_of(former_rule)
+    return [
+        diagnostic(MISREAD, rule=name, name=correction.name, description=correction.description)
+        for correction in corrections
+        if correction.name == correction_name
+    ]
 
 
 def _has(registry: Registry, name: str, fingerprint: str) -> bool:

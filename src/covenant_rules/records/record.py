@@ -348,9 +348,14 @@ def _check_shape(document: Json) -> None:
     for name, part in (*parts.items(), ("signature", document["signature"])):
         if name not in PARTS or (is_format_1 and name in SINCE_FORMAT_2):
             raise _Refused("unknown", name)
-        is_sealed = isinstance(part, dict) and set(part) == {"sha256", "value"}
-        if not is_sealed or not isinstance(part["sha256"], str):
+        if not _is_sealed(part):
             raise _Refused("part", name)
+
+
+def _is_sealed(part: Json) -> bool:
+    """Say whether a part consists of a value and a text for its hash; whether that hash fits is checked elsewhere."""
+    has_both = isinstance(part, dict) and set(part) == {"sha256", "value"}
+    return has_both and isinstance(part["sha256"], str)
 
 
 def _is_text(value: Json) -> bool:

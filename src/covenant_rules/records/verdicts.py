@@ -94,11 +94,8 @@ class Verdicts:
                 continue
             errors = {path: compare_source(bloc, name, path, registry, semantics) for path in paths}
             best = min(paths, key=lambda path: len(errors[path]))  # of several copies
-            # Errors that show no swapped source only mean that this copy could not be compared.
-            if errors[best] and SWAPPED.isdisjoint(error.code for error in errors[best]):
-                outcome = "unreadable"
-            else:
-                outcome = "differs" if errors[best] else "compared"
+            outcome = _outcome_of_comparison(errors[best])
+            if outcome != "unreadable":
                 self.problems += errors[best]
                 diagnostics.remove(uncompared[name])
             self.source_lines.append(word(f"links.{outcome}").filled(name, best))
@@ -240,3 +237,13 @@ def _text(value: Json) -> str:
 def _one_line(text: str) -> str:
     """Return *text* so that nothing in it can pass for a line of the report."""
     return " ".join(text[:LONGEST_NAME].split())
+
+
+def _outcome_of_comparison(errors: list[Diagnostic]) -> str:
+    """Return the word for how a copy of a source compares with the record, given the *errors* of that comparison."""
+    if not errors:
+        return "compared"
+    # Errors that show no swapped source only mean that this copy could not be compared.
+    if SWAPPED.isdisjoint(error.code for error in errors):
+        return "unreadable"
+    return "differs"

@@ -173,8 +173,18 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
         # Except in still older records, some criterion of the part must also apply in a period that counts.
         applying = (participation.applying[period] for period in participation.counting)
         applies &= any(criterion.id in inside for criteria in applying for criterion in criteria)
+    return Standard(declared, _former_portion(participation, part), applies, parent=None)
+
+
+def _former_portion(participation: Participation, part: str) -> Fraction:
+    """Return the share of its standard that a part kept in earlier releases.
+
+    That is the weight of the periods in which neither an exemption nor its content replaced the part, among all
+    periods that count.
+    """
+    covenant = participation.covenant
+    node = covenant.nodes[part]
     counting = [period for period in covenant.periods if period.id in participation.counting]
-    # The portion is the weight of the periods in which neither an exemption nor its content replaced the part.
     kept = Fraction(0)
     for period in counting:
         is_removed = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
@@ -183,5 +193,4 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
         if not is_removed and period.id not in participation.overridden.get(part, ()):
             kept += period.weight
     # A part that was removed in every period kept the portion 1, since points are divided by it.
-    portion = kept / sum(period.weight for period in counting) if kept else Fraction(1)
-    return Standard(declared, portion, applies, parent=None)
+    return kept / sum(period.weight for period in counting) if kept else Fraction(1)

@@ -245,21 +245,36 @@ def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]
     # Early records assumed that all units ahead might share one place.
     if undone("finished-totals-take-places"):
         return [0] * len(bounds)
+    # Later ones counted only results that were known exactly.
     if undone("separate-ranges-take-places"):
-        # Later ones counted only the keys and totals that were known exactly.
-        keys = sorted({low for low, high in bounds if low == high})
-        totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
-        return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
-    # Two counts are each a lower limit. The first lets any units tie whose bounds overlap.
+        return _former_dense_ranks_taken(bounds)
+    # Each of these two counts is a lower limit, so the greater one holds.
     keys = _fewest_keys(bounds)
-    # The second knows that units whose tie-breakers are known and differ never tie, even if their totals meet.
+    keys_apart = _fewest_keys_by_tie_breakers(bounds)
+    return [max(_count_above(keys, high), _count_above(keys_apart, high)) for _, high in bounds]
+
+
+def _former_dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
+    """Return for each unit the places ahead as old records counted them: by the finished keys, or the known totals.
+
+    A key begins with the total, so `key[:1]` is the key of the total alone.
+    """
+    keys = sorted({low for low, high in bounds if low == high})
+    totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
+    return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
+
+
+def _fewest_keys_by_tie_breakers(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
+    """Return the fewest keys, in rising order, at which the units with known tie-breakers can end.
+
+    Units whose tie-breakers differ never tie, even if their totals meet, so each group needs keys of its own.
+    """
     by_tie_breakers = defaultdict(list)
     for low, high in bounds:
-        tie_breakers = low[1:]
+        tie_breakers = low[1:]  # what follows the total
         if tie_breakers == high[1:]:
             by_tie_breakers[tie_breakers].append((low, high))
-    keys_apart = sorted(key for group in by_tie_breakers.values() for key in _fewest_keys(group))
-    return [max(_count_above(keys, high), _count_above(keys_apart, high)) for _, high in bounds]
+    return sorted(key for group in by_tie_breakers.values() for key in _fewest_keys(group))
 
 
 def _fewest_keys(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
