@@ -145,10 +145,7 @@ class EditAwardForm(DraftForm):
             self.fields["quota:ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), quota["ties"])
 
     def _add_ballot_fields(self) -> None:
-        """Add a section for each ballot of the award, or one for a new ballot if it has none.
-
-        A ballot's section asks how many may vote and what share of votes passes, and may offer to remove the ballot.
-        """
+        """Add a section for each ballot of the award, or one for a new ballot if it has none."""
         must_pass = list(values_under("passed", self.award))
         ordering_ballot = self.award["quota"].get("ballot")
         if not (must_pass or ordering_ballot):
@@ -162,14 +159,18 @@ class EditAwardForm(DraftForm):
             if self.is_bound and not any(name.startswith(f"{entry}:") for name in self.data):
                 continue  # the post lacks its fields, since earlier releases showed fewer ballots
             self.entries[entry] = ballot
-            fields = {f"{entry}:members": _members_field(ballot["members"])}
-            # The choices are worded as shares of all members, so they would misdescribe a share of those present.
-            if ballot["denominator"] == "members":
-                fields[f"{entry}:passes"] = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
-            is_condition = {"passed": ballot["id"]} in conditions_of(self.award)
-            if is_condition and ballot["id"] != ordering_ballot:  # nothing else in the award needs it
-                fields[f"{entry}:remove"] = forms.BooleanField(label=_("Không bỏ phiếu"), required=False)
-            self.add_section(spoken(ballot["title"]), fields)
+            self._add_ballot_section(entry, ballot, orders_candidates=ballot["id"] == ordering_ballot)
+
+    def _add_ballot_section(self, prefix: str, ballot: dict[str, Any], *, orders_candidates: bool) -> None:
+        """Ask how many may vote and what share of votes passes, and offer to remove a ballot that can be spared."""
+        fields = {f"{prefix}:members": _members_field(ballot["members"])}
+        # The choices are worded as shares of all members, so they would misdescribe a share of those present.
+        if ballot["denominator"] == "members":
+            fields[f"{prefix}:passes"] = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
+        is_condition = {"passed": ballot["id"]} in conditions_of(self.award)
+        if is_condition and not orders_candidates:  # nothing else in the award needs it
+            fields[f"{prefix}:remove"] = forms.BooleanField(label=_("Không bỏ phiếu"), required=False)
+        self.add_section(spoken(ballot["title"]), fields)
 
     def edit(self) -> Draft:
         """Write the changed fields into the award and its ballots."""
@@ -224,17 +225,28 @@ def rename_decision(policy: dict[str, Any], decision: dict[str, Any], name: str)
     others = [other for key in ("awards", "elections") for other in policy.get(key) or [] if other is not decision]
     own_ballots = _ballots_of(decision) - _ballots_of(others)
     for ballot in policy.get("ballots") or []:
-        title = vietnamese(ballot["title"])
-        # A title made from a name is some opening words, such as “Bầu” (election of), and then that name.
-        made_from_name = re.fullmatch(rf"(.* )?{re.escape(old_name)}", title, re.IGNORECASE)
-        already_has_new_name = len(name) > len(old_name) and title.casefold().endswith(name.casefold())
-        if ballot["id"] in own_ballots and made_from_name and not already_has_new_name:
-            opening = made_from_name[1] or ""
-            ballot["title"] = retitled(ballot["title"], f"{opening}{name}")
-    for share in policy.get("shares") or []:  # the title of a share of this award alone is “NAME: …”
-        title = vietnamese(share["title"])
-        if as_list(share["of"]) == [decision["id"]] and title.startswith(f"{old_name}:"):
-            share["title"] = retitled(share["title"], name + title.removeprefix(old_name))
+        if ballot["id"] in own_ballots:
+            _rename_ballot(ballot, old_name, name)
+    for share in policy.get("shares") or []:
+        if as_list(share["of"]) == [decision["id"]]:
+            _rename_share(share, old_name, name)
+
+
+def _rename_ballot(ballot: dict[str, Any], old_name: str, new_name: str) -> None:
+    """Put an award's new name into a ballot's title that is the old name, perhaps after words such as “Bầu” (elect)."""
+    title = vietnamese(ballot["title"])
+    made_from_name = re.fullmatch(rf"(.* )?{re.escape(old_name)}", title, re.IGNORECASE)
+    already_has_new_name = len(new_name) > len(old_name) and title.casefold().endswith(new_name.casefold())
+    if made_from_name and not already_has_new_name:
+        opening = made_from_name[1] or ""
+        ballot["title"] = retitled(ballot["title"], f"{opening}{new_name}")
+
+
+def _rename_share(share: dict[str, Any], old_name: str, new_name: str) -> None:
+    """Put an award's new name into a share's title of the form “OLD NAME: …”."""
+    title = vietnamese(share["title"])
+    if title.startswith(f"{old_name}:"):
+        share["title"] = retitled(share["title"], new_name + title.removeprefix(old_name))
 
 
 def _ballots_of(decisions: Any) -> set[str]:
@@ -245,22 +257,33 @@ def without_decision(policy: dict[str, Any], name: str) -> dict[str, Any]:
     """Remove the award or election *name* from *policy*, and return that without its empty sections.
 
     With it go the ballot that was added for it, the conditions that keep its holders from other decisions, the shares
-    of it alone, and the facts about it: who registered, who was proposed, and the votes.
+    of it alone, and the facts about it.
     """
     own_ballots = {_ballot_id(name)}
     own_ballots |= {election["ballot"] for election in policy.get("elections") or [] if election["id"] == name}
     for section in ("awards", "elections"):
         policy[section] = [entry for entry in policy.get(section) or [] if entry["id"] != name]
-        for entry in policy[section]:
-            own_ballots.discard(entry.get("ballot", ""))  # another election still uses it
-            if "when" in entry:
-                entry["when"] = [condition for condition in entry["when"] if condition != {"not": {"award": name}}]
+    for other in (*policy["awards"], *policy["elections"]):
+        own_ballots.discard(other.get("ballot", ""))  # another election still uses it
+        _admit_holders(other, name)
     policy["ballots"] = [ballot for ballot in policy.get("ballots") or [] if ballot["id"] not in own_ballots]
     policy["shares"] = [share for share in policy.get("shares") or [] if as_list(share["of"]) != [name]]
-    for section, removed_ids in (("registered", {name}), ("proposed", {name}), ("ballots", own_ballots)):
-        for key in removed_ids:
-            policy.get("facts", {}).get(section, {}).pop(key, None)
+    _drop_facts(policy.get("facts", {}), name, own_ballots)
     return {key: value for key, value in policy.items() if value}
+
+
+def _admit_holders(decision: dict[str, Any], award: str) -> None:
+    """Remove the condition that keeps the holders of *award* from a *decision*."""
+    if "when" in decision:
+        decision["when"] = [condition for condition in decision["when"] if condition != {"not": {"award": award}}]
+
+
+def _drop_facts(facts: dict[str, Any], decision: str, ballots: set[str]) -> None:
+    """Remove who registered and who was proposed for a *decision*, and the votes in its *ballots*."""
+    facts.get("registered", {}).pop(decision, None)
+    facts.get("proposed", {}).pop(decision, None)
+    for ballot in ballots:
+        facts.get("ballots", {}).pop(ballot, None)
 
 
 def _new_ballot_fields(draft: Draft) -> dict[str, forms.Field]:

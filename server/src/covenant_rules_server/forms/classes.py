@@ -84,6 +84,11 @@ class ClassesForm(DraftForm):
             if changed and not entry:  # a new row was filled in, but not named
                 raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
             return None
+        self._write_class(entry, typed, changed)
+        return evolve(row, least=Fraction(typed["least"]) if typed["least"] else None)
+
+    def _write_class(self, entry: dict[str, Any], typed: dict[str, Any], changed: set[str]) -> None:
+        """Write the *changed* ones of a row's *typed* fields into the *entry* of its class."""
         if "name" in changed:  # a new class gets an id from its name (“loại” is class); a renamed one keeps its id
             taken = [other.entry["id"] for other in self.rows if other.entry]
             entry.setdefault("id", new_id(f"loai {typed['name']}", taken))
@@ -97,7 +102,6 @@ class ClassesForm(DraftForm):
         if "clean" in changed:  # the box “no violation”, which needs a list of violations among the facts
             _require(entry, NO_VIOLATION, is_required=typed["clean"])
             self.policy["facts"] = {"violations": [], **self.draft.rules.facts()}
-        return evolve(row, least=Fraction(typed["least"]) if typed["least"] else None)
 
     def _set_fallbacks(self, entries: list[dict[str, Any]]) -> None:
         """Write which class a unit gets instead, unless the policy already names one that exists.

@@ -330,20 +330,31 @@ def _from_field(rules: Rules) -> forms.ChoiceField:
     return forms.ChoiceField(label=_("Danh hiệu"), choices=choices, required=False, help_text=hint)
 
 
+def _award_titles(rules: Rules, section: str) -> dict[str, cr.Text]:
+    """Return the titles of the awards that a row of *section* can name, by their ids."""
+    policy = rules.bloc.awards
+    if policy and section == "earlier":  # past years: those already listed, and this year's classes and awards
+        listed = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()}
+        return listed | {decision.id: decision.title for decision in policy.decisions}
+    titles = {award.id: award.title for award in (policy.awards if policy else ())}
+    if section == "proposed":  # only the awards for which somebody can be proposed
+        return {award: titles[award] for award in proposable(rules)}
+    return titles
+
+
+def _suggested_kinds(rules: Rules) -> list[str]:
+    """Return the kinds of violation that the conditions of awards name, in words."""
+    return sorted({VIOLATION_WORDS.get(kind, kind) for kind in violation_kinds(rules.policy())} - {"any"})
+
+
 def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     """Return a field for every column that any section has, with the choices that fit the section *name*."""
     policy = rules.bloc.awards
-    awards = {award.id: award.title for award in (policy.awards if policy else ())}
+    awards = _award_titles(rules, name)
     decisions = {decision.id: decision.title for decision in (policy.decisions if policy else ())}
     classes = {rule.id: rule.title for rule in (policy.classes if policy else ())}
     reports = {report.id: report.title for report in (policy.due if policy else ())}
-    if policy and name == "earlier":  # past years: those already listed, and this year's classes and awards
-        awards = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()} | decisions
-    if name == "proposed":  # only the awards for which somebody can be proposed
-        awards = {award: awards[award] for award in proposable(rules)}
-    kinds = []
-    if name == "violations":  # suggest the kinds that the conditions name
-        kinds = sorted({VIOLATION_WORDS.get(kind, kind) for kind in violation_kinds(rules.policy())} - {"any"})
+    kinds = _suggested_kinds(rules) if name == "violations" else []
     return {
         "unit": _subject_field(rules, name),
         "award": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards)),

@@ -52,13 +52,7 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
     new_nodes = {node["id"]: node for node, _siblings in outline(imported["contents"])}
     table = without_references(imported).bloc.covenant
     pairs, paired_by_order = _pair_criteria(rules.bloc.covenant, table)
-    targeted = [criterion for criterion in rules.bloc.covenant.criteria if _has_target(criterion)]
-    kept = Kept(
-        new_ids={criterion.id: pairs[criterion.id] for criterion in targeted if criterion.id in pairs},
-        lost=[criterion.title.vi for criterion in targeted if criterion.id not in pairs],
-        unsure=paired_by_order,
-    )
-
+    kept = _kept_and_lost(rules.bloc.covenant, pairs, paired_by_order)
 
     # The old rules need their old measures, in place of those that the import made up for the same rows.
     measures = imported.setdefault("measures", {})
@@ -75,8 +69,7 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
         if has_new_words or Fraction(node["points"]) != rules.bloc.covenant.nodes[old_id].points:
             old_node.pop("review", None)  # it vouched for other words or points
         # The old rule stays, so the head must be told if the table now has other words or another unit for it.
-        is_slot_without_rule = "registered" in old_node and "with" not in (old_node["registered"] or {})
-        may_contradict_rule = has_new_words and not is_slot_without_rule
+        may_contradict_rule = has_new_words and not _is_slot_without_rule(old_node)
         if may_contradict_rule or _has_new_unit(target_in_force(old, old_nodes[old_id]), proposed_target(node)):
             kept.reworded[new_id] = node["title"]
         _restore_rule(node, old_node)
@@ -88,6 +81,16 @@ def _pair_criteria(old: cr.Covenant, table: cr.Covenant) -> tuple[dict[str, str]
     by_title = cr.pair_by_title(_descriptions(old, of_table=False), _descriptions(table, of_table=True))
     by_order = cr.pair_by_title(_in_order(old, by_title), _in_order(table, set(by_title.values())))
     return by_title | by_order, set(by_order)
+
+
+def _kept_and_lost(old: cr.Covenant, new_ids: Mapping[str, str], paired_by_order: set[str]) -> Kept:
+    """Divide the criteria with targets into those that have a new id in the table, and those that it lacks."""
+    targeted = [criterion for criterion in old.criteria if _has_target(criterion)]
+    return Kept(
+        new_ids={criterion.id: new_ids[criterion.id] for criterion in targeted if criterion.id in new_ids},
+        lost=[criterion.title.vi for criterion in targeted if criterion.id not in new_ids],
+        unsure=paired_by_order,
+    )
 
 
 def _drop_replaced_measures(measures: dict[str, Any], table: cr.Covenant, kept: Kept) -> None:
@@ -116,6 +119,10 @@ def _restore_rule(node: dict[str, Any], old_node: dict[str, Any]) -> None:
 
 def _has_target(criterion: Any) -> bool:
     return bool(criterion.slot) or any(role == "target" for line in criterion.lines for role, _key in line.roles)
+
+
+def _is_slot_without_rule(node: Mapping[str, Any]) -> bool:
+    return "registered" in node and "with" not in (node["registered"] or {})
 
 
 def _has_new_unit(old: AssignedTarget | None, new: AssignedTarget | None) -> bool:

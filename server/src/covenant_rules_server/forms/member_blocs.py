@@ -101,28 +101,35 @@ class MemberBlocsForm(LinkingForm):
             for unit in self._match(name):
                 entries.pop(unit, None)
 
-        # Go through the units of all blocs. The first to have an id keeps it, and each later one is renamed.
+        # The first unit to have an id keeps it, and each later one is renamed.
         taken_ids: set[str] = set()
         for name in chosen:
-            standings = recorded_standings(self.records[name].encode())
-            match = self._match(name)
-            already_renamed = {unit for units in match.values() for unit in as_list(units)}
-            for result in standings:
-                if result.unit in already_renamed:  # by an earlier save
-                    continue
-                # A bloc that is new here may use the id of a registered unit with another name.
-                entry = entries.get(result.unit)
-                clashes = entry and name not in self.members and vietnamese(entry["title"]) != result.title.vi
-                if result.unit in taken_ids or clashes:
-                    unit = new_id(f"{result.unit} {name}", taken_ids)
-                    title = f"{result.title.vi} ({standings.covenant.title.vi})"
-                    entries.setdefault(unit, {"unit": unit, "title": title})
-                    match[unit] = result.unit
-                else:
-                    taken_ids.add(result.unit)
-            taken_ids.update(match)
-            put(self.links["sources"][name], "match", match)
+            self._rename_clashing_units(name, entries, taken_ids)
         return {**registrations, "units": list(entries.values())} if entries else {}
+
+    def _rename_clashing_units(self, name: str, entries: dict[str, Any], taken_ids: set[str]) -> None:
+        """Give a new id to each unit of the bloc *name* whose own is in use, and add all its ids to *taken_ids*.
+
+        A renamed unit is added to the *entries* of the registrations, and to the `match` of the bloc's source.
+        """
+        standings = recorded_standings(self.records[name].encode())
+        match = self._match(name)
+        already_renamed = {unit for units in match.values() for unit in as_list(units)}
+        for result in standings:
+            if result.unit in already_renamed:  # by an earlier save
+                continue
+            # A bloc that is new here may use the id of a registered unit with another name.
+            entry = entries.get(result.unit)
+            clashes = entry and name not in self.members and vietnamese(entry["title"]) != result.title.vi
+            if result.unit in taken_ids or clashes:
+                unit = new_id(f"{result.unit} {name}", taken_ids)
+                title = f"{result.title.vi} ({standings.covenant.title.vi})"
+                entries.setdefault(unit, {"unit": unit, "title": title})
+                match[unit] = result.unit
+            else:
+                taken_ids.add(result.unit)
+        taken_ids.update(match)
+        put(self.links["sources"][name], "match", match)
 
     def _match(self, source: str) -> dict[str, Any]:
         return dict(self.links["sources"][source].get("match") or {})

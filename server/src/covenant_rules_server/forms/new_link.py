@@ -125,14 +125,9 @@ class NewLinkForm(LinkingForm):
         matched by names and not by ids, since Tân Thạnh and Tân Thành get the same id.
         """
         their_titles = {registration.unit: registration.title for registration in self.source.registrations}
-        # A name that two units there share identifies neither.
-        times = Counter(name_key(title.vi) for title in their_titles.values())
-        by_name = {name_key(title.vi): [unit] for unit, title in their_titles.items() if times[name_key(title.vi)] == 1}
-
+        by_name = _units_by_unique_name(their_titles)
         stored = (self.links["sources"].get(self.name) or {}).get("match") or {}
-        # An id there that the stored match gives to one unit here no longer stands for the unit with the same id.
-        claimed_ids = {as_list(names)[0] for names in stored.values() if len(as_list(names)) == 1}
-        free_ids = their_titles.keys() - claimed_ids
+        free_ids = their_titles.keys() - _claimed_ids(stored)  # these stand for the unit here with the same id
 
         choices: dict[str, Any] = {"": _("Không có"), ALL_UNITS: _("Tất cả")}
         choices |= {unit: spoken(title) for unit, title in their_titles.items()}
@@ -146,14 +141,7 @@ class NewLinkForm(LinkingForm):
                 matched = as_list(stored.get(unit, unit if unit in free_ids else None))
             self.matches[unit] = matched
             if not matched or matched != namesake:  # it has no partner, or one of another name: ask
-                # The list picks one unit, so a match with several can only be kept.
-                keep_choice = {UNCHANGED: _("Giữ nguyên")} if len(matched) > 1 else {}
-                fields[f"match:{unit}"] = forms.ChoiceField(
-                    label=spoken(registration.title),
-                    choices=choices | keep_choice,
-                    initial=UNCHANGED if keep_choice else "".join(matched),
-                    required=False,
-                )
+                fields[f"match:{unit}"] = _match_field(registration.title, choices, matched)
         self.add_section(_("Các đơn vị không trùng tên ứng với đơn vị nào ở đó"), fields)
 
     def _typed_matches(self) -> dict[str, list[str]]:
@@ -168,6 +156,29 @@ class NewLinkForm(LinkingForm):
                 matches[unit] = [chosen] if chosen else []
         times = Counter(name for names in matches.values() for name in names)
         return {unit: names for unit, names in matches.items() if names != [unit] or times[unit] > 1}
+
+
+def _units_by_unique_name(titles: dict[str, cr.Text]) -> dict[str, list[str]]:
+    """Return each unit, as a list of one, under its name. A name that two units share identifies neither."""
+    times = Counter(name_key(title.vi) for title in titles.values())
+    return {name_key(title.vi): [unit] for unit, title in titles.items() if times[name_key(title.vi)] == 1}
+
+
+def _claimed_ids(match: dict[str, Any]) -> set[str]:
+    """Return the ids of the source's units that a stored *match* names as the only partner of some unit here."""
+    return {partners[0] for partners in map(as_list, match.values()) if len(partners) == 1}
+
+
+def _match_field(title: cr.Text, choices: dict[str, Any], matched: list[str]) -> forms.ChoiceField:
+    """Return the list in which the head picks a unit's partner in the source, which is *matched* so far."""
+    # The list picks one unit, so a match with several can only be kept.
+    keep_choice = {UNCHANGED: _("Giữ nguyên")} if len(matched) > 1 else {}
+    return forms.ChoiceField(
+        label=spoken(title),
+        choices=choices | keep_choice,
+        initial=UNCHANGED if keep_choice else "".join(matched),
+        required=False,
+    )
 
 
 def _results_of(source: cr.Bloc) -> dict[str, str]:

@@ -34,21 +34,26 @@ def read_names(text: str) -> list[str]:
     >>> read_names("STT\tTên đơn vị\tGhi chú\n1\tXã A\tkhối trưởng\n2\tXã B\t")
     ['Xã A', 'Xã B']
     """
-    rows = _read_rows(text)
-    # Find the first header, which says in which column the names are.
-    column = None
+    rows, column = _rows_and_name_column(_read_rows(text))
+    # Take the names from all rows but headers. One cell may list several, with semicolons between them.
+    cells = [_name_in(row, column) for row in rows if _name_column(row) is None]
+    parts = [LIST_MARK.sub("", part.strip()).rstrip(",. ") for cell in cells for part in cell.split(";")]
+    return _without_running_numbers([part for part in parts if part and not _is_filler(part)])
+
+
+def _rows_and_name_column(rows: list[list[str]]) -> tuple[list[list[str]], int | None]:
+    """Return the rows to read, and the column in which the first header puts the names; None without a header."""
     for position, row in enumerate(rows):
         column = _name_column(row)
         if column is not None:
             # In a list of one column, what stands above a header may be the names of another list.
-            rows = rows[position:] if len(row) > 1 else rows
-            break
+            first_row = position if len(row) > 1 else 0
+            return rows[first_row:], column
+    return rows, None
 
-    # Take the names from all rows but headers. One cell may list several, with semicolons between them.
-    cells = [_name_in(row, column) for row in rows if _name_column(row) is None]
-    names = [LIST_MARK.sub("", part.strip()).rstrip(",. ") for cell in cells for part in cell.split(";")]
-    names = [name for name in names if name and not _is_filler(name)]
-    # Bare numbers, as in `1 Xã A`, `2 Xã B`, are cut off only if they count up through the whole list.
+
+def _without_running_numbers(names: list[str]) -> list[str]:
+    """Cut off bare numbers, as in `1 Xã A`, `2 Xã B`, but only if they count up through the whole list."""
     if len(names) > 1 and all(re.match(rf"0?{number} ", name) for number, name in enumerate(names, start=1)):
         return [name.partition(" ")[2] for name in names]
     return names

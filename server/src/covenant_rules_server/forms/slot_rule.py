@@ -91,24 +91,33 @@ def write_rule(node: dict[str, Any], typed: Mapping[str, Any], changed: Containe
     if has_bonus and "below" not in rule and not had_rule and node.get("wording"):
         raise forms.ValidationError({"below": _("Đã có điểm thưởng thì chọn cả cách tính khi chưa đạt chỉ tiêu.")})
 
-    if has_bonus:  # write its step: all settings for a new bonus, else only the changed ones
-        for name, value in step_settings(typed).items():
-            # The choice “in per cent” is stored in `per`, as `2%` for `2`, so changing it rewrites `per` too.
-            may_change_sign = name == "per" and value and "counted" in changed
-            if name in changed or may_change_sign or not had_bonus:
-                put(rule, name, value)
+    if has_bonus:
+        _write_step(rule, typed, changed, is_new_bonus=not had_bonus)
     else:  # without a bonus, its step and its cap mean nothing
         for name in (*STEP_SETTINGS, "most"):
             rule.pop(name, None)
     if rule or had_rule:  # a slot that had no rule gets no empty one
         slot["with"] = rule
+    _write_bonus_cap(node, typed["at_most"], has_bonus=has_bonus)
 
+
+def _write_step(rule: dict[str, Any], typed: Mapping[str, Any], changed: Container[str], *, is_new_bonus: bool) -> None:
+    """Write the step of a bonus into its *rule*: all settings for a new bonus, else only the *changed* ones."""
+    for name, value in step_settings(typed).items():
+        # The choice “in per cent” is stored in `per`, as `2%` for `2`, so changing it rewrites `per` too.
+        may_change_sign = name == "per" and value and "counted" in changed
+        if name in changed or may_change_sign or is_new_bonus:
+            put(rule, name, value)
+
+
+def _write_bonus_cap(node: dict[str, Any], cap: str, *, has_bonus: bool) -> None:
+    """Write the *cap* on the bonus of the slot *node*, or remove it if *cap* is empty."""
     limits = node.get("limits") or {}
-    put(limits, "bonus", typed["at_most"])
+    put(limits, "bonus", cap)
     put(node, "limits", limits)
     # `bounded` demands that what a unit registers earns limited points, which a bonus without a cap would not.
     if has_bonus and "bonus" not in limits:
-        slot.pop("bounded", None)
+        node["registered"].pop("bounded", None)
 
 
 def under_rule(filling: dict[str, Any], rule: Mapping[str, str]) -> dict[str, Any]:

@@ -128,13 +128,18 @@ class UnitForm(RegistrationForm):
 
     def edit(self) -> Draft:
         """Change or remove the unit."""
+        if self.cleaned_data["remove"]:
+            return self.with_units([other for other in self.entries.values() if other is not self.entry])
+        for key, value in self._changes_to_entry().items():
+            put(self.entry, key, value)
+        return self.with_parts(registrations=self.registrations)
+
+    def _changes_to_entry(self) -> dict[str, Any]:
+        """Return the new value of each key of the unit's entry whose fields were changed; an empty one removes it."""
         typed = self.cleaned_data
-        entry = self.entry
-        if typed["remove"]:
-            return self.with_units([other for other in self.entries.values() if other is not entry])
         changes: dict[str, Any] = {}
         if "name" in self.changed_data:
-            changes["title"] = retitled(entry["title"], typed["name"])
+            changes["title"] = retitled(self.entry["title"], typed["name"])
         if {"first", "last"} & set(self.changed_data):
             changes["active"] = {key: day for key, day in (("from", typed["first"]), ("to", typed["last"])) if day}
         if "because" in self.changed_data:  # a reason makes the unit unranked, and clearing it ranks the unit again
@@ -143,9 +148,7 @@ class UnitForm(RegistrationForm):
             changes["post"] = self._typed_post()
         if "profile" in self.changed_data:
             changes["profile"] = typed["profile"]
-        for key, value in changes.items():
-            put(entry, key, value)
-        return self.with_parts(registrations=self.registrations)
+        return changes
 
     def _typed_post(self) -> str | dict[str, str]:
         """Return the post for the whole year, or the posts by period if the year has periods."""

@@ -22,10 +22,11 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Act, Event, Evidence, Figure, Opinion, Round
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state import tasks
-from covenant_rules_server.state.answers import SELF, Answer
+from covenant_rules_server.state.answers import SELF, Answer, Answers
 from covenant_rules_server.state.conflicts import try_entry
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.permissions import FormRights
+from covenant_rules_server.state.question_types import Question
 from covenant_rules_server.state.questions import questionnaire
 from covenant_rules_server.state.snapshots import Snapshot
 
@@ -60,23 +61,12 @@ def save_figures(
         now = _same_edition(seen)
         rights = FormRights.of(now, unit, stage, juror)
         questions = questionnaire(now, unit).by_key
-        on_page = seen.answers(unit)
-        current = now.answers(unit)
 
         # First, may this writer make each change?
-        allowed = {}
-        for key, answer in changes.items():
-            is_already_saved = answer == current.shown(stage, key)._replace(pk=0)  # a posted answer has no id
-            if is_already_saved:
-                continue
-            if refusal := rights.refusal(questions[key]):
-                outcome.problems[key] = refusal
-            elif current.latest(key) != on_page.latest(key):  # this row was saved since the page was shown
-                outcome.problems[key] = _overtaken_figure(current.latest(key))
-            elif rights.needs_reason and answer.note in ("", on_page.shown(stage, key).note):  # no new reason
-                outcome.problems[key] = _("Ghi lý do của lần sửa này ở ô bên cạnh.")
-            else:
-                allowed[key] = answer
+        allowed, refusals = _check_changes(
+            changes, stage, rights, questions, on_page=seen.answers(unit), current=now.answers(unit)
+        )
+        outcome.problems |= refusals
 
         # Then, does the library take the figures? Targets are checked when they are handed in.
         displaced: list[tuple[str, str]] = []
@@ -130,6 +120,36 @@ def overtaken(latest: Act, content: str) -> str:
     """Return the message that somebody else has just saved *content*, and that saving again would replace it."""
     message = _("{} vừa ghi “{}” lúc {}. Muốn giữ nội dung của mình thì bấm Lưu lần nữa.")
     return message.format(latest.person, content, f"{localtime(latest.at):%H:%M}")
+
+
+def _check_changes(
+    changes: Mapping[str, Answer],
+    stage: str,
+    rights: FormRights,
+    questions: Mapping[str, Question],
+    *,
+    on_page: Answers,
+    current: Answers,
+) -> tuple[dict[str, Answer], dict[str, str]]:
+    """Return the unsaved *changes* that the writer may make, and by key why each other one is refused.
+
+    *on_page* has the unit's answers as the writer's page showed them, and *current* as they are stored now.
+    """
+    allowed = {}
+    refusals = {}
+    for key, answer in changes.items():
+        is_already_saved = answer == current.shown(stage, key)._replace(pk=0)  # a posted answer has no id
+        if is_already_saved:
+            continue
+        if refusal := rights.refusal(questions[key]):
+            refusals[key] = refusal
+        elif current.latest(key) != on_page.latest(key):  # this row was saved since the page was shown
+            refusals[key] = _overtaken_figure(current.latest(key))
+        elif rights.needs_reason and answer.note in ("", on_page.shown(stage, key).note):  # no new reason
+            refusals[key] = _("Ghi lý do của lần sửa này ở ô bên cạnh.")
+        else:
+            allowed[key] = answer
+    return allowed, refusals
 
 
 def _add_figures(actor: Actor, now: Snapshot, unit: str, entries: Sequence[tuple[str, str, Answer]]) -> None:

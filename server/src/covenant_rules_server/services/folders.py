@@ -72,13 +72,7 @@ def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
             notices.append(WAITING)
             digests["reports"] = last_digests.get("reports", "")  # they are read once the covenant is settled
         elif bloc.reports and last_digests.get("reports") != digests["reports"]:
-            entries = cr.read_entries(bloc, folder if folder.is_dir() else folder.parent)
-            stages = answers_in(entries, bloc)
-            if stages and bloc.deciding_stage is None:  # the last one is then taken to decide
-                notices.append(OPEN_ORDER.format(list(stages)[-1]))
-            if skipped := _take_reports(year, stages):
-                notices.append(NOT_TAKEN.format(", ".join(sorted(skipped))))
-                Actor().log(year, Event.Kind.FOLDER, notices[-1])
+            notices += _import_reports(year, bloc, folder)
         year.folder_digests = digests
         year.save(update_fields=["folder_digests"])
     return year, notices
@@ -105,8 +99,11 @@ def _rules_of(bloc: cr.Bloc) -> Rules:
         dropped_keys = [source.pop("key", None) for source in links["sources"].values()]
         if any(dropped_keys):
             parts["links"] = links
-    rules = load_rules(parts, sources)
-    # A folder's reports may name the bloc of each unit. Stored figures cannot, so that goes into the registrations.
+    return _with_blocs_of_units(load_rules(parts, sources), bloc)
+
+
+def _with_blocs_of_units(rules: Rules, bloc: cr.Bloc) -> Rules:
+    """Return *rules* with the bloc that each unit's report names in its registration, since no figure can store it."""
     blocs = {report.unit: report.bloc for report in bloc.reports if report.bloc}
     if not blocs or not rules.titles:
         return rules
@@ -147,6 +144,20 @@ def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: b
         review = editions.review(year, editions.draft_of(year), Renames())
         if review.is_harmless and review.facts == editions.entered_facts(year):
             editions.enact_proposal(Actor(), year, review)
+
+
+def _import_reports(year: Year, bloc: cr.Bloc, folder: Path) -> list[str]:
+    """Read the reports in the *folder*, store their figures, and return notices for the operator."""
+    entries = cr.read_entries(bloc, folder if folder.is_dir() else folder.parent)
+    stages = answers_in(entries, bloc)
+    notices = []
+    if stages and bloc.deciding_stage is None:  # the last one is then taken to decide
+        notices.append(OPEN_ORDER.format(list(stages)[-1]))
+    if skipped_units := _take_reports(year, stages):
+        notice = NOT_TAKEN.format(", ".join(sorted(skipped_units)))
+        Actor().log(year, Event.Kind.FOLDER, notice)
+        notices.append(notice)
+    return notices
 
 
 def _take_reports(year: Year, stages: Stages) -> set[str]:

@@ -134,14 +134,20 @@ def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
     if not jurors_by_key:
         return {}
 
+    open_periods = _periods_open_for_marks(snapshot, unit, set(map(period_of, jurors_by_key)))
+    return {key: juror for key, juror in jurors_by_key.items() if period_of(key) in open_periods}
+
+
+def _periods_open_for_marks(snapshot: Snapshot, unit: str, periods: set[str]) -> set[str]:
+    """Return those of the *periods* for which a juror may still give the unit a mark."""
     # A mark is given in the round of its month if that has one, else in this round.
     month_rounds = {part.period: part for part in snapshot.round.parts.select_related("year")}
     open_periods = set()
-    for period in set(map(period_of, jurors_by_key)):
+    for period in periods:
         marked_in = snapshot.of_round(month_rounds.get(period, snapshot.round))
         if FormRights.of(marked_in, unit, SELF).takes_marks:
             open_periods.add(period)
-    return {key: juror for key, juror in jurors_by_key.items() if period_of(key) in open_periods}
+    return open_periods
 
 
 def _presumed_marks(snapshot: Snapshot, unit: str) -> set[str]:

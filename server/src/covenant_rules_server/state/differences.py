@@ -81,10 +81,7 @@ def compare(
     new_members = _members_by_id([] if new is None and isinstance(old, list) else new)
 
     if old_members is None or new_members is None:  # single values, or lists whose members cannot be matched
-        old_text, new_text = describe(old, key, titles), describe(new, key, titles)
-        if old_text == new_text:  # only an id differs
-            old_text, new_text = describe(old, key), describe(new, key)
-        yield Difference(place_text, old_text, new_text)
+        yield _difference_of_values(place_text, old, new, key, titles)
         return
 
     for name in old_members | new_members:
@@ -94,11 +91,23 @@ def compare(
             inner_key, title = key, titles.get(name, name)
         yield from compare(old_members.get(name), new_members.get(name), inner_key, titles, (*place, title))
 
-    # A list also differs if the members that both sides have stand in another order.
+    if isinstance(old, list) and _is_reordered(old_members, new_members):
+        yield Difference(place_text, describe(list(old_members), key, titles), describe(list(new_members), key, titles))
+
+
+def _difference_of_values(place: str, old: Any, new: Any, key: str, titles: Mapping[str, str]) -> Difference:
+    """Describe two unequal values with titles for their ids, or with the ids if the titles hide the difference."""
+    old_text, new_text = describe(old, key, titles), describe(new, key, titles)
+    if old_text == new_text:
+        return Difference(place, describe(old, key), describe(new, key))
+    return Difference(place, old_text, new_text)
+
+
+def _is_reordered(old_members: Mapping[str, Any], new_members: Mapping[str, Any]) -> bool:
+    """Return whether the members that both sides have stand in another order."""
     old_order = [name for name in old_members if name in new_members]
     new_order = [name for name in new_members if name in old_members]
-    if isinstance(old, list) and old_order != new_order:
-        yield Difference(place_text, describe(list(old_members), key, titles), describe(list(new_members), key, titles))
+    return old_order != new_order
 
 
 def describe(value: Any, key: str = "", titles: Mapping[str, str] | None = None) -> str:

@@ -179,21 +179,23 @@ def _moves(
     # Classes are compared only once some unit is appraised.
     old_classes = _settled_classes(results.standings(snapshot)) if appraised else {}
     new_classes = _settled_classes(new_standings) if appraised else {}
-    policy = new_standings.bloc.awards
     for unit in snapshot.rules.titles:
         registration = new.registrations.get(renames.unit(unit))
         if registration is None:  # it has left the bloc
             continue
         before = results.scorecard(snapshot, unit, FINAL)
         after = new_standings[registration.unit].card
-        new_class = None  # it stays None unless the class changes; "—" means that the unit no longer has one
         is_settled_in_both = before.unit in old_classes and after.unit in new_classes
-        if is_settled_in_both and new_classes[after.unit] != old_classes[before.unit]:
-            class_id = new_classes[after.unit]
-            new_class = policy.title(class_id) if class_id and policy else cr.Text.same("—")
+        changes_class = is_settled_in_both and new_classes[after.unit] != old_classes[before.unit]
+        new_class = _class_title(new_standings.bloc, new_classes[after.unit]) if changes_class else None
         if _signed_result(before) != _signed_result(after) or new_class:
             is_revoked = unit in appraised
             yield Move(snapshot.round, renames.unit(unit), before.total, after.total, is_revoked, new_class)
+
+
+def _class_title(bloc: cr.Bloc, class_id: str | None) -> cr.Text:
+    """Return the title of a class, or a dash for a unit that has none."""
+    return bloc.awards.title(class_id) if class_id and bloc.awards else cr.Text.same("—")
 
 
 def _award_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Iterator[AwardChange]:

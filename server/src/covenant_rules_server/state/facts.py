@@ -168,13 +168,18 @@ def rename_units(facts: Mapping[str, Any], rename: Callable[[str], str | None]) 
         if name in facts and "unit" in table.columns:
             rows = [{**row, "unit": rename(row["unit"])} for row in table.rows(facts[name]) if rename(row["unit"])]
             renamed[name] = table.section(rows, facts[name])
-    if "ballots" in facts:  # these are no table: each has the votes by unit, or a list of stated winners
-        renamed["ballots"] = {ballot: dict(tally) for ballot, tally in facts["ballots"].items()}
-        for tally in renamed["ballots"].values():
-            if tally.get("votes"):
-                tally["votes"] = {rename(unit): votes for unit, votes in tally["votes"].items() if rename(unit)}
-            if tally.get("stated"):
-                tally["stated"] = [rename(unit) for unit in as_list(tally["stated"]) if rename(unit)]
+    if "ballots" in facts:  # these are no table
+        renamed["ballots"] = {ballot: _renamed_tally(tally, rename) for ballot, tally in facts["ballots"].items()}
+    return renamed
+
+
+def _renamed_tally(tally: Mapping[str, Any], rename: Callable[[str], str | None]) -> dict[str, Any]:
+    """Rename or drop the units in a ballot's result, which has the votes by unit or a list of stated winners."""
+    renamed = dict(tally)
+    if tally.get("votes"):
+        renamed["votes"] = {rename(unit): votes for unit, votes in tally["votes"].items() if rename(unit)}
+    if tally.get("stated"):
+        renamed["stated"] = [rename(unit) for unit in as_list(tally["stated"]) if rename(unit)]
     return renamed
 
 

@@ -66,8 +66,12 @@ def retarget(filling: dict[str, Any], setting: str, target: str | Fraction) -> N
         # The written settings may call the target otherwise, such as `ceiling`. That name is kept.
         target_name = next((name for name in TARGET_NAMES if name in settings), setting)
         filling["with"] = {**settings, target_name: target}
-        return
-    # Of written-out lines, the last scoring line has the target. A bonus or penalty follows if it repeats that number.
+    else:
+        _retarget_lines(filling, setting, target)
+
+
+def _retarget_lines(filling: dict[str, Any], setting: str, target: str | Fraction) -> None:
+    """Change the target in a filling's last scoring line, and in each bonus or penalty that repeats that number."""
     lines = [line for line in written_lines(filling) if setting in line["with"]]
     scoring_line = [line for line in lines if "award" in line][-1]
     old_target = scoring_line["with"][setting]

@@ -117,9 +117,7 @@ def _with_slot(old: Rules, new: Rules, slot: str, new_slot: str, units: Mapping[
             filling = written_filling(old.bloc.covenant, old_entry, slot)
             if levels := renumbered_levels(old, old_entry.get("targets") or {}, {slot: new_slot}):
                 new_entry.setdefault("targets", {}).update(levels)
-            for name in (name for line in old_filling.lines for name in line.measures):
-                if name in old_measures and name not in new.bloc.covenant.measures:
-                    registrations.setdefault("measures", {})[name] = old_measures[name]
+            _copy_measures(old_filling, old_measures, new, registrations)
         elif old_filling and old_target and new_filling and new_filling.title == old_filling.title:
             # The new edition names the same indicator without a number: copy only that.
             filling = written_filling(new.bloc.covenant, new_entry, new_slot)
@@ -129,6 +127,14 @@ def _with_slot(old: Rules, new: Rules, slot: str, new_slot: str, units: Mapping[
         new_entry.setdefault("slots", {})[new_slot] = filling
         _keep_signing_date(old_entry, new_entry)
     return _with_registrations(new, registrations)
+
+
+def _copy_measures(filling: Any, old_measures: Mapping[str, Any], new: Rules, registrations: dict[str, Any]) -> None:
+    """Copy into *registrations* the old measures that a loaded *filling* reads and the *new* covenant lacks."""
+    for line in filling.lines:
+        for name in line.measures:
+            if name in old_measures and name not in new.bloc.covenant.measures:
+                registrations.setdefault("measures", {})[name] = old_measures[name]
 
 
 def _is_same_figure(old: Target, new: Target, key: str) -> bool:

@@ -89,17 +89,22 @@ def with_levels_moved(rules: Rules, moves: Mapping[str, str]) -> Rules:
     registrations = rules.definition("registrations")
     for entry in registrations["units"]:
         written = entry.pop("targets", None) or {}
-        targets = targets_by_field(rules, entry["unit"])
-        # All are taken out before any is put back, since two fields may change places.
-        moving_levels = {key: _take_level(rules, written, targets[key]) for key in moves}
-        for key, new_key in moves.items():
-            keeps_own_level = new_key not in moves and entry["unit"] in level_columns(rules).get(new_key, {})
-            if moving_levels[key] is not None and not keeps_own_level:
-                for target in targets[new_key]:
-                    written.setdefault(target.line, {})[target.setting] = moving_levels[key]
+        _move_levels(rules, entry["unit"], written, moves)
         if any(written.values()):
             entry["targets"] = {name: settings for name, settings in written.items() if settings}
     return rules.replace(registrations=registrations)
+
+
+def _move_levels(rules: Rules, unit: str, written: dict[str, Any], moves: Mapping[str, str]) -> None:
+    """Move one unit's levels within *written*, which has them by line and setting, from old to new keys of fields."""
+    targets = targets_by_field(rules, unit)
+    # All are taken out before any is put back, since two fields may change places.
+    moving_levels = {key: _take_level(rules, written, targets[key]) for key in moves}
+    for key, new_key in moves.items():
+        keeps_own_level = new_key not in moves and unit in level_columns(rules).get(new_key, {})
+        if moving_levels[key] is not None and not keeps_own_level:
+            for target in targets[new_key]:
+                written.setdefault(target.line, {})[target.setting] = moving_levels[key]
 
 
 def renumbered_levels(rules: Rules, written: Mapping[str, Any], new_ids: Mapping[str, str]) -> dict[str, Any]:

@@ -182,24 +182,28 @@ def _keys_of_other_posts(rules: Rules, unit: str, form_period: str) -> set[str]:
 
     For a clerk, these are the rows of the criteria that apply to leaders alone.
     """
-    covenant = rules.bloc.covenant
+    nodes_by_post = rules.bloc.covenant.posts
     keys: set[str] = set()
     for period, post in rules.registrations[unit].posts.items():
-        other_nodes = {node for nodes in covenant.posts.values() for node in nodes} - set(covenant.posts[post])
-        # A measure is still needed if the awards or one of the person's own criteria read it too.
-        needed_measures = {Key.parse(name).name for name in rules.bloc.awards.measures} if rules.bloc.awards else set()
-        other_measures: set[str] = set()
-        for content in covenant.contents:
-            for criterion in content.criteria:
-                measures = {measure for line in criterion.lines for measure in line.measures}
-                if content.id in other_nodes or criterion.id in other_nodes:
-                    other_measures |= measures
-                else:
-                    needed_measures |= measures
-        keys.update(in_period(measure, period) for measure in other_measures - needed_measures)
+        other_nodes = {node for nodes in nodes_by_post.values() for node in nodes} - set(nodes_by_post[post])
+        keys.update(in_period(measure, period) for measure in _measures_read_only_by(rules, other_nodes))
         if form_period == (period or ""):  # headings have no period, so they follow that of the form
             keys.update(f"#{node}" for node in other_nodes)
     return keys
+
+
+def _measures_read_only_by(rules: Rules, nodes: set[str]) -> set[str]:
+    """Return the measures that the contents and criteria *nodes* read, but neither another criterion nor an award."""
+    read_by_nodes: set[str] = set()
+    read_elsewhere = {Key.parse(name).name for name in rules.bloc.awards.measures} if rules.bloc.awards else set()
+    for content in rules.bloc.covenant.contents:
+        for criterion in content.criteria:
+            measures = {measure for line in criterion.lines for measure in line.measures}
+            if content.id in nodes or criterion.id in nodes:
+                read_by_nodes |= measures
+            else:
+                read_elsewhere |= measures
+    return read_by_nodes - read_elsewhere
 
 
 def _question(row: Any, rules: Rules, period: str) -> Question:

@@ -59,24 +59,33 @@ def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, A
     edited = without_references(covenant)
     new_keys = partners(meanings(rules), meanings(edited))
 
-    def with_new_id(subject: str, written: str) -> str:
-        _name, period = split_period(written)
-        return in_period(Key.parse(new_keys.get(subject, subject)).name, period)
-
     for reference in (*_tie_breakers(covenant["ranking"]), *_conditions(awards)):
         old_subject = reference.subject
+        written = reference.holder[reference.field]
         # This changes `covenant` or `awards` in place, and with it the subject of the reference.
-        reference.holder[reference.field] = with_new_id(old_subject, reference.holder[reference.field])
+        reference.holder[reference.field] = _with_new_id(written, old_subject, new_keys)
         if reference.subject != old_subject and _is_unused_measure(edited, old_subject):
             covenant["measures"].pop(old_subject, None)  # the edit had kept the old measure only for this reference
+    _move_linked_figures(links, new_keys)
+    return {"covenant": covenant, "awards": awards, "links": links}
 
-    # Linked figures have the id of their measure as their key.
+
+def _with_new_id(written: str, subject: str, new_keys: Mapping[str, str]) -> str:
+    """Return a *written* reference with the new id of its *subject*. It keeps its period: `1.2@t3` becomes `1.3@t3`."""
+    _name, period = split_period(written)
+    return in_period(Key.parse(new_keys.get(subject, subject)).name, period)
+
+
+def _move_linked_figures(links: dict[str, Any], new_keys: Mapping[str, str]) -> None:
+    """Put each linked figure, which stands in *links* under the id of its measure, under that measure's new id."""
     linked_figures = links.get("figures") or {}
-    new_figure_keys = {key: with_new_id(split_period(key)[0], key) for key in linked_figures}
+    new_figure_keys = {}
+    for key in linked_figures:
+        measure, _period = split_period(key)
+        new_figure_keys[key] = _with_new_id(key, measure, new_keys)
     would_collide = len(set(new_figure_keys.values())) < len(linked_figures)
     if linked_figures and not would_collide:  # else they stay, and `strayed_references` warns
         links["figures"] = {new_figure_keys[key]: link for key, link in linked_figures.items()}
-    return {"covenant": covenant, "awards": awards, "links": links}
 
 
 def without_references(covenant: dict[str, Any]) -> Rules:

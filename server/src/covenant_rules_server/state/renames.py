@@ -137,16 +137,25 @@ def _doubts(
             continue
         # Suggest the id that it has moved to, or else its own id if it seems only reworded.
         suggestion = pairs.get(old_id, "")
-        is_reworded = not suggestion and old_id in unpaired_new and meaning.stands_with(new[old_id])
-        # A saved 2 that meant cases must not become 2 points, so nothing is suggested if the unit of measure changes.
-        if is_reworded and old_id not in redated and meaning.counted_in == new[old_id].counted_in:
+        could_keep_id = old_id in unpaired_new and old_id not in redated
+        if not suggestion and could_keep_id and _is_only_reworded(meaning, new[old_id]):
             suggestion = old_id
-        labels = labels_by_sort[sort_of(old_id)]
-        # Those with the same title come first, and among equals the one with the same id.
-        likeliest_first = sorted(labels, key=lambda new_id: (new[new_id].title != meaning.title, new_id != old_id))
-        candidates = {new_id: labels[new_id] for new_id in likeliest_first}
+        candidates = _likeliest_first(labels_by_sort[sort_of(old_id)], new, old_id, meaning)
         # Even a row that keeps its id needs the head's review if its heading changed, since one more word can
         # reverse that, as in “Phi nông nghiệp” (non-agricultural).
         needs_review = suggestion != old_id or meaning.has_other_heading(new[old_id])
         is_sure = old_id in pairs
         yield Doubt(kind, old_id, meaning.label, candidates, suggestion, is_sure=is_sure, needs_review=needs_review)
+
+
+def _is_only_reworded(old: Meaning, new: Meaning) -> bool:
+    # A saved 2 that meant cases must not become 2 points, so the unit of measure must be the same too.
+    return old.stands_with(new) and old.counted_in == new.counted_in
+
+
+def _likeliest_first(
+    labels: Mapping[str, cr.Text], new: Mapping[str, Meaning], old_id: str, old: Meaning
+) -> dict[str, cr.Text]:
+    """Order the *labels* of new ids: first those with the old title, and among equals the one with the old id."""
+    in_order = sorted(labels, key=lambda new_id: (new[new_id].title != old.title, new_id != old_id))
+    return {new_id: labels[new_id] for new_id in in_order}

@@ -7,7 +7,8 @@ A *group* holds the answers of units that are scored as one: a unit, and those t
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
 
 import covenant_rules as cr
 from attrs import evolve
@@ -105,15 +106,7 @@ def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[s
     """
     stages: dict[str, dict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for row in entries.figures:
-        answers = stages[row["stage"]][row["unit"]]
-        key = Key.parse(row["measure"])
-        # "No" in a special row, such as an exemption, takes it back. The server stores that as an empty value.
-        is_withdrawn = key.is_special and is_no(row["value"])
-        answers[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
-        if is_withdrawn and key.mark in (Mark.POINTS, Mark.AGREED):
-            # A form has one row for stated and agreed points, so its "no" clears both.
-            answers.setdefault(str(evolve(key, mark=Mark.POINTS)), Answer())
-            answers.setdefault(str(evolve(key, mark=Mark.AGREED)), Answer())
+        _add_figure(stages[row["stage"]][row["unit"]], row)
 
     # All tasks of a list become one answer.
     task_lists = defaultdict(list)
@@ -122,10 +115,26 @@ def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[s
     for (stage, unit, list_key), rows in task_lists.items():
         stages[stage][unit][list_key] = Answer(tasks.dump_tasks(rows))
 
+    return {stage: stages[stage] for stage in _deciding_last(stages, bloc)}
+
+
+def _add_figure(answers: dict[str, Answer], row: Mapping[str, Any]) -> None:
+    """Add a *row* of figures from a file to the *answers* of its unit."""
+    key = Key.parse(row["measure"])
+    # "No" in a special row, such as an exemption, takes it back. The server stores that as an empty value.
+    is_withdrawn = key.is_special and is_no(row["value"])
+    answers[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
+    if is_withdrawn and key.mark in (Mark.POINTS, Mark.AGREED):
+        # A form has one row for stated and agreed points, so its "no" clears both.
+        answers.setdefault(str(evolve(key, mark=Mark.POINTS)), Answer())
+        answers.setdefault(str(evolve(key, mark=Mark.AGREED)), Answer())
+
+
+def _deciding_last(stages: Collection[str], bloc: cr.Bloc) -> list[str]:
+    """Return the *stages* with the units' own first, and the one that decides last."""
     # An empty report at each stage is enough for the library to say which one decides.
     deciding_stage = evolve(bloc, reports=[cr.Report("", stage) for stage in stages]).deciding_stage
-    in_order = sorted(stages, key=lambda stage: (stage != SELF, stage == deciding_stage, stage == FINAL))
-    return {stage: stages[stage] for stage in in_order}
+    return sorted(stages, key=lambda stage: (stage != SELF, stage == deciding_stage, stage == FINAL))
 
 
 def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
@@ -143,21 +152,28 @@ def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
     try:
         bloc = cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc
     except cr.CovenantError as error:
-        # The line of a diagnostic is the number of its row. One without a row goes under the key "".
-        keys_by_line = dict(enumerate(keys, start=1))
-        by_key = defaultdict(list)
-        for diagnostic in error.diagnostics:
-            line = diagnostic.span.line if diagnostic.span else 0
-            by_key[keys_by_line.get(line, "")].append(diagnostic)
-        raise InvalidFiguresError(stage, by_key) from error
-    # The library warns of units that do not report a figure. Those outside this group are read apart,
-    # so their figures only seem to be missing here, and such warnings about them are dropped.
+        raise InvalidFiguresError(stage, _diagnostics_by_key(error, keys)) from error
     units = {row["unit"] for row in rows}
-    relevant_warnings = [
-        warning for warning in bloc.warnings if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units
-    ]
-    warnings = (*relevant_warnings, *task_warnings)
+    warnings = (*_warnings_for_group(bloc, units), *task_warnings)
     return bloc if warnings == bloc.warnings else evolve(bloc, warnings=warnings)
+
+
+def _diagnostics_by_key(error: cr.CovenantError, keys_of_rows: list[str]) -> dict[str, list[cr.Diagnostic]]:
+    """Group the diagnostics by the key of the figure that each is about. One without a row goes under the key ""."""
+    keys_by_line = dict(enumerate(keys_of_rows, start=1))  # the line of a diagnostic is the number of its row
+    by_key = defaultdict(list)
+    for diagnostic in error.diagnostics:
+        line = diagnostic.span.line if diagnostic.span else 0
+        by_key[keys_by_line.get(line, "")].append(diagnostic)
+    return by_key
+
+
+def _warnings_for_group(bloc: cr.Bloc, units: Collection[str]) -> list[cr.Diagnostic]:
+    """Return the warnings of *bloc*, without those that a unit other than *units* does not report a figure.
+
+    The other units are read apart, so their figures only seem to be missing here.
+    """
+    return [warning for warning in bloc.warnings if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units]
 
 
 def _rows(

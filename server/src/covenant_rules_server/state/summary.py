@@ -42,6 +42,23 @@ def summary_parts(edition: str, kind: str) -> SummaryParts:
 
     It covers the blocs of that *edition* and the movements that run in it, but no ratings of persons.
     """
+    blocs, provinces, movements = _years_by_sort(edition)
+    publications = _results_of_blocs(blocs, provinces, kind)
+    days = _days(blocs, edition, kind)
+    for year, bloc in movements:
+        if _runs_in(bloc, days, is_of_edition=year.edition == edition):
+            publications[year] = _results_of_movement(year, bloc, kind, days)
+
+    published = {year: publication for year, publication in publications.items() if publication}
+    return SummaryParts(
+        published={publication: recorded_standings(bytes(publication.record)) for publication in published.values()},
+        unpublished=[year.title for year in publications if year not in published],
+        outdated=[name for year, publication in published.items() for name in resting_on_old(year, publication)],
+    )
+
+
+def _years_by_sort(edition: str) -> tuple[list[Year], list[Year], list[tuple[Year, cr.Bloc]]]:
+    """Return the blocs of an *edition*, its provinces, and the movements that may run in it, each with its rules."""
     blocs = []
     provinces = []
     movements = []
@@ -56,24 +73,19 @@ def summary_parts(edition: str, kind: str) -> SummaryParts:
             provinces.append(year)
         elif year.edition == edition:
             blocs.append(year)
+    return blocs, provinces, movements
 
-    publications = {year: latest_publication(year, kind) for year in blocs}  # None for an unpublished one
-    # Provinces count only while no bloc is published, or their units would count twice.
-    if not any(publications.values()):
-        of_provinces = {year: publication for year in provinces if (publication := latest_publication(year, kind))}
-        if of_provinces:
-            publications = dict(of_provinces)
-    days = _days(blocs, edition, kind)
-    for year, bloc in movements:
-        if _runs_in(bloc, days, is_of_edition=year.edition == edition):
-            publications[year] = _results_of_movement(year, bloc, kind, days)
 
-    published = {year: publication for year, publication in publications.items() if publication}
-    return SummaryParts(
-        published={publication: recorded_standings(bytes(publication.record)) for publication in published.values()},
-        unpublished=[year.title for year in publications if year not in published],
-        outdated=[name for year, publication in published.items() for name in resting_on_old(year, publication)],
-    )
+def _results_of_blocs(blocs: list[Year], provinces: list[Year], kind: str) -> dict[Year, Publication | None]:
+    """Return the latest publication of each bloc, or None for an unpublished one.
+
+    Published *provinces* take their place only while no bloc is published, or their units would count twice.
+    """
+    of_blocs = {year: latest_publication(year, kind) for year in blocs}
+    if any(of_blocs.values()):
+        return of_blocs
+    of_provinces = {year: publication for year in provinces if (publication := latest_publication(year, kind))}
+    return dict(of_provinces) if of_provinces else of_blocs
 
 
 def _bloc_of(year: Year) -> cr.Bloc | None:

@@ -140,19 +140,32 @@ def _row_filling(
         retarget(filling, fixed.setting if fixed else "target", parts["target"])
         return filling
 
-    # The unit's own indicator. Without a rule, it gets lines on the measure that all units share for this slot.
+    # The unit's own indicator.
     measures = _dict_under(registrations, "measures")
     if not has_rule:
-        measure = _shared_measure(rules, criterion.id)
-        title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
-        measures.setdefault(measure, {"title": title, **AMOUNT_FIELDS})
-        return _filling_with_lines(parts, measure, has_bonus=bool(criterion.limits.bonus))
-    # Under a rule it gets a measure of its own. One that other units report under too is not redefined.
+        return _own_filling_without_rule(rules, measures, criterion, parts)
     measure = _own_measure(present, criterion.id, {*measures, *rules.bloc.covenant.measures})
-    if not _is_shared(rules, measure):
+    return _own_filling_under_rule(rules, measures, measure, parts) | {"with": settings}
+
+
+def _own_filling_without_rule(
+    rules: Rules, measures: dict[str, Any], criterion: Any, parts: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return a filling with lines on the measure that all units share for this slot, and add that to *measures*."""
+    measure = _shared_measure(rules, criterion.id)
+    title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
+    measures.setdefault(measure, {"title": title, **AMOUNT_FIELDS})
+    return _filling_with_lines(parts, measure, has_bonus=bool(criterion.limits.bonus))
+
+
+def _own_filling_under_rule(
+    rules: Rules, measures: dict[str, Any], measure: str, parts: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return the title and indicator of a filling on the unit's own *measure*, and define that in *measures*."""
+    if not _is_shared(rules, measure):  # one that other units report under too is not redefined
         measures[measure] = _measure_definition(parts, measures.get(measure) or {})
     indicator = {"figure": measure, "better": "lower" if parts["way"] == "lower" else "higher"}
-    return {"title": own_title(parts["title"], parts["unit"]), "indicator": indicator, "with": settings}
+    return {"title": own_title(parts["title"], parts["unit"]), "indicator": indicator}
 
 
 def _measure_definition(parts: Mapping[str, str], stored: Mapping[str, Any]) -> dict[str, Any]:

@@ -6,6 +6,8 @@ else may have saved in between.
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
@@ -16,6 +18,7 @@ from covenant_rules_server.forms.facts import BallotsForm, FactForm
 from covenant_rules_server.services.facts import record_facts
 from covenant_rules_server.state.facts import TABLES, idle_sections
 from covenant_rules_server.state.overlaps import BALLOTS
+from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.warnings import of_outcome
 from covenant_rules_server.views.errors import shown_as_message
@@ -63,15 +66,20 @@ def facts(request: Request) -> HttpResponse:
     # Show the page as it is now, also after a refused post.
     snapshot = Snapshot.of(request.round)
     rules = snapshot.rules_with_facts
-    stored = rules.facts()
-    counts = {key: len(table.rows(stored.get(key))) for key, table in TABLES.items()}
-    # The menu leaves out empty sections that no rule reads, unless one is open now.
-    unused = idle_sections(rules) - {name}
+    menu = _menu(rules, open_section=name)
     of_awards = (warning for warning in rules.bloc.warnings if warning.span and warning.span.file == "awards")
     context = {
         "form": FactForm(typed, rules, name) if rules.bloc.awards else None,
         "version": snapshot.version,
-        "sections": [(key, TABLES[key].title, count) for key, count in counts.items() if count or key not in unused],
+        "sections": menu,
         "warnings": explain([*of_outcome(snapshot), *of_awards], names=rules.names),
     }
     return render(request, "facts.html", context)
+
+
+def _menu(rules: Rules, open_section: str) -> list[tuple[str, Any, int]]:
+    """Return the name, title and number of rows of each section, but for closed, empty ones that no rule reads."""
+    stored = rules.facts()
+    counts = {name: len(table.rows(stored.get(name))) for name, table in TABLES.items()}
+    unused = idle_sections(rules) - {open_section}
+    return [(name, TABLES[name].title, count) for name, count in counts.items() if count or name not in unused]

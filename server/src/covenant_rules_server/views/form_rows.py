@@ -189,16 +189,21 @@ def form_sections(
         # Leave out what belongs to another round, unless it has a problem to show, and spare rows while they are empty.
         questions = (row for row in section.questions if row.key in problems or not rights.is_elsewhere(row.key))
         rows = [row for row in map(row_of, questions) if row.is_used or not row.question.spare]
-        collapsed = []
-        # A section of special cases, such as exemptions, shows only the fields in use. The empty ones go behind a
-        # link, or are dropped if the reader cannot edit them.
-        if section.seldom:
-            collapsed = [row for row in rows if row.editable and row.question.is_asked and not row.is_used]
-            rows = [row for row in rows if row.is_used or not row.question.is_asked]
-        rows = list(_with_slots(rows))
-        if rows or collapsed:
-            sections.append(FormSection(section.heading, list(_under_criteria(rows)), collapsed, section.seldom))
+        visible, collapsed = _collapse_unused(rows) if section.seldom else (rows, [])
+        with_slots = list(_with_slots(visible))
+        if with_slots or collapsed:
+            sections.append(FormSection(section.heading, list(_under_criteria(with_slots)), collapsed, section.seldom))
     return sections
+
+
+def _collapse_unused(rows: list[FormRow]) -> tuple[list[FormRow], list[FormRow]]:
+    """Divide a section of special cases, such as exemptions, into its visible rows and those behind a link.
+
+    Of its fields, only those in use are visible. An empty one that the reader cannot edit is dropped.
+    """
+    visible = [row for row in rows if row.is_used or not row.question.is_asked]
+    collapsed = [row for row in rows if row.editable and row.question.is_asked and not row.is_used]
+    return visible, collapsed
 
 
 def _figures_by_key(snapshot: Snapshot, unit: str) -> dict[str, list[Figure]]:

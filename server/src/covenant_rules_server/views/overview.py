@@ -93,42 +93,30 @@ def home(request: Request) -> HttpResponse:
     # published. Then this holds the published results, which the page shows in place of today's. Else it is empty.
     published = results.rescored_summary(snapshot.whole, publication) if publication and not is_outdated else {}
 
-    # List the units whose approval the head must confirm, if any; else those that the filter chooses. Best rank first.
+    # List the units whose approval the head must confirm, if any; else those that the filter chooses.
     debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
     units = list(debts) or _units_with_status(progress, request.GET.get("status", ""))
-    ranks = _ranks(positions, published)
-    after_all_ranks = len(positions) + 1
-    units.sort(key=lambda unit: (ranks.get(unit, after_all_ranks), unit not in access.units))  # then one's own first
+    units = _best_first(units, positions, published, own_units=access.units)
     # All units that await that confirmation must fit on one page.
     page = Paginator(units, max(UNITS_PER_PAGE, len(debts)), orphans=5).get_page(request.GET.get("page"))
     rows = [_row(request, snapshot, unit, progress[unit], positions.get(unit)) for unit in page]
-    counts = Counter(state.status for state in progress.values())
     is_ready = bool(progress) and all(state.is_settled for state in progress.values())  # to be published
 
     context = {
-        "version": snapshot.version,
-        "rounds": round_.year.rounds.all(),
-        "prompt": prompt_for(access, round_.year),
-        "restore": recent_restore(round_.year),
-        "warnings": warnings_for(access, snapshot),
+        **_year_context(request, snapshot),
+        **_progress_context(snapshot, progress),
         "debts": [describe_debts(owed, snapshot.rules) for owed in debts.values()],
         "page": page,
         "rows": [_as_published(row, published.get(row.unit)) for row in rows],
-        "counts": [(status, counts[status]) for status in Status if counts[status]],
         "has_points": has_points,
         "has_results": has_results,
         "has_ranks": bool(positions),
-        "is_head": access.is_head,
-        "late": set(late_units(snapshot, progress)),
-        "handed_in_late": late_submissions(snapshot),
         "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),
         "is_ready": is_ready,
         "is_pending": bool(positions) and results.has_open_ranks(snapshot),
-        "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
         "publication": publication,
         "is_outdated": is_outdated,
         "is_rescored": bool(published) and not snapshot.rules.failed,
-        "failures": failures(snapshot.rules, for_head=access.is_head),
     }
     is_published = publication is not None and not is_outdated
     context |= _closing_context(request, snapshot, is_ready=is_ready, is_published=is_published)
@@ -140,12 +128,50 @@ def _units_with_status(progress: Mapping[str, Progress], status: str) -> list[st
     return [unit for unit, state in progress.items() if status in ("", state.status)]
 
 
+def _best_first(
+    units: list[str],
+    positions: Mapping[str, cr.Position],
+    published: Mapping[str, dict[str, Any]],
+    own_units: Collection[str],
+) -> list[str]:
+    """Return the *units* by rank, with the unranked ones last. Among equals, the reader's own come first."""
+    ranks = _ranks(positions, published)
+    after_all_ranks = len(positions) + 1
+    return sorted(units, key=lambda unit: (ranks.get(unit, after_all_ranks), unit not in own_units))
+
+
 def _ranks(positions: Mapping[str, cr.Position], published: Mapping[str, dict[str, Any]]) -> dict[str, int]:
     """Return the ranks by which the page orders units: the *published* ones if any are given, else today's."""
     if published and positions:  # without positions, the reader sees no ranks
         return {unit: result["rank"] for unit, result in published.items() if result["rank"]}
     # While a unit is late, the worst rank that each can still get keeps the others in order.
     return {unit: rank for unit, position in positions.items() if (rank := position.rank or position.worst)}
+
+
+def _year_context(request: Request, snapshot: Snapshot) -> dict[str, Any]:
+    """Return what the page shows apart from its units: the year's rounds, the reader's next step, and notices."""
+    access = request.access
+    year = request.round.year
+    return {
+        "version": snapshot.version,
+        "rounds": year.rounds.all(),
+        "is_head": access.is_head,
+        "prompt": prompt_for(access, year),
+        "restore": recent_restore(year),
+        "warnings": warnings_for(access, snapshot),
+        "has_proposal": access.is_head and Proposal.objects.filter(year=year).exists(),
+        "failures": failures(snapshot.rules, for_head=access.is_head),
+    }
+
+
+def _progress_context(snapshot: Snapshot, progress: dict[str, Progress]) -> dict[str, Any]:
+    """Return how many units have each status, and which are late or handed in late."""
+    counts = Counter(state.status for state in progress.values())
+    return {
+        "counts": [(status, counts[status]) for status in Status if counts[status]],
+        "late": set(late_units(snapshot, progress)),
+        "handed_in_late": late_submissions(snapshot),
+    }
 
 
 def _closing_context(request: Request, snapshot: Snapshot, *, is_ready: bool, is_published: bool) -> dict[str, Any]:

@@ -7,13 +7,14 @@ account without a password; and a *token*, with which a program reads published 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 import covenant_rules as cr
 from django.contrib import messages
 from django.contrib.auth import update_session_auth_hash
 from django.core.exceptions import BadRequest
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -86,13 +87,21 @@ def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -
         _end_access(request, year)
         messages.success(request, _("Đã lưu."))
         return redirect(request.path)
-    memberships = Membership.objects.filter(year=year, member__in=persons)
     context = {
         "year": year,
         "units": units,
         "secrets": secrets,
         "invitation_form": invitation_form,
         "token_form": token_form,
+        **_access_lists(request, year, persons),
+    }
+    return render(request, "members.html", context)
+
+
+def _access_lists(request: Request, year: Year | None, persons: QuerySet[Member]) -> dict[str, Any]:
+    """Return the page's lists of who has access: *persons* by their roles, shared links, invitations and programs."""
+    memberships = Membership.objects.filter(year=year, member__in=persons)
+    return {
         # An assessor has one membership without a unit, and one more for each person assigned to them.
         "memberships": memberships.exclude(role=Role.ASSESSOR, unit__gt="").select_related("member"),
         "assignments": memberships.filter(role=Role.ASSESSOR).exclude(unit=""),
@@ -101,7 +110,6 @@ def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -
         "tokens": Token.objects.filter(year=year),
         "accounts": () if year else persons,
     }
-    return render(request, "members.html", context)
 
 
 @transaction.atomic

@@ -37,10 +37,10 @@ def review(request: Request, unit: str) -> HttpResponse:
     if rights.lock or rights.progress.status != Status.DRAFT:  # it cannot be handed in now, or already was
         return redirect("unit", request.round.pk, unit)
     missing = missing_keys(snapshot, unit)
-    steps = form_steps(form_sections(snapshot, unit, rights, {}, {}, missing, with_drafts=True))
+    steps = form_steps(form_sections(snapshot, unit, rights, typed={}, problems={}, missing=missing, with_drafts=True))
     questions = questionnaire(snapshot, unit).by_key
-    # Only what the unit itself must give; a question with a juror is answered by others.
-    gaps_by_period = Counter(period_of(key) for key in missing if questions[key].juror is None)
+    own_gaps = [key for key in missing if questions[key].juror is None]  # a juror answers the others
+    gaps_by_period = Counter(map(period_of, own_gaps))
     context = {
         "unit": unit,
         "title": snapshot.rules.titles[unit],
