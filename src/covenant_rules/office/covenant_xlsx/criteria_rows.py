@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
-from attrs import frozen
+from attrs import define, field, frozen
 
 from covenant_rules.compiled.covenant import MAX_HEADINGS
 from covenant_rules.files.tabular.grid import Box
@@ -50,6 +50,38 @@ class _Node:
     children_key: str | None
 
 
+@define
+class _Outline:
+    """The rows read so far that can still take the next row under them."""
+
+    parents: list[_Node]  # what a row of each depth would go under
+    open_criteria: list[_Node] = field(factory=list)  # the last criterion of each level
+
+    def end_rows_from(self, depth: int) -> None:
+        """End the rows of this *depth* and deeper, so that no later row goes under them."""
+        del self.parents[depth + 1 :]
+
+    def place_for(self, kind: RowKind, level: int) -> tuple[_Node, str] | None:
+        """Return the parent of the next row and the key of the list that takes it; None if no row can hold it."""
+        if kind.depth >= len(self.parents):  # such as a line directly after a content
+            return None
+        list_key = self.parents[kind.depth].children_key
+        # No criterion may have more dashes than there are headings over it, or than are allowed.
+        lacks_heading = level > min(len(self.open_criteria), MAX_HEADINGS + 1)
+        if list_key is None or lacks_heading:
+            return None
+        parent = self.open_criteria[level - 1] if level else self.parents[kind.depth]
+        return parent, list_key
+
+    def remember(self, node: _Node, kind: RowKind, level: int) -> None:
+        """Make *node* a possible parent of the rows below it."""
+        self.parents.append(node)
+        if kind.key == "content":
+            self.open_criteria.clear()
+        elif kind.key == "criterion":
+            self.open_criteria[level:] = [node]
+
+
 def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
     """Build the tree of contents, criteria and lines in *book* from the flat *rows* of the worksheet.
 
@@ -60,40 +92,35 @@ def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
     kinds_by_label = {
         name_key(text): kind for kind, label in labels.items() for text in (label.vi, label.en)
     }
-    parents = [_Node((), book.values, "contents")]  # what a row of each depth would go under
-    open_criteria: list[_Node] = []  # the last criterion of each level
+    outline = _Outline(parents=[_Node((), book.values, "contents")])
     for row in rows:
-        # Find out what the row is.
-        _, first_cell = row[0]
-        kind_cell = next((box for key, box in row if key == KIND), None)
-        span = (kind_cell or first_cell).span
-        label, level = _split_level(kind_cell.text if kind_cell else "", kinds_by_label)
+        text, span = _kind_as_written(row)
+        label, level = _split_level(text, kinds_by_label)
         kind = kinds_by_label.get(name_key(label))
         if kind is None:
             allowed = Text.joined(", ", labels.values())
             book.errors.append(diagnostic(UNKNOWN_WORD, span, word=label, words=allowed))
             continue
 
-        # Check that a row above can hold it: no line may follow a content directly, and no criterion may have more
-        # dashes than there are headings over it, or than are allowed.
-        del parents[kind.depth + 1 :]  # this row ends the earlier ones of its depth and deeper
-        list_key = parents[kind.depth].children_key if kind.depth < len(parents) else None
-        lacks_heading = level > min(len(open_criteria), MAX_HEADINGS + 1)
-        if list_key is None or lacks_heading:
+        outline.end_rows_from(kind.depth)
+        place = outline.place_for(kind, level)
+        if place is None:
             orphan = nested_kind_text(level) if level else kind_text(*kind)
             book.errors.append(diagnostic(NO_PARENT_ROW, span, kind=orphan))
             continue
 
-        # Add it, and remember it as a possible parent of the rows below.
-        parent = open_criteria[level - 1] if level else parents[kind.depth]
+        parent, list_key = place
         node = _add_node(book, parent, list_key, kind.key, span)
-        parents.append(node)
-        if kind.key == "content":
-            open_criteria.clear()
-        elif kind.key == "criterion":
-            open_criteria[level:] = [node]
+        outline.remember(node, kind, level)
         other_cells = _take_typed_rule(book, row, node, parent, kind)
         _fill_node(book, node, kind.key, other_cells)
+
+
+def _kind_as_written(row: Row) -> tuple[str, Span]:
+    """Return the text in the column `kind` and its place; for a blank cell, the place of the row's first one."""
+    _, first_cell = row[0]
+    kind_cell = next((box for key, box in row if key == KIND), None)
+    return (kind_cell.text, kind_cell.span) if kind_cell else ("", first_cell.span)
 
 
 def _split_level(text: str, kinds_by_label: Mapping[str, RowKind]) -> tuple[str, int]:

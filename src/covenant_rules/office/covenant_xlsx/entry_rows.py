@@ -71,14 +71,18 @@ def read_units(book: WorkbookValues, rows: Iterator[Row]) -> None:
             TargetCell(unit_index, key, box) for key, box in row if key not in own_cells
         ]
 
-    # The ids are made from all titles at once, so that two similar titles do not get the same id.
+    _add_missing_ids(unit_rows)
+    for cells in unit_rows:
+        _add_entry(book, units, ("units",), cells, id_key="unit")
+
+
+def _add_missing_ids(unit_rows: list[dict[str, Box]]) -> None:
+    """Give each unit without an id one from its title; all at once, so that similar titles do not get the same."""
     without_id = [cells for cells in unit_rows if "id" not in cells and "title.vi" in cells]
     ids = distinct_ids([cells["title.vi"].text for cells in without_id])
     for cells in without_id:
         title = cells["title.vi"]
         cells["id"] = Box(ids[title.text], title.span)
-    for cells in unit_rows:
-        _add_entry(book, units, ("units",), cells, id_key="unit")
 
 
 def read_policy(book: WorkbookValues, rows: Iterator[Row]) -> None:

@@ -8,7 +8,7 @@ hashes of titles, words and rules. The worksheet Criteria holds them *now*.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Any
 
 from attrs import field, frozen
@@ -208,17 +208,15 @@ def _pair_criteria(
     unpaired = {number: traits for number, traits in now.items() if number not in pairs.values()}
     former_titles = {traits.title for traits in then.values()}
     uncertain = []
+
     # Second, a row stays with its number if nothing else claims that.
     for number, former in then.items():
         if number not in pairs and number in unpaired:
             pairs[number] = number
             present = unpaired.pop(number)
-            # It is surely the same criterion if it kept its title, or kept its rule and got a title that is new.
-            is_retitled = present.rule == former.rule and present.title not in former_titles
-            # A ready criterion may take its title from its sector; its written words are then alike.
-            has_its_title = present.title == former.title or present.words == former.words
-            if not (has_its_title or is_retitled):
+            if not _is_surely_same(former, present, former_titles):
                 uncertain.append(number)
+
     # Last, criteria with the same words and rule are paired in their order.
     for number, former in then.items():
         twins = [
@@ -228,6 +226,14 @@ def _pair_criteria(
             pairs[number] = twins[0]
             del unpaired[twins[0]]
     return pairs, uncertain
+
+
+def _is_surely_same(former: _Traits, present: _Traits, former_titles: Container[object]) -> bool:
+    """Say whether the criterion at a number has kept its title, or has kept its rule and got a title that is new."""
+    # A ready criterion may take its title from its sector; its written words are then alike.
+    has_its_title = present.title == former.title or present.words == former.words
+    is_retitled = present.rule == former.rule and present.title not in former_titles
+    return has_its_title or is_retitled
 
 
 def _under_new_heading(

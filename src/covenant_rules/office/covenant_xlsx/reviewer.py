@@ -125,7 +125,6 @@ class Reviewer:
         has_rule_edited_elsewhere = not has_same_rule(on_criteria, in_row)
         self._apply_words(row, path, criterion, is_stale=not has_same_words(on_criteria, in_row))
 
-        # The rule.
         choice = row.choice
         correction = self._correction(row, choice, criterion)
         if correction:
@@ -140,19 +139,7 @@ class Reviewer:
                 choice = None
                 _reopen(review, word("rule_review.corrected"))
 
-        # The state. A confirmation is refused where it is unclear which rule it means: the row shows a slot's rule
-        # that has been replaced on another worksheet, or it shows both a rule and a proposal.
-        if _has_slot_rule(criterion) and has_rule_edited_elsewhere:
-            _forget_import(review)
-            why_not_confirmable: str | None = "old_reading"
-        else:
-            why_not_confirmable = _waiting_proposal(row, review)
-        if choice == "confirmed" and why_not_confirmable:
-            self._warn_unused(row.cells[STATE], why_not_confirmable)
-        elif choice == "open":
-            _reopen(review, word("rule_review.reopened"))
-        elif choice is not None:  # `proposed` and `entered` also confirm the rule that they ask for
-            self._confirm(row, criterion, review, is_seen=on_criteria == in_row)
+        self._apply_state(choice, row, criterion, review, on_criteria)
         if review:
             criterion[REVIEW] = review
             self.cells[(*path, REVIEW)] = row.span
@@ -162,6 +149,29 @@ class Reviewer:
             span = row.span if correction is None else correction.span
             rule_id = row.shared_rule or str(criterion.get("id"))
             self._changed.setdefault(rule_id, []).append(_ChangedRule(criterion, row, span))
+
+    def _apply_state(
+        self, choice: str | None, row: ReviewRow, criterion: Body, review: Body, on_criteria: str
+    ) -> None:
+        """Update *review* to the state that a person chose, or warn that it cannot be confirmed.
+
+        *on_criteria* is the fingerprint of the criterion as the worksheet Criteria has it.
+        """
+        in_row = row.key["shown"]
+        # A confirmation is refused where it is unclear which rule it means: the row shows a slot's rule that has
+        # been replaced on another worksheet, or it shows both a rule and a proposal.
+        if _has_slot_rule(criterion) and not has_same_rule(on_criteria, in_row):
+            _forget_import(review)
+            why_not_confirmable: str | None = "old_reading"
+        else:
+            why_not_confirmable = _waiting_proposal(row, review)
+
+        if choice == "confirmed" and why_not_confirmable:
+            self._warn_unused(row.cells[STATE], why_not_confirmable)
+        elif choice == "open":
+            _reopen(review, word("rule_review.reopened"))
+        elif choice is not None:  # `proposed` and `entered` also confirm the rule that they ask for
+            self._confirm(row, criterion, review, is_seen=on_criteria == in_row)
 
     def _confirm(self, row: ReviewRow, criterion: Body, review: Body, *, is_seen: bool) -> None:
         """Store in *review* the fingerprint of the words and rule that a person has confirmed."""
@@ -205,21 +215,9 @@ class Reviewer:
     def _correction(self, row: ReviewRow, choice: str | None, criterion: Body) -> Box | None:
         """Return the text of the new rule that a row asks for, with its cell; None if the rule is to stay.
 
-        A person can ask in three ways, of which the first wins: by typing into the cell for corrections, by editing
-        the reading, or by choosing a state that stands for a rule. A second, different rule is warned of.
+        If it asks for several, the first wins, and each different one is warned of.
         """
-        rules = [
-            box for box in map(row.edit, (CORRECTION, READING)) if box is not None and box.text
-        ]
-        proposal = row.key[REVIEW].get("proposed")
-        if choice is None and row.edit(STATE):  # a word that is not in the cell's list
-            self._warn_unused(row.cells[STATE], "state")
-        elif choice == "proposed" and proposal:  # the proposal as it was edited, or else as it is
-            rules = rules or [Box(proposal, row.span)]
-        elif choice == "proposed":
-            self._warn_unused(row.cells[STATE], "no_proposal")
-        elif choice == "entered":
-            rules.append(Box(_entered_by_person(criterion), row.span))
+        rules = self._requested_rules(row, choice, criterion)
         if not rules:
             return None
         first, *others = rules
@@ -229,6 +227,26 @@ class Reviewer:
         # A copy of the sentences that the row already shows is no new rule.
         repeats_reading = text_hash(first.text) == row.key["cells"].get(READING)
         return None if repeats_reading else first
+
+    def _requested_rules(self, row: ReviewRow, choice: str | None, criterion: Body) -> list[Box]:
+        """Return the texts of the rules that a row asks for, and warn of a state that cannot be applied.
+
+        A person can ask in three ways, in this order: by typing into the cell for corrections, by editing the
+        reading, or by choosing a state that stands for a rule.
+        """
+        typed = [
+            box for box in map(row.edit, (CORRECTION, READING)) if box is not None and box.text
+        ]
+        proposal = row.key[REVIEW].get("proposed")
+        if choice == "entered":
+            return [*typed, Box(_entered_by_person(criterion), row.span)]
+        if choice == "proposed" and proposal:  # the proposal as it was edited, or else as it is
+            return typed or [Box(proposal, row.span)]
+        if choice == "proposed":
+            self._warn_unused(row.cells[STATE], "no_proposal")
+        elif choice is None and row.edit(STATE):  # a word that is not in the cell's list
+            self._warn_unused(row.cells[STATE], "state")
+        return typed
 
     def _apply_correction(
         self, correction: Box, row: ReviewRow, path: PathKey, criterion: Body, review: Body
@@ -292,11 +310,8 @@ class Reviewer:
         direction. Or somebody corrected a target and confirmed it at once, though the words say otherwise.
         """
         current = fingerprint(criterion)
-        # Whoever confirms the rule that the row shows, or types its words too, has compared the two.
-        is_compared = has_same_rule(current, row.key["shown"]) or row.edit(WORDING)
-        was_confirmed_before = row.key[REVIEW].get("confirmed") == current
-        if (is_compared and not row.is_implied) or was_confirmed_before:
-            return  # the confirmation is deliberate
+        if _is_deliberately_confirmed(row, current):
+            return
 
         alone = self._compile_alone(criterion)
         if alone is None:
@@ -358,6 +373,14 @@ class Reviewer:
                 NEW_READING, changed.span, criterion=number, reading=reading, examples=examples
             )
         )
+
+
+def _is_deliberately_confirmed(row: ReviewRow, current: str) -> bool:
+    """Say whether a person knowingly confirms the criterion with the fingerprint *current*, in *row* or earlier."""
+    # Whoever confirms the rule that the row shows, or types its words too, has compared the two.
+    is_compared = has_same_rule(current, row.key["shown"]) or row.edit(WORDING)
+    was_confirmed_before = row.key[REVIEW].get("confirmed") == current
+    return bool((is_compared and not row.is_implied) or was_confirmed_before)
 
 
 def _reopen(review: Body, reason: Text) -> None:

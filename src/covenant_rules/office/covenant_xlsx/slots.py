@@ -303,18 +303,26 @@ def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
     if keys == {"use"}:  # a ready criterion
         cells["indicator"] = f"{READY} {filling['use']}"
     elif keys == {"title", "indicator"} and isinstance(filling["title"], str):
-        # An own indicator. Its row finds the measure again by the title, so that must lead to the same one.
-        name = _measure_titled(filling["title"], measures)
-        if name is None or name != filling["indicator"]["figure"] or "unit" not in measures[name]:
+        indicator_cells = _own_indicator_cells(filling["title"], filling["indicator"], measures)
+        if indicator_cells is None:
             return None
-        cells["indicator"] = filling["title"]
-        cells["unit"] = measures[name]["unit"]
-        cells["better"] = filling["indicator"]["better"]
-        if measures[name].get("merge") in ("sum", "mean"):
-            cells["merge"] = measures[name]["merge"]
+        cells |= indicator_cells
     elif keys:  # any other shape, for which the worksheet has no columns
         return None
     return {"slot": cells, "with": settings or None}
+
+
+def _own_indicator_cells(title: str, indicator: Body, measures: Mapping[str, Body]) -> Body | None:
+    """Return the cells that describe a unit's own indicator; None if they would not lead back to its measure."""
+    # The row finds the measure again by the title, so that must lead to the same one.
+    name = _measure_titled(title, measures)
+    if name is None or name != indicator["figure"] or "unit" not in measures[name]:
+        return None
+    measure = measures[name]
+    cells = {"indicator": title, "unit": measure["unit"], "better": indicator["better"]}
+    if measure.get("merge") in ("sum", "mean"):
+        cells["merge"] = measure["merge"]
+    return cells
 
 
 def _needed(cells: Cells, key: str) -> Box:

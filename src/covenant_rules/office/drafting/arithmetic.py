@@ -30,15 +30,25 @@ def choice_runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
     ):
         return []
 
-    # If the best row has all the points, the rows are one set. But they are criteria under a wrong sum if each has a
-    # number and its own rule, or if several numbered ones have all the points and nothing marks them as levels.
-    if max(option.worth for option in options) == points:
-        with_all_points = [row for row in options if row.worth == points and row.is_numbered]
-        have_own_rules = all(row.is_numbered and _states_points(row) for row in options)
-        is_choice = not have_own_rules and (len(with_all_points) <= 1 or are_levels(options))
-        return [list(options)] if is_choice else []
+    if max(option.worth for option in options) == points:  # the best row has all the points
+        return [] if _are_criteria_under_wrong_sum(options, points) else [list(options)]
 
-    # Otherwise there may be several sets. Each falls from its best level, so a new one begins where they stop falling.
+    # Otherwise there may be several sets, each of which falls from its best level.
+    runs = _falling_runs(options)
+    best_levels_add_up = sum(run[0].worth for run in runs) == points
+    return runs if best_levels_add_up and all(len(run) > 1 for run in runs) else []
+
+
+def _are_criteria_under_wrong_sum(rows: Sequence[Item], points: Fraction) -> bool:
+    """Say whether *rows* are criteria and no levels, although one of them has all the *points* of their heading."""
+    if all(row.is_numbered and _states_points(row) for row in rows):  # each has its own rule
+        return True
+    numbered_with_all_points = [row for row in rows if row.worth == points and row.is_numbered]
+    return len(numbered_with_all_points) > 1 and not are_levels(rows)
+
+
+def _falling_runs(options: Sequence[Item]) -> list[list[Item]]:
+    """Split rows wherever their points stop falling: 3, 1, 2, 0 into 3, 1 and 2, 0."""
     runs: list[list[Item]] = []
     previous = None
     for option in options:
@@ -46,8 +56,7 @@ def choice_runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
             runs.append([])
         runs[-1].append(option)
         previous = option
-    adds_up = sum(run[0].worth for run in runs) == points
-    return runs if adds_up and all(len(run) > 1 for run in runs) else []
+    return runs
 
 
 def _states_points(row: Item) -> bool:
@@ -93,11 +102,7 @@ def is_group(item: Item) -> bool:
     is_top = len(item.ancestry()) == 1
     rows = [child for child in item.children if not child.is_method]
     if not item.worth:
-        # Without standard points, it must be a top section, or a list of bonuses or penalties that prints no limit.
-        # And a list that says `một trong các trường hợp sau` (one of the following cases) is a single rule.
-        is_list = is_top or (item.sign is not None and item.limit is None)
-        has_criteria = any(child.is_numbered or child.limit for child in rows)
-        return is_list and has_criteria and not says("choice", item.text)
+        return _is_group_without_points(item, rows, is_top=is_top)
     parts = [child for child in item.scored_children if child.worth]
     if not parts or any(part.is_method for part in parts):
         return False  # its points are not divided, or only by the words on how it is scored
@@ -108,6 +113,17 @@ def is_group(item: Item) -> bool:
         return False  # its rows are levels, such as good 5, fair 3, poor 0
     # Rows that do not add up are still criteria, under a wrong sum, if they are numbered or stand in a top section.
     return is_top or item.worth == item.parts_sum or any(part.is_numbered for part in parts)
+
+
+def _is_group_without_points(item: Item, rows: Sequence[Item], *, is_top: bool) -> bool:
+    """Say whether the *rows* under an *item* that has no standard points are criteria of their own."""
+    # Below the top sections, only a list of bonuses or penalties that prints no limit can be such a heading.
+    is_unlimited_list = item.sign is not None and item.limit is None
+    if not (is_top or is_unlimited_list):
+        return False
+    has_criteria = any(row.is_numbered or row.limit for row in rows)
+    # A list that says `một trong các trường hợp sau` (one of the following cases) is a single rule.
+    return has_criteria and not says("choice", item.text)
 
 
 def nodes_under(item: Item) -> Iterator[Item]:

@@ -24,6 +24,7 @@ from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
 from covenant_rules.office.drafting.documents import add_documents
 from covenant_rules.office.drafting.heading import document_title, lists_results, year_of
+from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.outside_text import (
     OutsideRule,
     mentions_of_points,
@@ -39,6 +40,7 @@ from covenant_rules.office.drafting.row_items import unread_rules
 from covenant_rules.office.drafting.rule_text import printed_words
 from covenant_rules.office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
 from covenant_rules.office.drafting.stated_once import carry_rules
+from covenant_rules.office.drafting.totals import Outline
 from covenant_rules.office.drafting.words import says
 from covenant_rules.office.drafting.writing import Noted, plain_values, text_values, yaml_text
 from covenant_rules.office.readers.old_word import convert_old_word
@@ -220,16 +222,21 @@ def _find_candidate(
     if oversized and (candidate is None or positions):
         raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MAX_LINES))
     if candidate is None:
-        # The user may have given us the year's results in place of the scoring table, which gets its own message.
-        if any(table.hint(table.columns.points) in ABOUT_POINTS for table in results):
-            raise ReportError(diagnostic(LIST_OF_RESULTS, results[0].grid.span(1, 1)))
-        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
+        raise ReportError(_no_table_error(results, name))
     if unread := set(positions) - {table.position for table in candidate.tables}:
         # The user chose a table that is no scoring table. *grids* has just the chosen ones, in ascending order.
         first_unread = grids[sorted(set(positions)).index(min(unread))]
         raise ReportError(diagnostic(NO_SCORING_TABLE, first_unread.span(1, 1)))
     skipped = [table.grid for table in (*others, *results)]
     return candidate, [*skipped, *oversized]
+
+
+def _no_table_error(lists_of_results: Sequence[ScoringTable], name: str) -> Diagnostic:
+    """Return the error for the file *name*, which has no scoring table."""
+    # The user may have given us the year's results in place of the scoring table, which gets its own message.
+    if any(table.hint(table.columns.points) in ABOUT_POINTS for table in lists_of_results):
+        return diagnostic(LIST_OF_RESULTS, lists_of_results[0].grid.span(1, 1))
+    return diagnostic(NO_SCORING_TABLE, Span(name, 1, 1))
 
 
 def _read_file(data: bytes, name: str) -> tuple[Sequence[Grid], list[int]]:
@@ -270,6 +277,8 @@ def _build_draft(
     outline = candidate.outline
     stem = PurePath(name).stem.strip() or name
     title = document_title(candidate.tables[0].preamble) or stem
+
+    # Write the covenant.
     questions = [*outline.questions, *question_added_bands(outline.root)]
     loads = loads_alone if checks_each else None
     builder = DefinitionBuilder(
@@ -290,24 +299,14 @@ def _build_draft(
     }
     text = f"{say('drafting.intro', 'vi', name)}\n{yaml_text(body)}"
 
-    # The table was read rightly if a perfect unit gets the printed total, which may include the bonuses. It does not
-    # count if that is only so because a section's ceiling cuts off the surplus of its criteria.
+    # Check it against the table.
     without_bonus, with_bonus = score_perfect_unit(text, body)
     surplus = _surplus(builder)
-    total_includes_bonus = printed_total == with_bonus and outline.root.points == without_bonus
-    reaches_total = printed_total in (None, without_bonus) or total_includes_bonus
-    agrees = reaches_total and not (surplus and printed_total)
-
+    agrees = _agrees_with_total(outline, without_bonus, with_bonus, surplus)
     rows = tuple(_row_accounts(candidate, builder))
     diagnostics = list(_warnings(candidate, rows, outside, skipped))
     if outline.total and not agrees:
-        location = next(row.location for row in rows if row.row == outline.total.row)
-        diagnostics.insert(
-            0,
-            diagnostic(
-                TOTAL_DIFFERS, location, printed=printed_total, perfect=without_bonus + surplus
-            ),
-        )
+        diagnostics.insert(0, _total_warning(outline.total, rows, without_bonus + surplus))
     return Draft(
         covenant=text,
         printed_total=printed_total,
@@ -322,6 +321,26 @@ def _build_draft(
         body=body,
         surplus=surplus,
     )
+
+
+def _agrees_with_total(
+    outline: Outline, without_bonus: Fraction, with_bonus: Fraction, surplus: Fraction
+) -> bool:
+    """Say whether a perfect unit, which gets these points *without_bonus* and *with_bonus*, has the printed total."""
+    if outline.total is None:  # the table prints none that could differ
+        return True
+    printed_total = outline.total.worth
+    # It does not count if the total is only met because a section's ceiling cuts off a surplus of its criteria.
+    if surplus and printed_total:
+        return False
+    total_includes_bonus = printed_total == with_bonus and outline.root.points == without_bonus
+    return printed_total == without_bonus or total_includes_bonus
+
+
+def _total_warning(total: Item, rows: Sequence[RowAccount], perfect: Fraction) -> Diagnostic:
+    """Return the warning, at the row of the *total*, that the criteria give a *perfect* unit other points."""
+    location = next(row.location for row in rows if row.row == total.row)
+    return diagnostic(TOTAL_DIFFERS, location, printed=total.worth, perfect=perfect)
 
 
 def _build_contents(

@@ -181,11 +181,7 @@ class _Placer:
         label = item.label
         for row in open_rows:
             if label.extends(row.label):  # `2.1` under `2`
-                # But if `2.1` only prints a bonus or penalty, and an unnumbered row with points stands between the
-                # two, it belongs to that row.
-                previous = row.children[-1] if row.children else row
-                is_criterion = previous.points and not (previous.is_numbered or previous.is_method)
-                return previous if is_criterion and item.effect and item.points is None else row
+                return _parent_within(row, item)
             # `3` is the sibling of `2`, and `Phần 3` (part 3) that of `Phần 2`.
             if label.follows(row.label) and label.word == row.label.word:
                 return row.parent
@@ -195,15 +191,20 @@ class _Placer:
             for row in open_rows:
                 if label.follows(row.label, any_case=True):  # `C` after `b`
                     return row.parent
-            # It goes to the top if it continues one of the last top rows, which a few stray rows may have followed.
-            # So does the number of a major part, unless it stands directly under the title of another.
-            continues_top = any(label.follows(row.label) for row in self.root.children[-3:])
-            is_in_section = self.last.is_section or self.last.label.style in ("I", "A")
-            is_major = label.word or label.style in ("I", "A")  # `Phần 2` (part 2), `II`, `B`
-            if continues_top or (is_major and not is_in_section):
+            if self._belongs_at_top(label):
                 return None
         # It begins a new list, or fits nowhere, so it goes under the nearest heading.
         return _innermost_heading(open_rows)
+
+    def _belongs_at_top(self, label: Label) -> bool:
+        """Say whether a number that continues none of the open rows is that of a top row."""
+        # It may continue one of the last top rows, which a few stray rows may have followed.
+        if any(label.follows(row.label) for row in self.root.children[-3:]):
+            return True
+        # The number of a major part goes there too, unless it stands directly under the title of another.
+        is_major = bool(label.word) or label.style in ("I", "A")  # `Phần 2` (part 2), `II`, `B`
+        is_under_major_title = self.last.is_section or self.last.label.style in ("I", "A")
+        return is_major and not is_under_major_title
 
     def _parent_of_unnumbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
         """Return the innermost open row that is numbered, a section, or opens the row's list; None for the top."""
@@ -216,6 +217,17 @@ class _Placer:
             if row.is_numbered or row.is_section or _introduces(row, item):
                 return row
         return None
+
+
+def _parent_within(heading: Item, item: Item) -> Item:
+    """Return the parent of an *item* such as `2.1`, whose number puts it somewhere under the *heading* `2`.
+
+    If it only prints a bonus or penalty, and an unnumbered row with points stands between the two, that row takes it.
+    """
+    previous = heading.children[-1] if heading.children else heading
+    follows_criterion = previous.points and not (previous.is_numbered or previous.is_method)
+    is_only_adjustment = item.effect and item.points is None
+    return previous if follows_criterion and is_only_adjustment else heading
 
 
 def _innermost_heading(open_rows: Sequence[Item]) -> Item | None:

@@ -69,14 +69,22 @@ def ask_for_percent_of_plan(writer: Writer) -> None:
         if measure["unit"] != "percent" or not search_pattern(PERCENT_OF_PLAN, words):
             continue
         high = measure["high"]
-        if high == FULL_PERCENT:
-            # Try the lines with 120 % earning what 100 % does, and keep them if such a figure makes sense.
-            opened_lines = [_open_above(line, name) for line in writer.lines]
-            members = [member for line in opened_lines for member in line.members_scoring(name)]
-            if may_exceed_100_percent(members, words):
-                writer.lines = opened_lines
-                high = MAX_PERCENT_OF_PLAN
+        if high == FULL_PERCENT and _open_lines_above_100(writer, name, words):
+            high = MAX_PERCENT_OF_PLAN
         writer.measures[name] = {**measure, "title": _against_plan(measure["title"]), "high": high}
+
+
+def _open_lines_above_100(writer: Writer, name: str, words: str) -> bool:
+    """Let the lines of *writer* score more than 100 % of the measure *name*; say whether they now do.
+
+    Then 120 % earns what 100 % does. The lines stay as they are if they and the *words* give such a figure no sense.
+    """
+    opened_lines = [_open_above(line, name) for line in writer.lines]
+    members = [member for line in opened_lines for member in line.members_scoring(name)]
+    if not may_exceed_100_percent(members, words):
+        return False
+    writer.lines = opened_lines
+    return True
 
 
 def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) -> None:

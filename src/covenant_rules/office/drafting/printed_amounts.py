@@ -156,14 +156,17 @@ class PrintedAmounts:
             clauses = self._clauses_of_cell(row, sign, cell, of_this_sign)
             if len(caps) == len(clauses) == 1 and caps[0].points >= clauses[0].points:
                 # `tối đa 3 điểm` (at most 3 points) beside a cell of 1: it is 1 for each case, up to 3.
-                (clause,) = clauses
-                clauses = [evolve(clause, at_most=caps.pop().points, rate=clause.rate or Rate())]
-            # Each clause remembers the row above it, in whose list of amounts it stands.
-            heading = (
-                None if row is self.criterion or row.parent is None else self._origin(row.parent)
-            )
+                cap = caps.pop()
+                clauses = [_per_case_up_to(clauses[0], cap.points)]
+            heading = self._heading_of_list(row)
             yield from (evolve(clause, list_of=heading) for clause in clauses)
         self.caps += caps  # those that no single clause has taken limit the criterion
+
+    def _heading_of_list(self, row: Item) -> Origin | None:
+        """Return the row above *row*, in whose list of amounts it stands; None for the criterion's own row."""
+        if row is self.criterion or row.parent is None:
+            return None
+        return self._origin(row.parent)
 
     def _note_words_without_cell(
         self, statements: list[Statement], origin: Origin, signs: list[Sign]
@@ -198,30 +201,49 @@ class PrintedAmounts:
         # `không xếp loại` (not classified) in place of a number is a veto.
         if says("unranked", cell):
             return [evolve(printed, is_veto=True)]
-        # The header or the cell itself may say “for each case”, as `-1 điểm/lần` (1 point less each time) does.
-        rate_of_cell = Rate() if row.is_per_case or says("per", cell) else None
         if points and not in_words:  # only the cell has an amount
             if says("up_to", cell):  # `tối đa 10` (at most 10) leaves the amount to a person
                 return [evolve(printed, is_entered=True)]
-            rate = read_rate(row.text) or rate_of_cell
+            rate = _rate_of_row(row, cell)
             return [evolve(printed, rate=rate, threshold=read_threshold(row.title))]
 
-        # The words repeat the cell's amount: `Nộp chậm trừ 1 điểm` (a late report takes 1 point) beside a 1. If they
-        # do so several times, all for each case or all once, that is still one rule, named by the row's title.
-        are_alike = len({clause.rate is None for clause in in_words}) == 1
-        if points and are_alike and {clause.points for clause in in_words} == {points}:
+        if points and _repeat_amount(in_words, points):  # one rule, named by the row's title
             last = in_words[-1]
             if last.rate and last.rate.is_step:  # steps such as “each 5 %” need their own words
                 return in_words
-            rate = last.rate or read_rate(row.text) or rate_of_cell
+            rate = last.rate or _rate_of_row(row, cell)
             return [evolve(last, text=row.title, condition=row.title, rate=rate)]
 
         # The words say “1 point for each model” and the cell says 5: the cell is the cap.
-        only = in_words[0] if len(in_words) == 1 and not in_words[0].share else None
-        if points and only and only.points < points and only.at_most in (None, points):
-            return [evolve(only, at_most=points, rate=only.rate or Rate())]
+        if points and len(in_words) == 1 and _is_capped_by(in_words[0], points):
+            return [_per_case_up_to(in_words[0], points)]
 
         # The words contradict the cell, or the cell holds no single number.
         self.notes.append(Note(origin, "differs", (cell,)))
         most = points or self.criterion.worth or NO_MAXIMUM
         return [evolve(printed, points=most, is_entered=True)]
+
+
+def _rate_of_row(row: Item, cell: str) -> Rate | None:
+    """Return the rate that the words of *row* state, or else its header or *cell*; None if the amount counts once."""
+    # The header or the cell itself may say “for each case”, as `-1 điểm/lần` (1 point less each time) does.
+    rate_of_cell = Rate() if row.is_per_case or says("per", cell) else None
+    return read_rate(row.text) or rate_of_cell
+
+
+def _repeat_amount(in_words: list[Clause], points: Fraction) -> bool:
+    """Say whether a row's words only repeat its cell, as `Nộp chậm trừ 1 điểm` (a late report takes 1 point) does a 1.
+
+    They may do so several times, if all those clauses are for each case, or all count once.
+    """
+    are_alike = len({clause.rate is None for clause in in_words}) == 1
+    return are_alike and {clause.points for clause in in_words} == {points}
+
+
+def _is_capped_by(clause: Clause, points: Fraction) -> bool:
+    """Say whether *points* can be the cap of *clause*: it is a smaller fixed amount, and names no other cap."""
+    return not clause.share and clause.points < points and clause.at_most in (None, points)
+
+
+def _per_case_up_to(clause: Clause, cap: Fraction) -> Clause:
+    return evolve(clause, at_most=cap, rate=clause.rate or Rate())

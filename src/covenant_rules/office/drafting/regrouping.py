@@ -60,27 +60,23 @@ class Regrouper:
         The deepest headings are repaired first. Where no arrangement adds up, the rows of *item* stay as they are.
         """
         unproved = [child for child in item.children if not self.repair(child)]
-        is_root = item.parent is None
-        # The rows under a criterion may also be its levels, but the sections of the whole table must add up.
-        holds = item.worth == item.parts_sum if is_root else is_proved(item)
-        # A flat table without a total has no sum that could fail, but may still have sections.
-        is_flat = not any(row.scored_children for row in item.children)
-        may_hide_sections = is_root and item.points is None and is_flat
-        if holds and not unproved and not may_hide_sections:
+        if _sum_holds(item) and not unproved and not _may_hide_sections(item):
             return True
-
         # First leave alone the branches whose sums hold. Only if that fails, take those apart too.
-        for is_thorough in (False, True):
-            rows = list(_movable_rows(item, is_thorough=is_thorough))
-            forest = self._search([row for row in rows if has_standard_points(row)], item.points)
-            if forest is not None and not _only_hides_rows(forest):
-                former_parents = [row.parent for row in rows]
-                _rebuild(item, forest.trees, rows)
-                # If any row has moved, remember the place, so that a person is asked to check it.
-                if former_parents != [row.parent for row in rows]:
-                    self.regrouped.append(forest.trees[0].item)
-                return True
-        return False
+        return self._regroup(item, is_thorough=False) or self._regroup(item, is_thorough=True)
+
+    def _regroup(self, item: Item, *, is_thorough: bool) -> bool:
+        """Arrange the movable rows under *item* so that they add up to its points; say whether that was possible."""
+        rows = list(_movable_rows(item, is_thorough=is_thorough))
+        forest = self._search([row for row in rows if has_standard_points(row)], item.points)
+        if forest is None or _only_hides_rows(forest):
+            return False
+        former_parents = [row.parent for row in rows]
+        _rebuild(item, forest.trees, rows)
+        # If any row has moved, remember the place, so that a person is asked to check it.
+        if former_parents != [row.parent for row in rows]:
+            self.regrouped.append(forest.trees[0].item)
+        return True
 
     def _search(self, rows: Sequence[Item], total: Fraction | None) -> _Forest | None:
         """Return the best forest of all *rows* that adds up to *total*, or None."""
@@ -117,15 +113,10 @@ class Regrouper:
             if levels := _levels_after(rows, start):
                 end = start + 1 + len(levels)
                 trees[start][end] = _Tree(row, levels, score=len(levels), depth=1)
-            # Or they may be parts that add up to its points. The more parts do, the less likely that is by chance.
-            for end, forest in self._forests(trees, start + 1, row.worth):
-                depth = 1 + max(tree.depth for tree in forest.trees)
-                # A row with a mere `-` is no heading of numbered rows.
-                is_bullet_over_numbers = row.label.bullet and not row.is_numbered and forest.style
-                if depth < MAX_DEPTH and not is_bullet_over_numbers:
-                    count = len(forest.trees)
-                    score = _SCORE_PER_PART * count if count > 1 else _SCORE_OF_ONLY_PART
-                    trees[start][end] = _Tree(row, forest.trees, forest.score + score, depth)
+            # Or they may be parts that add up to its points.
+            for end, parts in self._forests(trees, start + 1, row.worth):
+                if tree := _tree_over(row, parts):
+                    trees[start][end] = tree
         return trees
 
     def _forests(
@@ -148,17 +139,52 @@ class Regrouper:
                     continue
                 for end, tree in trees[position].items():  # each tree that could come next
                     self.steps += 1
-                    style = tree.item.label.style or forest.style
                     # Without a total, the sum does not matter and stays 0.
                     new_sum = reached if total is None else reached + tree.item.worth
-                    # Siblings are numbered in one style: `II` cannot stand beside `1`.
-                    has_other_style = forest.style not in ("", style)
-                    if new_sum > (total or 0) or has_other_style:
-                        continue
-                    score = forest.score + tree.score + _sibling_score(forest, tree)
-                    rivals = pending.setdefault(end, {})
-                    if new_sum not in rivals or rivals[new_sum].score < score:
-                        rivals[new_sum] = _Forest((*forest.trees, tree), score, style)
+                    if new_sum <= (total or 0) and _fits_style(forest, tree):
+                        _offer_extension(pending.setdefault(end, {}), new_sum, forest, tree)
+
+
+def _sum_holds(item: Item) -> bool:
+    """Say whether *item* agrees with its rows; those of a criterion may be levels, but sections must add up."""
+    is_root = item.parent is None
+    return item.worth == item.parts_sum if is_root else is_proved(item)
+
+
+def _may_hide_sections(item: Item) -> bool:
+    """Say whether *item* is a flat table without a total, which has no sum that could fail, but may have sections."""
+    is_root = item.parent is None
+    is_flat = not any(row.scored_children for row in item.children)
+    return is_root and item.points is None and is_flat
+
+
+def _tree_over(heading: Item, parts: _Forest) -> _Tree | None:
+    """Return the tree of *heading* over *parts* that add up to its points; None if it cannot head them."""
+    depth = 1 + max(tree.depth for tree in parts.trees)
+    # A row with a mere `-` is no heading of numbered rows.
+    is_bullet_over_numbers = heading.label.bullet and not heading.is_numbered and parts.style
+    if depth >= MAX_DEPTH or is_bullet_over_numbers:
+        return None
+    # The more parts add up, the less likely that is by chance.
+    count = len(parts.trees)
+    score = _SCORE_PER_PART * count if count > 1 else _SCORE_OF_ONLY_PART
+    return _Tree(heading, parts.trees, parts.score + score, depth)
+
+
+def _fits_style(forest: _Forest, tree: _Tree) -> bool:
+    """Say whether *tree* keeps the numbers of *forest* in one style: `II` cannot stand beside `1`."""
+    style = tree.item.label.style
+    return not style or forest.style in ("", style)
+
+
+def _offer_extension(
+    best_by_sum: dict[Fraction, _Forest], new_sum: Fraction, forest: _Forest, tree: _Tree
+) -> None:
+    """Store *forest* with *tree* as its next sibling under *new_sum*, unless one that scores as well is there."""
+    score = forest.score + tree.score + _sibling_score(forest, tree)
+    if new_sum not in best_by_sum or best_by_sum[new_sum].score < score:
+        style = tree.item.label.style or forest.style
+        best_by_sum[new_sum] = _Forest((*forest.trees, tree), score, style)
 
 
 def _only_hides_rows(forest: _Forest) -> bool:

@@ -38,15 +38,24 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> d
     """
     if not criteria:
         return {}
-    criteria_under: dict[Item, list[Drafted]] = {}
-    for drafted in criteria:
-        for heading in _headings_above(drafted.item):
-            criteria_under.setdefault(heading, []).append(drafted)
-    owners = {row.row: drafted for drafted in criteria for row in drafted.item.walk()}
-
     # The inner dicts serve as ordered sets.
-    reasons: dict[str, dict[Text, None]] = {drafted.body["id"]: {} for drafted in criteria}
-    marks: dict[str, dict[str, None]] = {}
+    reasons_by_id: dict[str, dict[Text, None]] = {drafted.body["id"]: {} for drafted in criteria}
+    ids_by_row: dict[str, dict[str, None]] = {}
+    for row, criterion_id, reason in _pass_to_criteria(questions, criteria):
+        reasons_by_id[criterion_id][reason] = None
+        ids_by_row.setdefault(row, {})[criterion_id] = None
+    for drafted in criteria:
+        reasons = Text.joined("; ", reasons_by_id[drafted.body["id"]])
+        drafted.body["review"] = _review(drafted, reasons)
+    return {row: list(ids) for row, ids in ids_by_row.items()}
+
+
+def _pass_to_criteria(
+    questions: Sequence[Question], criteria: Sequence[Drafted]
+) -> Iterator[tuple[str, str, Text]]:
+    """Yield, for each criterion that a question concerns, the question's row, the criterion's id and the reason."""
+    criteria_under = _criteria_by_heading(criteria)
+    owners = {row.row: drafted for drafted in criteria for row in drafted.item.walk()}
     for question in questions:
         row = question.item.row
         owner = owners.get(row)  # the criterion of which the row is a part
@@ -59,11 +68,16 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> d
         reason_with_row = word("rule_review.of_row").filled(row, title, question.reason)
         for drafted in marked:
             reason = question.reason if drafted is owner else reason_with_row
-            reasons[drafted.body["id"]][reason] = None
-            marks.setdefault(row, {})[drafted.body["id"]] = None
+            yield row, drafted.body["id"], reason
+
+
+def _criteria_by_heading(criteria: Sequence[Drafted]) -> dict[Item, list[Drafted]]:
+    """Return the criteria that stand under each heading, however deep."""
+    criteria_under: dict[Item, list[Drafted]] = {}
     for drafted in criteria:
-        drafted.body["review"] = _review(drafted, Text.joined("; ", reasons[drafted.body["id"]]))
-    return {row: list(ids) for row, ids in marks.items()}
+        for heading in _headings_above(drafted.item):
+            criteria_under.setdefault(heading, []).append(drafted)
+    return criteria_under
 
 
 def _review(drafted: Drafted, reasons: Text) -> dict[str, Any]:

@@ -85,24 +85,38 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
     _move_other_points(item, row, is_bonus=is_bonus)
 
     if method and _has_levels_beside(row):
-        # The title is merged downwards beside several levels, such as `Tốt` (good) 5 and `Khá` (fair) 3. So the points
-        # in this row are those of its level, and only the first of the rows has the title.
-        level = Item(name, method, points=item.points, penalty=item.penalty, bonus=item.bonus)
-        level.is_method = True
-        return [Item(name, item.text, item.label), level] if item.text else [level]
+        return _title_and_level(item, method)
+    return _with_scoring_words(item, row, method, stacked)
 
+
+def _title_and_level(item: Item, method: str) -> list[Item]:
+    """Return the items of a row that prints one of several levels, such as `Tốt` (good) 5 and `Khá` (fair) 3.
+
+    The title is merged downwards beside the levels. So the points of *item* are those of the level that *method*
+    names, and only the first of the rows has the title.
+    """
+    level = Item(item.row, method, points=item.points, penalty=item.penalty, bonus=item.bonus)
+    level.is_method = True
+    return [Item(item.row, item.text, item.label), level] if item.text else [level]
+
+
+def _with_scoring_words(
+    item: Item, row: PrintedRow, method: str, stacked: list[Item]
+) -> list[Item]:
+    """Return *item*, updated by its words on scoring, and after it the items that hold those words.
+
+    *method* is the rule in the row's cells, and *stacked* are the parts that its cell of points lists.
+    """
     # Some tables have a second column of points, for what the words on scoring in this row are worth.
     details = []
     if row.detail is not None and method:
-        details = [_detail_item(name, method, row)]
+        details = [_detail_item(item.row, method, row)]
         method = ""
     elif row.detail is not None and row.detail != item.points:
         # No words say what that number is for, so a person will be asked.
         item.unread_points = _figure(row.cell(row.table.columns.detail))
 
-    # Gather all other words on scoring, each once, since several columns may repeat them.
-    passages = dict.fromkeys([method, *_remarks(row), *_header_rules(row)])
-    rules = "\n".join(filter(None, passages))[:MAX_RULE_TEXT]
+    rules = _all_rules(row, method)
     if item.points is None and item.effect and not details:
         # The row prints only a bonus or a penalty. Its text and its rules both say what one case gives or takes,
         # so they are read together.
@@ -117,8 +131,14 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
     items = [item] if item.text or item.has_figure else []
     items += stacked or details
     if rules:
-        items.append(Item(name, rules, is_method=True))
+        items.append(Item(item.row, rules, is_method=True))
     return items
+
+
+def _all_rules(row: PrintedRow, method: str) -> str:
+    """Return *method* with the rules in a row's remarks and headers; each once, since columns may repeat them."""
+    passages = dict.fromkeys([method, *_remarks(row), *_header_rules(row)])
+    return "\n".join(filter(None, passages))[:MAX_RULE_TEXT]
 
 
 def _item_as_printed(name: str, row: PrintedRow) -> Item:
@@ -281,10 +301,8 @@ def _take_stacked_points(item: Item, row: PrintedRow) -> list[Item]:
 
     With `5`, `3` and `2` beside a title and two listed lines, the row has 5 points, and its parts 3 and 2.
     """
-    matches = [match_points(line) for line in row.points_text[:MAX_RULE_TEXT].splitlines()]
-    plain = (match for match in matches if match and not (match["sign"] or match["each"]))
-    figures = [points for match in plain if (points := parse_figure(match["figure"])) is not None]
-    if len(figures) <= 1 or len(figures) != len(matches):  # each line must be a plain number
+    figures = _numbers_by_line(row.points_text)
+    if len(figures) <= 1:
         return []
     item.unread_points = ""
     item.is_rough = True  # which number goes with which line is only a guess, so no rule is made
@@ -303,6 +321,14 @@ def _take_stacked_points(item: Item, row: PrintedRow) -> list[Item]:
         Item(item.row, text, points=points, is_method=True)
         for text, points in zip(texts, figures, strict=True)
     ]
+
+
+def _numbers_by_line(cell: str) -> list[Fraction]:
+    """Return the number on each line of *cell*; none at all if any line has no number, a sign, or “for each”."""
+    matches = [match_points(line) for line in cell[:MAX_RULE_TEXT].splitlines()]
+    plain = (match for match in matches if match and not (match["sign"] or match["each"]))
+    figures = [points for match in plain if (points := parse_figure(match["figure"])) is not None]
+    return figures if len(figures) == len(matches) else []
 
 
 def _figure(cell: str) -> str:

@@ -23,7 +23,7 @@ from covenant_rules.office.scoring_tables.header import ABOUT_POINTS, Hint
 from covenant_rules.office.scoring_tables.numbering import Label, split_label
 from covenant_rules.office.scoring_tables.rows import PrintedRow, points_in_title, printed_rows
 from covenant_rules.office.scoring_tables.table import ScoringTable
-from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
 TOO_MUCH_TEXT = "E106"
 TOO_MANY_ROWS = "E116"
@@ -69,16 +69,20 @@ def select_tables(
             candidates.append(candidate)
     if too_large is not None and not candidates:
         raise too_large
-    best = max(candidates, key=_rank, default=None)
-    if best is None:
+    if not candidates:
         return None, []
+    best = _best_candidate(candidates)
+    return best, [table for table in tables if table not in best.tables and _names_points(table)]
 
+
+def _best_candidate(candidates: Sequence[Candidate]) -> Candidate:
+    best = max(candidates, key=_rank)
     # A file may print a summary beside the full table. Prefer a much longer table with the same total.
     for candidate in candidates:
         is_detailed = len(candidate.rows) >= DETAIL_FACTOR * len(best.rows)
         if is_detailed and candidate.outline.root.worth == best.outline.root.worth:
             best = candidate
-    return best, [table for table in tables if table not in best.tables and _names_points(table)]
+    return best
 
 
 def _names_points(table: ScoringTable) -> bool:
@@ -181,11 +185,7 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
         ReportError: the tables have too many rows, or too much text.
     """
     location = tables[0].grid.span(1, 1)
-    body_rows = [cells for table in tables for cells in table.body.values()]
-    if len(body_rows) > MAX_LINES:
-        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
-    if sum(len(text) for cells in body_rows for text in cells.values()) > LARGEST_FILE:
-        raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
+    _check_size(tables, location)
     rows = _named_rows(tables)
     items = items_of(rows)
     if len(items) > 2 * MAX_LINES:  # one row can give several items
@@ -205,6 +205,15 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
             if other.is_proved and other.has_proof:
                 return Candidate(tuple(tables), dict(rows), tuple(fresh_items), other)
     return Candidate(tuple(tables), dict(rows), tuple(items), outline)
+
+
+def _check_size(tables: Sequence[ScoringTable], location: Span) -> None:
+    """Raise a `ReportError` at *location* if the *tables* together have too many rows, or too much text."""
+    body_rows = [cells for table in tables for cells in table.body.values()]
+    if len(body_rows) > MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
+    if sum(len(text) for cells in body_rows for text in cells.values()) > LARGEST_FILE:
+        raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
 
 
 def _named_rows(tables: Sequence[ScoringTable]) -> list[tuple[str, PrintedRow]]:

@@ -72,14 +72,27 @@ def _settle_signs(parent: Item) -> None:
             _count_as_standard(row)
     if not parent.points or parent.points == parent.parts_sum:
         return  # there is no sum to go by, or it holds already
-    # In a section of 10 with rows of `6` and `+4`, the 4 are needed to reach its points.
+    _count_needed_bonuses(parent, parent.points)
+    _sign_unmarked_penalties(parent)
+
+
+def _count_needed_bonuses(parent: Item, points: Fraction) -> None:
+    """Count the numbers with a plus as standard points, if *parent* reaches its *points* only with them.
+
+    In a section of 10 with rows of `6` and `+4`, the 4 are needed.
+    """
     with_plus = [row for row in parent.walk() if row.plus_points]
     plus_sum = sum(row.plus_points or 0 for row in with_plus)
-    if parent.parts_sum < parent.points <= parent.parts_sum + plus_sum:
+    if parent.parts_sum < points <= parent.parts_sum + plus_sum:
         for row in with_plus:
             _count_as_standard(row)
-    # Rows such as `Nộp chậm trừ 2 điểm` (a late report takes 2 points) beside a plain 2 are penalties, if the other
-    # rows alone reach the section's points, or there are no others.
+
+
+def _sign_unmarked_penalties(parent: Item) -> None:
+    """Make penalties of rows such as `Nộp chậm trừ 2 điểm` (a late report takes 2 points) beside a plain 2.
+
+    That is done only if the other rows alone reach the points of *parent*, or there are no others.
+    """
     losses = [row for row in parent.scored_children if not row.children and _names_own_loss(row)]
     if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
         for row in losses:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from fractions import Fraction
 
 from attrs import frozen
 
@@ -77,12 +78,10 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     settle_choices(root)
     _cut_after_total(root, grand_totals)
 
-    # Now fix the standard points of the whole. A printed 105 over rows of 100 and a bonus of 5 means 100.
+    # Now fix the standard points of the whole.
     total = _whole_total(root, [total.item for total in grand_totals])
     if total is not None:
-        bonus = sum(section.limit or 0 for section in root.children if section.sign == "bonus")
-        includes_bonus = total.worth == root.parts_sum + bonus
-        root.points = root.parts_sum if includes_bonus else total.worth
+        root.points = _without_bonus(total.worth, root)
 
     # Where sums still fail, move rows between headings, and ask a person to check each such place.
     regrouper.regrouped.clear()  # it may have served another table
@@ -92,6 +91,13 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     attach_rules(root)
     questions += [question_about(item, "regrouped") for item in dict.fromkeys(regrouper.regrouped)]
     return Outline(root, _remove_title_row(root, total), tuple(questions))
+
+
+def _without_bonus(printed_total: Fraction, root: Item) -> Fraction:
+    """Return the standard points that a total stands for: 105 over rows of 100 and a bonus of 5 means 100."""
+    bonus = sum(section.limit or 0 for section in root.children if section.sign == "bonus")
+    includes_bonus = printed_total == root.parts_sum + bonus
+    return root.parts_sum if includes_bonus else printed_total
 
 
 def _bound_rates(heading: Item) -> None:
@@ -133,28 +139,43 @@ def _place_subtotals(root: Item, totals: Sequence[Total], questions: list[Questi
     grand_totals = []
     closed: set[Item] = set()  # the headings that have had their subtotal
     for total in totals:
-        sum_row = total.item
-        # It can only be the subtotal of a heading above it that has had none yet; these are innermost first.
-        headings = [row for row in total.after.ancestry() if row.children and row not in closed]
-        # It may name its heading, as `Cộng mục II` (sum of part II) does, or have the same points.
-        named = [row for row in headings if row.label.number == section_of_total_row(sum_row.title)]
-        equal = [row for row in headings if row.worth == sum_row.worth]
-        section = headings[-1] if headings and headings[-1].parent is root else None
-        is_subtotal = section is not None and _looks_like_subtotal(
-            sum_row, section, standard_sections, closed, equals_a_heading=bool(equal)
-        )
-        if not (named or is_subtotal):
+        heading = _heading_summed_by(total, root, standard_sections, closed)
+        if heading is None:
             grand_totals.append(total)
             continue
-
-        # The name decides, or else the equal points. Among several headings, the outermost takes it.
-        owner = (named or equal or headings)[-1]
-        closed.add(owner)
-        if owner.points is None:
-            owner.points = sum_row.worth
-        elif owner.points != sum_row.worth:
-            questions.append(question_about(sum_row, "sum", sum_row.worth, owner.points))
+        closed.add(heading)
+        sum_row = total.item
+        if heading.points is None:
+            heading.points = sum_row.worth
+        elif heading.points != sum_row.worth:
+            questions.append(question_about(sum_row, "sum", sum_row.worth, heading.points))
     return grand_totals
+
+
+def _heading_summed_by(
+    total: Total, root: Item, standard_sections: Sequence[Item], closed: set[Item]
+) -> Item | None:
+    """Return the heading whose subtotal *total* is, or None if it is a grand total.
+
+    It can only be one above it that is not yet *closed* by a subtotal. Among several that fit, the outermost takes it.
+    """
+    sum_row = total.item
+    # Innermost first, so the last of each list below is the outermost.
+    headings = [row for row in total.after.ancestry() if row.children and row not in closed]
+    # It may name its heading, as `Cộng mục II` (sum of part II) does.
+    named = [row for row in headings if row.label.number == section_of_total_row(sum_row.title)]
+    if named:
+        return named[-1]
+
+    if not headings or headings[-1].parent is not root:  # no section above it lacks a subtotal
+        return None
+    section = headings[-1]
+    with_equal_points = [row for row in headings if row.worth == sum_row.worth]
+    if not _looks_like_subtotal(
+        sum_row, section, standard_sections, closed, equals_a_heading=bool(with_equal_points)
+    ):
+        return None
+    return with_equal_points[-1] if with_equal_points else section
 
 
 def _looks_like_subtotal(
@@ -191,11 +212,7 @@ def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
     for total in totals:
         if total.after is root or total.item.worth != root.points:
             continue  # it stands above all rows, or is not the largest total
-        position = total.item.position
-        later = [row for row in root.walk() if row.position > position]
-        # It is enough to remove the topmost of them, since each takes its own rows along.
-        outermost = [row for row in later if row.parent and row.parent.position < position]
-        surplus = [row for row in outermost if row.worth]
+        surplus = _scored_branches_below(total.item, root)
         # A row under a heading that prints its own points has not raised the sum of the root.
         in_root_sum = [
             row for row in surplus if all(above.points is None for above in row.ancestry()[1:])
@@ -204,6 +221,13 @@ def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
             for row in surplus:
                 (row.parent or root).children.remove(row)
         return  # only the first such total counts
+
+
+def _scored_branches_below(sum_row: Item, root: Item) -> list[Item]:
+    """Return the rows with points that are printed below *sum_row*, but not those that hang under another such row."""
+    later = [row for row in root.walk() if row.position > sum_row.position]
+    outermost = [row for row in later if row.parent and row.parent.position < sum_row.position]
+    return [row for row in outermost if row.worth]
 
 
 def _remove_title_row(root: Item, total: Item | None) -> Item | None:

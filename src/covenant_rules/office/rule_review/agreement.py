@@ -360,26 +360,15 @@ def _same_answers(
     if units == {Unit.YES_NO} and worded.title.vi == applied.title.vi:
         return [_SameAnswer(answer, answer) for answer in (Fraction(0), Fraction(1))]
 
-    # Other choices, and entered points, match only if both have levels of the same names, in whatever order.
+    # Other choices, and entered points, can match only by the names of their levels.
     if worded.is_choice or applied.is_choice or worded.is_entered or applied.is_entered:
-        worded_levels = list(map(name_key, worded.quantity.names))
-        applied_levels = list(map(name_key, applied.quantity.names))
-        if not worded_levels or sorted(worded_levels) != sorted(applied_levels):
-            return None
-        return [
-            _SameAnswer(Fraction(level), Fraction(applied_levels.index(name)))
-            for level, name in enumerate(worded_levels)
-        ]
+        return _same_levels(worded, applied)
 
     # Both are numbers. If only one is a rate or a date, the same number means different things to them.
     if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:
         # A count against a rate is still compared by its results. But under a rule such as “1 point for each 5 %”,
         # the count may be the number of those steps, and we cannot tell.
-        has_steps = any(
-            "each" in line.settings
-            for line in (*worded.lines, *applied.lines)
-            if "count" not in line.sources
-        )
+        has_steps = _pays_by_steps(worded) or _pays_by_steps(applied)
         if units == {Unit.COUNT, Unit.PERCENT} and not has_steps:
             return None
         raise _IncomparableError
@@ -389,6 +378,23 @@ def _same_answers(
     if not common:
         raise _IncomparableError
     return [_SameAnswer(figure, figure) for figure in common]
+
+
+def _same_levels(worded: Question, applied: Question) -> list[_SameAnswer] | None:
+    """Pair the levels of two questions by name, in whatever order; None unless both have levels, and the same."""
+    worded_levels = list(map(name_key, worded.quantity.names))
+    applied_levels = list(map(name_key, applied.quantity.names))
+    if not worded_levels or sorted(worded_levels) != sorted(applied_levels):
+        return None
+    return [
+        _SameAnswer(Fraction(level), Fraction(applied_levels.index(name)))
+        for level, name in enumerate(worded_levels)
+    ]
+
+
+def _pays_by_steps(question: Question) -> bool:
+    """Say whether a line on *question* has an amount for each step of a figure, and not for each counted case."""
+    return any("each" in line.settings for line in question.lines if "count" not in line.sources)
 
 
 def _try_pair_by_results(

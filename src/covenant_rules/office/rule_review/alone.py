@@ -155,11 +155,7 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
     if not criterion.items:  # it has no lines, as a slot that each unit fills
         return None
 
-    # Build the formula of a covenant with only this criterion. Tie-breakers would name criteria that are gone.
-    content = Content("", criterion.title, criterion.points, (criterion,))
-    ranking = evolve(covenant.ranking, tie_breakers=())
-    only_criterion = evolve(covenant, contents=(content,), periods=(), ranking=ranking)
-    formula = build_whole_formula(only_criterion)
+    formula = build_whole_formula(_covenant_with_only(criterion, covenant))
 
     # A computed figure, such as a ratio, is answered directly. So a single symbol replaces its formula.
     stand_ins, questions = _questions(criterion, covenant)
@@ -191,6 +187,22 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
     return Scorer(criterion, questions, target, Calculation.of([points, vetoes]), by_line, switches)
 
 
+def _covenant_with_only(criterion: Criterion, covenant: Covenant) -> Covenant:
+    content = Content("", criterion.title, criterion.points, (criterion,))
+    # Tie-breakers would name criteria that are gone.
+    ranking = evolve(covenant.ranking, tie_breakers=())
+    return evolve(covenant, contents=(content,), periods=(), ranking=ranking)
+
+
+def _measure_titles(formula: Node, covenant: Covenant) -> dict[str, Text]:
+    """Return the title of each measure that *formula* uses, by its id."""
+    return {
+        symbol.name: covenant.measures[symbol.name].title
+        for symbol in tree.symbols(formula)
+        if symbol.name in covenant.measures
+    }
+
+
 def _questions(
     criterion: Criterion, covenant: Covenant
 ) -> tuple[dict[Node, Node], tuple[Question, ...]]:
@@ -216,10 +228,6 @@ def _questions(
                 name = f"figure {len(questions)}"
                 stand_ins[node] = Symbol(name, source.quantity)
                 title = figure_label_of(source.node) or line.title
-                titles = {
-                    symbol.name: covenant.measures[symbol.name].title
-                    for symbol in tree.symbols(node)
-                    if symbol.name in covenant.measures
-                }
+                titles = _measure_titles(node, covenant)
                 questions[node] = Question(name, title, source.quantity, (line,), node, titles)
     return stand_ins, tuple(questions.values())

@@ -15,7 +15,7 @@ from attrs import frozen
 
 from covenant_rules.compiled.printed_numbers import format_figure, format_points
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.formula.tree import Apply, Op, Symbol, arrange, evaluate, symbols
+from covenant_rules.formula.tree import Apply, Node, Op, Symbol, arrange, evaluate, symbols
 from covenant_rules.office.rule_review.alone import Answers, Question, Result, Scorer
 from covenant_rules.office.rule_review.edges import (
     capped_answers,
@@ -99,14 +99,7 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
     """Return examples with different results, in the order of their answers, for a criterion with one question."""
     variants = _variants(scorer, 0, flawless)
     (question,) = scorer.questions
-    # The most revealing answers come first, so keep the first for each result.
-    first_by_result: dict[Result, Example] = {}
-    for example in variants:
-        first_by_result.setdefault(example.result, example)
-    chosen = list(first_by_result.values())
-    if len(chosen) > MAX_EXAMPLES:  # the best and the worst must be among those that stay
-        extremes = [max(chosen, key=_result), min(chosen, key=_result)]
-        chosen = list(dict.fromkeys([*extremes, *chosen]))
+    chosen = _one_for_each_result(variants)
 
     # If there is room, add answers that repeat a result but settle a doubt: what exactly a threshold earns, and that
     # a second case takes no more than the first.
@@ -125,6 +118,20 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
     # The best comes first, but a bonus is shown as it grows.
     more_is_better = chosen[-1].result > chosen[0].result
     return chosen[::-1] if more_is_better and not question.is_bonus else chosen
+
+
+def _one_for_each_result(variants: Sequence[Example]) -> list[Example]:
+    """Return an example for each result among *variants*, with those that most need to be shown first."""
+    # The most revealing answers come first, so keep the first for each result.
+    first_by_result: dict[Result, Example] = {}
+    for example in variants:
+        first_by_result.setdefault(example.result, example)
+    examples = list(first_by_result.values())
+    if len(examples) <= MAX_EXAMPLES:
+        return examples
+    # Not all can be shown, and the best and the worst must be among those that are.
+    extremes = [max(examples, key=_result), min(examples, key=_result)]
+    return list(dict.fromkeys([*extremes, *examples]))
 
 
 def example_texts(scorer: Scorer, language: Language) -> list[str]:
@@ -159,23 +166,17 @@ def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
     Its formula is like `(on time / all) × 1.5 + (late / all) × 1`. The engine computes that as one figure, whose value
     would mean nothing to a reader. So these examples name its parts instead: `“On time” 9/10: 1.35 points`.
     """
-    # Recognise such a criterion: its only question is computed, from reported measures alone, with one division.
+    # Such a criterion has one question, which is computed from reported measures alone.
     question = scorer.questions[0] if len(scorer.questions) == 1 else None
     if question is None or question.formula is None:
         return []
     formula = question.formula
-    ratios = [
-        node for node in arrange([formula]) if isinstance(node, Apply) and node.op is Op.RATIO
-    ]
     has_only_measures = len(symbols(formula)) == len(question.measures)
-    if len(ratios) != 1 or not has_only_measures:
-        return []
-    # Such a share is one ratio: a computed sum of parts, over one reported whole.
-    numerator, whole, _ = ratios[0].args
-    if isinstance(numerator, Symbol) or not isinstance(whole, Symbol):
+    share = _parts_and_whole(formula)
+    if share is None or not has_only_measures:
         return []
 
-    parts = [symbol.name for symbol in symbols(numerator)]
+    parts, whole = share
     # Of a whole of 10: all in the first part, 9 in the first part, and all in each other part.
     cases = [(parts[0], 10), (parts[0], 9), *((name, 10) for name in parts[1:])]
     all_zero = dict.fromkeys(question.measures, Fraction(0))
@@ -188,9 +189,25 @@ def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
     texts = []
     for name, count in cases[: MAX_EXAMPLES - 1]:  # the last place is for a whole of 0
         title = _shortened(question.measures[name].in_(language), titles)
-        figures = {**all_zero, whole.name: Fraction(10), name: Fraction(count)}
+        figures = {**all_zero, whole: Fraction(10), name: Fraction(count)}
         texts.append(example_text(f"“{title}” {count}/10", figures))
     return [*texts, example_text(say("rule_review.example_no_whole", language), all_zero)]
+
+
+def _parts_and_whole(formula: Node) -> tuple[list[str], str] | None:
+    """Return the names above and below the only division in *formula*, as in `(on_time × 1.5 + late) / all`.
+
+    The result is None unless it has just one, which divides something computed by a single figure.
+    """
+    ratios = [
+        node for node in arrange([formula]) if isinstance(node, Apply) and node.op is Op.RATIO
+    ]
+    if len(ratios) != 1:
+        return None
+    numerator, whole, _ = ratios[0].args
+    if isinstance(numerator, Symbol) or not isinstance(whole, Symbol):
+        return None
+    return [symbol.name for symbol in symbols(numerator)], whole.name
 
 
 def _answer_text(

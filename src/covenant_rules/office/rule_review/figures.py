@@ -147,14 +147,22 @@ def contradicted_target(criterion: Criterion, covenant: Covenant) -> Text | None
             if is_applied and (difference := _changed_miss(words, below)):
                 return difference
 
-    # The words promise a bonus, as in `vượt chỉ tiêu 5% thì cộng 1 điểm` (5 % above the target adds 1 point). It may
-    # also be a per cent of `điểm chuẩn` (the standard points).
-    bonuses = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
-    for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
-        bonuses.add(percent * criterion.points / 100)
+    bonuses = _promised_bonuses(words, criterion.points)
     if not bonuses or has_bonus(criterion) or has_row_of_bonuses(covenant):
         return None  # none is promised, or this criterion or a separate one may pay it
     return word("rule_review.lacks_each").filled(_listed(bonuses))
+
+
+def _promised_bonuses(words: str, standard_points: Fraction) -> set[Fraction]:
+    """Return the points that *words* promise for exceeding a target.
+
+    `vượt chỉ tiêu 5% thì cộng 1 điểm` (5 % above the target adds 1 point) promises 1. A bonus may also be a per cent
+    of `điểm chuẩn` (the standard points).
+    """
+    bonuses = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
+    for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
+        bonuses.add(percent * standard_points / 100)
+    return bonuses
 
 
 def has_bonus(criterion: Criterion) -> bool:

@@ -67,15 +67,10 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
 
     # A rule that the import made from these very words needs no comparison with them.
     if not is_as_imported:
-        difference, surely_agree = _difference(criterion, covenant, is_confirmed=is_confirmed)
-        earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
-        if earlier and not (difference or surely_agree or is_confirmed):
-            # It was changed since its review, and no comparison tells whether words and rule still agree.
-            # If only the rule was changed, they probably do not. If the words were too, a person should look.
-            if _has_words(criterion) and any(has_same_words(old, current) for old in earlier):
-                difference = word("rule_review.rule_changed")
-            else:
-                doubt = doubt or word("rule_review.changed")
+        difference, new_doubt = _difference_and_doubt(
+            criterion, covenant, review, current, is_confirmed=is_confirmed
+        )
+        doubt = doubt or new_doubt
 
     # One mistake is looked for even in imported rules: words that compare with a plan, over a rule that does not.
     is_unreviewed = not (is_confirmed or doubt)
@@ -86,9 +81,35 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
         return Verdict(State.CONFIRMED, difference)
     if difference or doubt:
         return Verdict(State.OPEN, difference, doubt)
+    return Verdict(State.ENTERED if _is_entered_by_person(criterion) else State.READ)
+
+
+def _difference_and_doubt(
+    criterion: Criterion,
+    covenant: Covenant,
+    review: Mapping[str, Any],
+    current: str,
+    *,
+    is_confirmed: bool,
+) -> tuple[Text | None, Text | None]:
+    """Return how the words of *criterion* differ from its rule, and why a person should look at it; each may be None.
+
+    *current* is its fingerprint today, and *review* holds those from when it was imported or confirmed.
+    """
+    difference, surely_agree = _difference(criterion, covenant, is_confirmed=is_confirmed)
+    earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
+    is_changed_since_review = bool(earlier) and not is_confirmed
+    if difference or surely_agree or not is_changed_since_review:
+        return difference, None
+    # No comparison tells whether words and rule still agree. If only the rule was changed, they probably do not.
+    if _has_words(criterion) and any(has_same_words(old, current) for old in earlier):
+        return word("rule_review.rule_changed"), None
+    return difference, word("rule_review.changed")
+
+
+def _is_entered_by_person(criterion: Criterion) -> bool:
     lines = list(criterion.lines)
-    is_entered = bool(lines) and all(line.rule.id == "core.graded" for line in lines)
-    return Verdict(State.ENTERED if is_entered else State.READ)
+    return bool(lines) and all(line.rule.id == "core.graded" for line in lines)
 
 
 def _may_leave_out_plan(criterion: Criterion, *, is_as_imported: bool, is_unreviewed: bool) -> bool:
