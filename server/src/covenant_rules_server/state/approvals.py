@@ -22,7 +22,8 @@ from covenant_rules_server.state.snapshots import Snapshot
 class MovedTotal:
     """A total that is no longer the approved one. It has no numbers where they might tell of a hidden draft.
 
-    It has moved *by_rule* if the approved figures themselves now give another total.
+    It has moved *by_rule* if the approved figures themselves now give another total, and neither a failed link nor
+    later facts could explain that. Without numbers, *by_rule* is always false.
     """
 
     approved: cr.Interval | None = None

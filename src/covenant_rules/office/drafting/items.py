@@ -38,10 +38,10 @@ class Item:
         is_running: whether its number runs through the headings of the table.
         is_summed: whether its points are only our sum of the levels in its words, which the table does not state.
         plus_points: points that are printed with a plus, and so taken for a bonus.
-        is_wide: whether its text begins in the column of numbers, as in a merged cell.
-        is_section: whether it is a top section without a number.
+        is_wide: whether its text begins left of the column of texts, as in a merged cell.
+        is_section: whether it is a top section without a number, or the caption of a table, which may have one.
         sign: what the section of bonuses or penalties around it does.
-        limit: in such a section, the points that the row prints.
+        limit: in such a section, the most that the row gives or takes; mostly the points that it prints.
         rule_source: where its rule stands, if not in its own row: `above`, `heading`, `outside` or `unknown`.
         has_shared_target_rule: whether its words are about the plan, and are those of other rows too.
     """

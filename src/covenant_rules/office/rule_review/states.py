@@ -142,7 +142,7 @@ def _difference(
 
         comparison = compare_with_words(criterion, covenant)
     if comparison is not None and comparison.difference is None and comparison.is_complete:
-        # They agree. Only the title of a measure, which forms print, could still state an old amount.
+        # They agree. Only a measure's title or levels, which forms print, could still state an old amount.
         return outdated_question(criterion, covenant), True
     if comparison is not None and comparison.difference is not None:
         # The comparison has read neither the title nor the cells of a table, which may hold more of the rule.

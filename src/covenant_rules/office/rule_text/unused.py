@@ -216,7 +216,8 @@ def unused_point_notes(
 ) -> Iterator[Note]:
     """Yield a note for each sentence with a number of points that is neither *known* nor in a line.
 
-    A line of text with several bare numbers in brackets, “tốt (10), khá (7)” (good, fair), gets one too.
+    The criterion's own points and limits count as known.
+    A line of text with several bare numbers in brackets, “tốt (10), khá (7)” (good, fair), gets a note too.
     """
     clauses = [clause for line in writer.lines for clause in line.clauses]
     used: set[Fraction | None] = {writer.points, *writer.limits.values(), *known}
