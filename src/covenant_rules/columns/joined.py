@@ -87,9 +87,8 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
             warnings += source.warnings
         else:  # a file of tasks, of which only the sums are kept
             row_count = task_tables[part.start].source.count
-            rows = _rows_from(sums.rows.lazy(), part.start, row_count).drop(
-                {STAGE, BLOC} - all_heads
-            )
+            rows = _rows_from(sums.rows.lazy(), part.start, row_count)
+            rows = rows.drop({STAGE, BLOC} - all_heads)
         if STAGE in all_heads and STAGE not in part.heads:
             rows = rows.with_columns(pl.lit(DEFAULT_STAGE).alias(STAGE))
         tables.append(rows.collect())

@@ -208,9 +208,8 @@ def _has_assumed_layout(table: Table, source: Source, unit_column: str) -> bool:
     layout = table.layout
     unit_column_number = source.header.index(unit_column) + 1
     header_line = source.above
-    return layout.roles.get(UNIT) == unit_column_number and list(layout.header.rows) == [
-        header_line
-    ]
+    has_header_on_top = list(layout.header.rows) == [header_line]
+    return layout.roles.get(UNIT) == unit_column_number and has_header_on_top
 
 
 def _names_for_unread_columns(table: Table, header: Sequence[str]) -> dict[str, str]:

@@ -427,9 +427,8 @@ def _pivot(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.Da
 
 def _earlier_refusals(rows: pl.DataFrame, source: Source) -> list[tuple[int, tuple[BadCell, ...]]]:
     """Return the position of each of *rows* that was refused when *source* was read, with its refused cells."""
-    unclaimed = dict(
-        source.bad
-    )  # several rows may have one `ROW`, and only the first gets its cells
+    # Several rows may have one `ROW`, and only the first gets its cells.
+    unclaimed = dict(source.bad)
     positions = rows[ROW].is_in(list(source.bad)).arg_true()
     return [(at, unclaimed.pop(rows[ROW][at], ())) for at in positions]
 

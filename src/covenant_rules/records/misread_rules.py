@@ -38,8 +38,7 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
     counts only if the installed function still gives it, so a record cannot bring its own.
     """
     corrections = rule_corrections_since(int(record.parts.get("semantics", 1)))
-    # Nothing about reading rules has been corrected since that release.
-    if not corrections:
+    if not corrections:  # rules are still read as in that release
         return registry, []
     recorded: dict[str, str] = record.parts["rules"]
     plugins = []
