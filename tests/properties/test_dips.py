@@ -319,7 +319,7 @@ def test_a_figure_that_moves_the_bar_is_no_result_but_hides_no_dip(name):
     fair = proof_of(with_context(has_dip=False)[name])
 
     assert fair
-    assert "(due): in 1/1 it decides what another figure must reach" in opening_of(fair)
+    assert "(due): a better value can lose points in 1/1, where it decides what another figure must reach" in opening_of(fair)
     assert proof_of(with_context(has_dip=True)[name]).refuted
 
 
@@ -367,7 +367,7 @@ def test_a_refutation_on_a_guess_says_so_and_its_way_out_works(has_solver, monke
     proof = cr.prove(function)
     assert proof
     assert proof.undirected == ("due",)
-    assert "(due): the rule of 1 states a direction only for its first figure" in opening_of(proof)
+    assert "(due): a better value can lose points in 1, whose rule states a direction only for its first figure" in opening_of(proof)
 
     if not has_solver:
         monkeypatch.setitem(sys.modules, "z3", None)
