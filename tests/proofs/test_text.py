@@ -238,4 +238,4 @@ def test_a_loss_beside_the_stated_result_is_said():
 
     assert proof.undirected == ("1_pleased",)
     assert "a better value can lose points in 1, " in proof.text("en")
-    assert "not proved that doing better" not in proof.text("en")
+    assert "not examined whether" not in proof.text("en")
