@@ -43,7 +43,7 @@ def in_place(path, data):
     path.write_bytes(data)
     yield type("Done", (), {"replace": lambda self, path: None})()
 
-files._complete = in_place
+files._temporary_file = in_place
 from tests.fuzz.kills import campaign
 sys.exit(campaign(6, 1, "score .csv"))
 """
