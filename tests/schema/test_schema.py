@@ -150,7 +150,7 @@ def places(value, path=()):
     return [path, *(place for key, inner in inside for place in places(inner, (*path, key)))]
 
 
-OTHERS = ([], {}, [1], {"x": 1}, True, "không phải", -1, Decimal("0.5"), 10**30, "")
+OTHERS = ([], {}, [1], {"x": 1}, True, "không phải", -1, Fraction(1, 2), 10**30, "")
 
 
 def changed(data, value):
