@@ -1,5 +1,6 @@
 """Sliding scales over computed rates: a sound one loads and equals its function, and an unsound one is refused."""
 
+import re
 from fractions import Fraction
 from itertools import product
 from random import Random
@@ -82,10 +83,10 @@ def drawn_scale(chance):
     return f"{chance.choice(RATES)}; {scale}"
 
 
-def results_of(function):
+def results_of(function, limits=SETTINGS):
     """Return values with the points that Python gives them; None if it divides by zero or leaves 0 to 10."""
     results = []
-    for counts, (lower, upper) in product(product(*COUNTS), SETTINGS):
+    for counts, (lower, upper) in product(product(*COUNTS), limits):
         figures = dict(zip(("done", "other", "due"), map(Fraction, counts), strict=True))
         settings = {"lower": Fraction(lower), "upper": Fraction(upper), "points": Fraction(10)}
         try:
@@ -122,10 +123,21 @@ def test_sound_scales_load_and_equal_their_functions():
 
 
 @pytest.mark.slow
-def test_unsound_scales_are_refused():
+def test_unsound_scales_are_refused_or_lose_the_settings_that_break_them():
+    refusals = []
     for body in scales(1, 25, sound=False):
-        with pytest.raises(CovenantError, match=r"P10[34].*could not prove"):
-            rule_of(function_with(body))
+        try:
+            rule = rule_of(function_with(body))
+        except CovenantError as error:
+            refusals.append(str(error))
+            continue
+        least = {parameter.name: parameter.quantity.low for parameter in rule.parameters}
+        allowed = [(lower, upper) for lower, upper in SETTINGS if lower >= least["lower"] and upper >= least["upper"]]
+        results = results_of(function_with(body), allowed)
+        assert results, body
+        assert_equals_python(body, results)
+    assert refusals
+    assert all(re.search(r"P10[34].*could not prove", refusal) for refusal in refusals)
 
 
 def test_a_scale_may_give_a_figure():
