@@ -326,7 +326,7 @@ def test_from_a_bloc_to_the_province_by_forms(enter, installation):
     )
     head.write("Tỷ lệ hồ sơ", "90").write("Lý do: Tỷ lệ hồ sơ", "theo sổ").press("Lưu").approve("Tổng kết")
     head.see("Xã A: chưa nộp phiếu").examine("asked").press("Vẫn phê duyệt", "Công bố kết quả").see(
-        "Xã B 53,5 Tốt"
+        "Xã B 53,50 Tốt"
     )  # 45, and the juror's 8,5
     head.press("Các khối", "Theo dõi mọi khối", "Xét chung các khối").write("Tên cơ quan", "Toàn tỉnh").write(
         "Năm", "2026"
@@ -340,7 +340,7 @@ def test_from_a_bloc_to_the_province_by_forms(enter, installation):
         "new-link"
     )
     head.press("Bảng chung").click("Chọn cả trang").press("Phê duyệt các đơn vị đã chọn", "Công bố kết quả").see(
-        "1 Xã B 53,5 Cờ"
+        "1 Xã B 53,5000 Cờ"
     )
 
 
