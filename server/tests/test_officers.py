@@ -44,12 +44,14 @@ def test_the_signers_stay_only_with_the_same_head(database, present, elected, is
 @pytest.mark.parametrize("figures", [{"1": "40"}, {}])
 def test_the_papers_of_june_name_the_head_and_nothing_of_decembers_meeting(database, figures):
     meeting = Meeting()
-    year, head = meeting.bloc.year, meeting.head
+    year = meeting.bloc.year
+    head = meeting.head
     add_row(head, "earlier", unit="xa-a", award="khoi-truong", year=str(int(year.edition) - 1))
     head.submit("votes", count(ELECTION, b=4))
     head.at(year.rounds.get(kind="midyear"))
-    for unit in POINTS if figures else ():
-        head.fill(unit, figures, "theo sổ")
+    if figures:
+        for unit in POINTS:
+            head.fill(unit, figures, "theo sổ")
     assert "to-trinh" not in head.get("papers").content.decode()
     papers = [head.get(f"papers?name={name}.docx&pressed=1").content for name in ("bao-cao-so-ket", "bien-ban")]
     if figures:
@@ -66,7 +68,10 @@ def test_every_round_gives_the_same_covenant_with_its_head_and_awards(database):
     meeting.head.submit("votes", count(ELECTION, b=4))
     meeting.head.post("next-year")
     rounds = meeting.bloc.year.successors.get().rounds.all()
-    texts = [text_of(meeting.head.at(one).get("papers?name=giao-uoc.docx&pressed=1").content) for one in rounds]
+    texts = []
+    for round_ in rounds:
+        covenant = meeting.head.at(round_).get("papers?name=giao-uoc.docx&pressed=1")
+        texts.append(text_of(covenant.content))
     assert len(texts) > len(set(texts)) == 1
     assert "Khối trưởng: Xã B." in texts[0]
     assert "“Cờ”" in texts[0]

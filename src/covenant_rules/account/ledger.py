@@ -450,7 +450,8 @@ class _Writer:
         if line.effect is Effect.PENALTY:  # its formula gives the amount that is taken off
             values = [-value for value in values]
         path = (*criterion_path, line.id)
-        by_rule, final = values[0], values[-1]
+        by_rule = values[0]
+        final = values[-1]
         if by_rule.exact is None and final.exact is not None:
             # A figure is missing, but a step such as a waiver settles the points: show only that step.
             kinds = (step.kind for step, value in zip(steps, values, strict=True) if value == final)

@@ -364,7 +364,8 @@ def _faults(
 
     Only the first may be read, since each check relies on those before it.
     """
-    where, name = assumption.where, assumption.name
+    where = assumption.where
+    name = assumption.name
     quantities_by_id = _assumable_quantities(assumption, covenants)
     if where not in quantities_by_id:
         suggestion = did_you_mean(where, quantities_by_id)

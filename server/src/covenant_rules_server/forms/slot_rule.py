@@ -52,7 +52,10 @@ def _initial_values(rule: Mapping[str, str] | None, *, is_slot: bool) -> dict[st
     if rule is None:  # the head has yet to say what a miss earns
         values["below"] = ""
     if "each" not in values:  # no bonus yet
-        values |= FIRST_STEP_OF_A_SLOT if is_slot else FIRST_STEP
+        if is_slot:
+            values |= FIRST_STEP_OF_A_SLOT
+        else:
+            values |= FIRST_STEP
     if "counted" not in values:  # `per: 2%` is shown as the number 2 and the choice “in per cent”
         values["counted"] = IN_PER_CENT if values["per"].endswith("%") else "points"
         values["per"] = values["per"].rstrip("% ")

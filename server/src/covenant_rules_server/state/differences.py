@@ -88,7 +88,8 @@ def compare(
         if isinstance(old or new, dict):  # a dict's key may extend the path; the id of a list's member does not
             inner_key, title = _descend(key, name, titles)
         else:
-            inner_key, title = key, titles.get(name, name)
+            inner_key = key
+            title = titles.get(name, name)
         yield from compare(old_members.get(name), new_members.get(name), inner_key, titles, (*place, title))
 
     if isinstance(old, list) and _is_reordered(old_members, new_members):

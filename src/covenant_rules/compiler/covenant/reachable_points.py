@@ -226,7 +226,7 @@ def _check_limits(
     caps = dict(node.limits)
     if not caps:
         return
-    for step in formula.steps[OVERALL if isinstance(node, Covenant) else ("node", node.id)]:
+    for step in formula.steps[_steps_key(node)]:
         if step.limited is None:  # this step is no cap
             continue
         kind, cap = CAPS[step.kind], caps[step.kind]
@@ -299,10 +299,17 @@ def _can_cut_bonus(covenant: Covenant, node: Covenant | Content, cap: str) -> bo
     formula, switches = _simple_formula(with_slot_bonuses(covenant))
     is_total = isinstance(node, Covenant)
     parts = formula.overall if is_total else formula.nodes[node.id]
-    steps = formula.steps[OVERALL if is_total else ("node", node.id)]
+    steps = formula.steps[_steps_key(node)]
     (before_cap,) = [
         step.limited for step in steps if step.kind == cap and step.limited is not None
     ]
     most = tight_range(before_cap, switches).high
     is_reached = most is None or most > dict(node.limits)[cap]
     return is_reached and tight_range(parts.bonus, switches).high != 0
+
+
+def _steps_key(node: Covenant | Content | Criterion) -> tuple[str, str]:
+    """Return the key under which a formula keeps the steps of the total, a content or a criterion."""
+    if isinstance(node, Covenant):
+        return OVERALL
+    return ("node", node.id)
