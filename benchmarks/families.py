@@ -13,7 +13,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from benchmarks.workloads import ROOT, SEED, revenue_bloc
-from covenant_rules.compiled.bloc import facts, fill
+from covenant_rules.compiled.bloc import fill, registration_facts
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.formula import tree
@@ -150,7 +150,7 @@ def _formulas(covenant: cr.Covenant, signed: cr.Registration) -> dict[str, tree.
         if post not in signed.posts.values()
         for node in nodes
     }
-    known = dict(facts(covenant, signed))
+    known = dict(registration_facts(covenant, signed))
     for symbol in tree.symbols(*roots.values()):
         role, key = split_variable_name(symbol.name)
         if role is Role.TARGET:

@@ -279,6 +279,6 @@ def test_a_part_and_its_whole_are_credited_together():
     ]
     speaker = ReviewWording(review_stages(cr.load(covenant, reports=reports)))
 
-    notes = [note.en.rpartition("] ")[2] for note in speaker.notes(speaker.found.units[0])]
+    notes = [note.en.rpartition("] ")[2] for note in speaker.notes(speaker.printed_review.units[0])]
 
     assert sorted(notes) == ["cases: 3 → 2 (+1.00)", "part: 40 → 70", "whole: 80 → 70 (these 2 changes together: +5.00)"]

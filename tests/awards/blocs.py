@@ -63,7 +63,7 @@ def empty(text: str = SHEET) -> Bloc:
     problems = Problems(document.places)
     found = read_covenant(document, Registry.of(), problems)
     assert found is not None
-    assert not [one for one in problems.found if one.code.startswith("E")]
+    assert not [one for one in problems.diagnostics if one.code.startswith("E")]
     return Bloc(found[0], ())
 
 
@@ -94,7 +94,7 @@ def with_policy(found: Bloc, text: str) -> Bloc:
     document = parse_yaml(whole, "awards.yaml")
     problems = Problems(document.places)
     read = compile_policy(document, found, problems)
-    assert read is not None, "\n".join(render(one, "en") for one in problems.found)
+    assert read is not None, "\n".join(render(one, "en") for one in problems.diagnostics)
     return evolve(found, awards=read)
 
 
@@ -103,7 +103,7 @@ def codes(found: Bloc, text: str) -> list[str]:
     document = parse_yaml(f"covenant: vi-du\ncompare: rounded\n{text}", "awards.yaml")
     problems = Problems(document.places)
     compile_policy(document, found, problems)
-    return [one.code for one in problems.found]
+    return [one.code for one in problems.diagnostics]
 
 
 def scored(units: Mapping[str, Points], text: str, **disciplined: int) -> Standings:

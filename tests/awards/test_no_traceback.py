@@ -80,11 +80,11 @@ def test_a_mangled_policy_is_told_what_is_wrong(seed: int) -> None:
             continue
         problems = Problems(document.places)
         read = compile_policy(document, found, problems)
-        for one in problems.found:
+        for one in problems.diagnostics:
             assert one.span is not None
             assert one.message("vi")
             assert one.help("en")
-        assert (read is None) == any(one.code.startswith("E") for one in problems.found)
+        assert (read is None) == any(one.code.startswith("E") for one in problems.diagnostics)
         loaded += read is not None
         if read is not None and loaded % 4 == 0:
             conclusions = conclude(score(evolve(found, awards=read)))

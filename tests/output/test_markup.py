@@ -142,12 +142,12 @@ def test_stages_stand_side_by_side(tmp_path):
     from covenant_rules.output.wording.review import ReviewWording
 
     speaker = ReviewWording(review_stages(bloc))
-    total = speaker.found.units[-1].rows[0]
+    total = speaker.printed_review.units[-1].rows[0]
     assert [(points.vi, change and change.vi) for points, change in speaker.cells(total)] == [
         ("20,00", None),
         ("17,00", "−3,00"),
     ]
-    assert speaker.delta(speaker.found.inflation[0].units["d"]).en == "+3.00"
+    assert speaker.delta(speaker.printed_review.inflation[0].units["d"]).en == "+3.00"
 
 
 def test_what_is_missing_says_where_and_why(tmp_path):

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from tests.differential.independent import FAR, RULES, both_combined, number, within
 
-from covenant_rules.compiled.bloc import facts, fill
+from covenant_rules.compiled.bloc import fill, registration_facts
 from covenant_rules.compiled.covenant import Effect, Group
 from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules.formula.labels import figure_label_of
@@ -356,7 +356,7 @@ class Year:
     def measured(self, registration, measure):
         if measure == "registration.periods_worked":
             return Fraction(len(self.sheet.periods) * self.is_assessed(registration))
-        known = facts(self.bloc.covenant, registration)
+        known = registration_facts(self.bloc.covenant, registration)
         if measure in known:
             return known[measure]
         if "rule" in (self.measures or {}).get(measure, {}):

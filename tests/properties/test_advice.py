@@ -101,7 +101,7 @@ def test_advice_on_drawn_rules_earns_more():
 
 
 def test_advice_that_stops_one_step_short_is_found_out(monkeypatch):
-    first = search.Lever.first
+    first = search.Lever.nearest_value_where
 
     def one_step_short(lever, holds, **limits):
         value = first(lever, holds, **limits)
@@ -109,7 +109,7 @@ def test_advice_that_stops_one_step_short_is_found_out(monkeypatch):
             return None
         return value - (lever.dependents.grain or Fraction(0)) * (1 if value > lever.value else -1)
 
-    monkeypatch.setattr(search.Lever, "first", one_step_short)
+    monkeypatch.setattr(search.Lever, "nearest_value_where", one_step_short)
 
     with pytest.raises(AssertionError):
         test_advice_on_drawn_rules_earns_more()

@@ -23,7 +23,7 @@ def targets_held_against_figures(rule):
     for words in product(*options.values()):
         choices = dict(zip(options, words, strict=True))
         for target, use in target_uses(rule, choices, evidence):
-            figure = use.plain_result
+            figure = use.unclamped_result
             if isinstance(figure, Symbol) and figure.quantity.unit not in (*UNITS_IN_WORDS, Unit.COUNT):
                 yield choices, target, figure.name
 

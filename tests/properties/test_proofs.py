@@ -138,7 +138,7 @@ def test_extremes_and_bands_agree_with_brute_force(formula, condition, low):
 
     for sign, truth in ((UP, max(values)), (DOWN, min(values))):
         extreme = extremes.of(formula, sign)
-        assert space.plain | dict(extreme.figures) in grid
+        assert space.default_values | dict(extreme.figures) in grid
         assert space.value(formula, extreme.figures) == extreme.value
         assert extreme.bound is None or sign * extreme.bound >= sign * truth
         assert extremes.passing(formula, truth - Fraction(sign, 1000), sign) is not IMPOSSIBLE
@@ -148,7 +148,7 @@ def test_extremes_and_bands_agree_with_brute_force(formula, condition, low):
     if within is IMPOSSIBLE:
         assert not any(map(band.holds, values))
     elif not isinstance(within, NoFigures):
-        assert space.plain | dict(within) in grid
+        assert space.default_values | dict(within) in grid
         assert band.holds(space.value(formula, within))
 
 
@@ -170,7 +170,7 @@ def test_losses_agree_with_brute_force(formula, condition, sign):
 
     if isinstance(step, Step):
         assert falls
-        assert all(space.plain | dict(figures) in grid for figures in (step.figures, step.after))
+        assert all(space.default_values | dict(figures) in grid for figures in (step.figures, step.after))
     elif step is IMPOSSIBLE:
         assert not falls
 

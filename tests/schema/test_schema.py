@@ -195,7 +195,7 @@ def judged(value):
     document = parse_yaml(writing.text(value).lstrip("\n"), "awards.yaml")
     problems = Problems(document.places)
     compile_policy(document, bloc(), problems)
-    codes = {one.code for one in problems.found if one.code.startswith("E")}
+    codes = {one.code for one in problems.diagnostics if one.code.startswith("E")}
     return codes, said("awards", as_json(document.value), core=True)
 
 

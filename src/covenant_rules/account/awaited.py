@@ -51,7 +51,7 @@ def _units_lacking(measure: str, bloc: Bloc, stage: str, bloc_name: str | None) 
     titles = [
         unit.registration.title
         for unit in map(evidence.of, evidence.members.get(bloc_name, ()))
-        if unit.is_compared(measure) and _lacks(measure, unit)
+        if unit.counts_in_aggregates(measure) and _lacks(measure, unit)
     ]
     if len(titles) > MAX_UNITS_NAMED:
         return [*titles[:MAX_UNITS_NAMED], Text.same("…")]

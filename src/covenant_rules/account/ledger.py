@@ -249,7 +249,7 @@ def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
     # For each period, the lines whose points come from figures.
     scored = {
         period: {line.id for criterion in criteria for line in criterion.lines}
-        for period, criteria in evidence.participation.derived.items()
+        for period, criteria in evidence.participation.scored_from_figures.items()
     }
     ever_scored = set[str]().union(*scored.values())
     silent = {
@@ -257,7 +257,7 @@ def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
     }
     for criterion in evidence.covenant.criteria:
         # In these periods, the criterion's content is exempt or has stated points.
-        for period in evidence.participation.overridden.get(criterion.id, ()):
+        for period in evidence.participation.overridden_by_content.get(criterion.id, ()):
             silent.add(id_at_period(f"node:{criterion.id}", period))
             silent.update(id_at_period(line.id, period) for line in criterion.lines)
     return frozenset(silent)
@@ -360,7 +360,9 @@ class _Writer:
         self.registration = evidence.registration
         self.report = evidence.report
         self.evidence = evidence
-        self.uncounted_periods = evidence.idle  # as endings of names, such as `@h2`
+        self.uncounted_periods = (
+            evidence.uncounted_period_suffixes
+        )  # as endings of names, such as `@h2`
         self.exempt = evidence.participation.exempt_throughout
         self.known = known_values(prepared.covenant, prepared.symbols, evidence)
         self.values = values_of(prepared.roots, prepared.calculation, self.known)
@@ -479,7 +481,9 @@ class _Writer:
             if fact.name.endswith(self.uncounted_periods):
                 continue  # it is of a period that does not count for this unit
             period = fact.name.partition("@")[2] or None
-            if self.evidence.is_excused(symbol.name, period):  # a juror's mark that does not count
+            if self.evidence.is_excused_juror(
+                symbol.name, period
+            ):  # a juror's mark that does not count
                 continue
             # The place lets a reader look the number up. A figure of the bloc is written nowhere.
             place = None

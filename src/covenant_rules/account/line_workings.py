@@ -33,7 +33,7 @@ from covenant_rules.formula.rounding import round_exact
 from covenant_rules.formula.tree import Constant, Node, Symbol
 from covenant_rules.model.terms import Rounding
 from covenant_rules.rules.indicators import TARGET
-from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
+from covenant_rules.scoring.evidence import SWITCH_ON, UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, Text, decimal_places, say
 from covenant_rules.wording.clauses import Amount, Cases, Clause, CornerCase, Each, Limit, points_of
@@ -95,7 +95,7 @@ def _veto_text(line_id: str, evidence: UnitEvidence, language: Language) -> str:
     # A line without a title of its own has that of its criterion.
     if line is not None and any(line.title == criterion.title for criterion in covenant.criteria):
         rule = line_clause_of(covenant, line)
-        for period in evidence.participation.counting:
+        for period in evidence.participation.counted_periods:
             values = _values(rule, evidence, period)
             if values and value_at(line.formula, evidence, period):  # it strikes in this period
                 figures = _figures_text(rule, values, evidence, period, language)
@@ -172,7 +172,7 @@ def _workings_of_sums(
 
 def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
     """Say whether a line is in force while the unit exists, and is not waived for it."""
-    is_waived = evidence.symbol_value(Role.WAIVED, (id_at_period(line.id, period),)) == ON
+    is_waived = evidence.symbol_value(Role.WAIVED, (id_at_period(line.id, period),)) == SWITCH_ON
     return evidence.participation.in_force(line.valid) and not is_waived
 
 
@@ -409,7 +409,7 @@ def _is_fixed_by_one_test(clause: Clause, values: dict[Node, Fraction]) -> bool:
     "Take 2 for each case above 3" may be such a rule too: up to 3, the points are fixed.
     """
     if isinstance(clause, Each):
-        clause = clause.spelt_out
+        clause = clause.as_arithmetic
     if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
         return False
     applying = next(case.clause for case in clause.cases if condition_holds(case.condition, values))

@@ -31,7 +31,7 @@ def mean_working(
     """Return "Mean of the periods' points: (8 + 10) / 2 = 9."; "" unless that mean is the criterion's *total*."""
     covenant = evidence.covenant
     periods = [
-        period for period in covenant.periods if period.id in evidence.participation.counting
+        period for period in covenant.periods if period.id in evidence.participation.counted_periods
     ]
     points = period_points(criterion, evidence)
     if any(period.id not in points for period in periods):

@@ -133,12 +133,12 @@ def _outcome(
         symbol: value_at(symbol, evidence, period)
         for symbol in symbols(indicator.result)
         if split_variable_name(symbol.name)[0] in (None, Role.BLOC)
-        and not evidence.is_excused(symbol.name, period)
+        and not evidence.is_excused_juror(symbol.name, period)
     }
     result = value_at(indicator.result, evidence, period)
-    if result is not None and indicator.share and indicator.counted is not None:
+    if result is not None and indicator.share and indicator.clamped_result is not None:
         # The rule may cap the share, as at 100 %. The paper then shows what counted.
-        result = min(result, value_at(indicator.counted, evidence, period) or result)
+        result = min(result, value_at(indicator.clamped_result, evidence, period) or result)
     # False only for a share whose whole is 0, such as 0 of 0 files.
     has_cases = value_at(_whole_of(indicator.result), evidence, period) != 0
     return Outcome(line, indicator, result, reference, figures, limits, has_cases)

@@ -122,7 +122,7 @@ def statement_rows(
     card = ledger.card
     evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
     if evidence is not None and (
-        evidence.participation.lacks_post or not evidence.participation.counting
+        evidence.participation.lacks_post or not evidence.participation.counted_periods
     ):  # a person's post is unknown, or no period counts: there is nothing to list
         return [_total_row(card, language)]
     if requirements is None:

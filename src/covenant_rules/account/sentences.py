@@ -171,7 +171,7 @@ class Sentences:
         yield from (f"{line}." for line in lines)
         # Last, show how the periods' points give those of the year.
         total = self.card.criteria[criterion.id].points.exact
-        if total is not None and len(participation.counting) > 1:
+        if total is not None and len(participation.counted_periods) > 1:
             yield mean_working(criterion, total, evidence, self.language)
 
     def _period_text(
@@ -179,7 +179,7 @@ class Sentences:
     ) -> str:
         """Return what the account says of a criterion in one period; "" if that does not count for the unit."""
         participation = evidence.participation
-        if period not in participation.counting:
+        if period not in participation.counted_periods:
             return ""
         if participation.is_scored_from_evidence(criterion, period):
             text = Phrases(evidence, period, self.language).of(criterion, brief=True)
@@ -227,7 +227,9 @@ class Sentences:
                 for fact in facts
             )
         participation = self.evidence.participation
-        counting = participation.derived.keys()  # the periods that count; just None without periods
+        counting = (
+            participation.scored_from_figures.keys()
+        )  # the periods that count; just None without periods
         if not any(participation.is_scored_from_evidence(criterion, period) for period in counting):
             return ""  # the points are stated or the unit is exempt, so it has no results
         if self.card.filled.periods:  # the results of each period follow the sentence

@@ -84,9 +84,9 @@ def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> B
         if most_points <= bench.points:
             continue
         aim = min(most_points, standard)
-        value = lever.first(lambda roots: roots[POINTS_ROOT] >= aim)  # noqa: B023  (called at once)
+        value = lever.nearest_value_where(lambda roots: roots[POINTS_ROOT] >= aim)  # noqa: B023  (called at once)
         # A value that is merely the figure's technical limit, such as a million cases, is no advice.
-        if value is not None and not lever.is_at_far_end(value):
+        if value is not None and not lever.is_technical_limit(value):
             # A number is preferred to a yes or no, which may be a fact about the unit.
             is_yes_no = lever.quantity.unit is Unit.YES_NO
             preference = (-aim, is_yes_no, abs(value - lever.value))

@@ -477,7 +477,7 @@ class Bench:
             changed = copy(self.evidence)
             changed.figures = {**changed.figures, **self.changes, name: Fraction(*value)}
             for place, kind, measure in dependents.aggregates:
-                if self.evidence.is_compared(measure):
+                if self.evidence.counts_in_aggregates(measure):
                     own_value = value_of(measure, changed)
                     exact = aggregate_with(kind, own_value, self._values_of_others(measure)).exact
                     numbers[place] = None if exact is None else exact.as_integer_ratio()
@@ -493,7 +493,7 @@ class Bench:
         return None in self.reported
 
     def _values_of_others(self, measure: str) -> Iterator[Interval]:
-        every = self.evidence.every
+        every = self.evidence.bloc_evidence
         registration = self.evidence.registration
         values = _compared_values(every.bloc, every.stage, every.bloc_of(registration), measure)
         return (value for unit, value in values.items() if unit != registration.unit)
@@ -516,7 +516,7 @@ def _compared_values(
     return {
         unit: value_of(measure, evidence)
         for unit, evidence in units.items()
-        if evidence.is_compared(measure)
+        if evidence.counts_in_aggregates(measure)
     }
 
 

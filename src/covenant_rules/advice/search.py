@@ -108,7 +108,9 @@ class Lever:
         assert roots is not None
         return roots
 
-    def first(self, holds: Holds, *, above: Fraction | None = None) -> Fraction | None:
+    def nearest_value_where(
+        self, holds: Holds, *, above: Fraction | None = None
+    ) -> Fraction | None:
         """Return the advisable value nearest to the reported one whose roots pass the test *holds*, or None.
 
         Both directions are searched. With *above*, only greater values count.
@@ -145,7 +147,7 @@ class Lever:
         ends = {stop * self._grain for stop in (*stops[:1], *stops[-1:])}
         return sorted(ends - {self.value})
 
-    def is_at_far_end(self, value: Fraction) -> bool:
+    def is_technical_limit(self, value: Fraction) -> bool:
         """Say whether *value* is only the limit that keeps a figure finite, which no unit aims at."""
         if self.quantity.unit in UNITS_IN_WORDS and self.quantity.unit is not Unit.DATE:
             return False  # a yes, or the best level, is a real aim
@@ -180,7 +182,9 @@ class Lever:
             if end not in positions and self._trial(end).is_advisable
         ]
         values = (position * self._grain for position in positions)
-        return [value for value in values if value != self.value and not self.is_at_far_end(value)]
+        return [
+            value for value in values if value != self.value and not self.is_technical_limit(value)
+        ]
 
     def _flipping_stops(self) -> Iterator[int]:
         """Yield the advisable positions at which a comparison flips, or a check that failed is met."""
@@ -438,7 +442,7 @@ def _no_further_than_needed(bench: Bench, improved: Bench, name: str) -> Bench:
         if other != name:
             with_other_changes = with_other_changes.moved(other, value)
     lever = Lever(with_other_changes, name)
-    nearest = lever.first(lambda roots: roots[POINTS_ROOT] >= improved.points)
+    nearest = lever.nearest_value_where(lambda roots: roots[POINTS_ROOT] >= improved.points)
     if nearest is None or nearest == lever.value:  # no other value was found for it
         return improved
     nearer = with_other_changes.moved(name, nearest)

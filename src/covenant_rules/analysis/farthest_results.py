@@ -72,7 +72,7 @@ def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
     Left out are results that point to no typing mistake: those that equal the target, a share of nothing, and a zero
     where less is better.
     """
-    targets, formulas = _target_formulas(evidence.shared)
+    targets, formulas = _target_formulas(evidence.shared_covenant)
     if not targets:
         return
     # The lines whose figures decide points for this unit, each with its period.

@@ -265,7 +265,7 @@ def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
         is_smallest = False
         if is_proved and lever.stride == 1:  # a longer stride skips values
             # A nearer value may have been passed over as implausible.
-            is_smallest = value == lever.first(_condition(wish, exact_now))
+            is_smallest = value == lever.nearest_value_where(_condition(wish, exact_now))
         yield Gain(wish, *figure, value, exact - exact_now, printed - printed_now, is_smallest)
 
 
@@ -279,9 +279,9 @@ def _condition(wish: Wish, now: Fraction) -> Holds:
 
 def first_plausible(lever: Lever, holds: Holds) -> Fraction | None:
     """Return the nearest value that passes the test *holds*, and that `load` would not take for a typing mistake."""
-    value = lever.first(holds)
+    value = lever.nearest_value_where(holds)
     if value is not None and _looks_like_fraction(lever, value):
-        value = lever.first(holds, above=Fraction(1))
+        value = lever.nearest_value_where(holds, above=Fraction(1))
     return value
 
 
@@ -302,7 +302,11 @@ def _looks_like_fraction(lever: Lever, value: Fraction) -> bool:
         return len(outliers_after) > len(outliers_before)
     if 0 < lever.value < 1:  # the unit already reports such a value, so the advice adds no doubt
         return False
-    others = (report for report in evidence.every.reports.values() if report is not evidence.report)
+    others = (
+        report
+        for report in evidence.bloc_evidence.reports.values()
+        if report is not evidence.report
+    )
     above_one = [
         report.values[lever.measure] for report in others if report.values.get(lever.measure, 0) > 1
     ]

@@ -312,6 +312,6 @@ def _best_value(lever: Lever) -> Fraction | None:
     if most <= lever.bench.points:
         return None
     value = first_plausible(lever, lambda roots: roots[POINTS_ROOT] >= most)
-    if value is not None and not lever.has_limits and lever.is_at_far_end(value):
+    if value is not None and not lever.has_limits and lever.is_technical_limit(value):
         return None
     return value

@@ -98,7 +98,7 @@ def read_scenarios(
     problems = Problems(document.places)
     shape = structure(document, ScenariosShape, problems)
     if shape is None:
-        raise SpecError(problems.found)
+        raise SpecError(problems.diagnostics)
     if shape.covenant != bloc.covenant.id:  # the file is meant for another covenant
         problems.add("E826", ("covenant",), found=shape.covenant, wanted=bloc.covenant.id)
     if not shape.assume and shape.weights is None:  # nothing would vary
@@ -112,15 +112,15 @@ def read_scenarios(
     if len(assumptions) == len(parsed):  # only then do their indexes match the file's
         for index, field, fault in assumption_errors(bloc, assumptions):
             key = _key_in_file(assumptions[index].kind, field, shape.assume[index])
-            problems.take(SpecError(fault), ("assume", index, key))
+            problems.add_error(SpecError(fault), ("assume", index, key))
     draws = None
     if shape.draws is not None:
         for name, value in (("count", shape.draws.count), ("seed", shape.draws.seed)):
             if value.denominator != 1 or value < 0:  # both must be whole numbers, from 0 up
                 problems.add("E825", ("draws", name), name=name, value=value)
         draws = Draws(int(shape.draws.count), int(shape.draws.seed))
-    if problems.found:
-        raise SpecError(problems.found)
+    if problems.diagnostics:
+        raise SpecError(problems.diagnostics)
     return assumptions, draws, shape.weights
 
 
@@ -141,7 +141,7 @@ def _assumption(shape: AssumeShape, path: PathKey, problems: Problems) -> Assump
     try:
         values = shape.values if shape.values is not None else steps(*span)
     except SpecError as error:
-        problems.take(error, (*path, "from"))
+        problems.add_error(error, (*path, "from"))
         return None
     return Assumption(kind, where, values, name, shape.at, shape.unit)
 

@@ -102,7 +102,7 @@ def divide(facts: Facts, quota: Quota) -> Division:
         goes_by_unit = who == unit or who not in groups
         if unit in undecided_groups and goes_by_unit:
             possible_parts = {Part(bloc, name) for name in (*names, *undecided_groups[unit])}
-            if len(possible_parts) > 1 and unit not in facts.numbers.bystanders:
+            if len(possible_parts) > 1 and unit not in facts.numbers.unassessed_units:
                 awaited |= possible_parts  # each of them has to wait for the linked result
 
     return Division(

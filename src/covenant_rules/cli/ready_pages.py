@@ -151,7 +151,7 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
     if indicator is None:
         return
     # A criterion with an `each` of its own does not take the shared settings of a bonus.
-    has_own_bonus = indicators.EACH in ready.optional and not indicator.is_declared
+    has_own_bonus = indicators.EACH_SETTING in ready.optional and not indicator.is_declared
     for name in indicators.SETTINGS:
         if name in own_settings or (has_own_bonus and name in indicators.BONUS_SETTINGS):
             continue
@@ -165,7 +165,7 @@ def _default_or_need(ready: Ready, setting: str, language: Language) -> str:
     """Return what follows the name of a *setting*: its default, the line that it adds, or that it is required."""
     if setting in ready.defaults:
         return f" = {_inline_yaml(ready.defaults[setting])}"
-    if setting in ready.optional and setting == indicators.EACH:
+    if setting in ready.optional and setting == indicators.EACH_SETTING:
         return ""
     if setting in ready.optional:
         return f" ({say('ready.optional', language, _inline_yaml(ready.optional[setting]))})"

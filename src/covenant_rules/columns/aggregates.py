@@ -204,7 +204,7 @@ def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int
 
 
 def _takes_part(part: Evidence, measure: str) -> pl.Series:
-    answers = part.ask(lambda situation: situation.evidence.is_compared(measure))
+    answers = part.ask(lambda situation: situation.evidence.counts_in_aggregates(measure))
     return pl.Series(np.broadcast_to(answers, len(part.table)).copy())
 
 

@@ -241,7 +241,7 @@ def _with_table_targets(
     warning_by_column = {}  # a column may serve several lines, but is warned of once
     for key, (cell, value) in table_targets.items():
         for warning in replaced_target(targets.get(key), value):
-            warning_by_column[cell.measure] = evolve(warning, span=cell.at)
+            warning_by_column[cell.measure] = evolve(warning, span=cell.value_span)
         targets[key] = value
     problems += warning_by_column.values()
     return evolve(member, targets=targets)
@@ -259,12 +259,12 @@ def _sign(
     for cell in cells:
         word = roll.own[form].read(cell.measure)
         if isinstance(word, Diagnostic):  # the column means nothing in this unit's form
-            problems.append(evolve(word, span=cell.at))
+            problems.append(evolve(word, span=cell.value_span))
             continue
         try:
             value = word.number(cell.value)
         except NumberError as error:
-            problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
+            problems += [evolve(problem, span=cell.value_span) for problem in error.diagnostics]
             continue
         # A table can take a unit out of the ranking, but cannot put it back in.
         if word.kind is Kind.RANKED:
@@ -279,7 +279,7 @@ def _sign(
                 checker, criterion, value, member.unit, None
             )
             if sign_warning is not None:
-                problems.append(evolve(sign_warning, span=cell.at))
+                problems.append(evolve(sign_warning, span=cell.value_span))
     return _with_table_targets(member, settings_by_line(roll.forms[form], table_targets), problems)
 
 
@@ -302,10 +302,10 @@ def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator
 def _spans_of(cell: Cell) -> list[Span]:
     """Return the places in the file at which an error about *cell* may point."""
     origin = cell.origin
-    spans = [cell.at, cell.who]  # its value, and its unit's name
+    spans = [cell.value_span, cell.unit_span]  # its value, and its unit's name
     is_in_long_table = origin.unit_column and origin.measure_column
     if is_in_long_table:
-        spans.append(cell.named)  # its measure's name
+        spans.append(cell.measure_span)  # its measure's name
     if origin.lists_tasks and isinstance(origin.grid, Grid):  # any cell in the row of a task
         spans += [origin.grid.span(cell.row, n) for n in origin.grid.filled_columns(cell.row)]
     return spans
@@ -355,7 +355,7 @@ def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
 def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     """Return the cell that an *error* is about, as one that costs *unit* its score."""
     row = cell.row - (cell.origin.header_row or 0)
-    is_about_unit_name = error.span == cell.who and cell.who != cell.at
+    is_about_unit_name = error.span == cell.unit_span and cell.unit_span != cell.value_span
     if is_about_unit_name:
         return BadCell(row, UNIT, cell.unit, error, unit or None)
     # A task is a whole row, and has no single value to show.

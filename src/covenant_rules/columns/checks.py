@@ -54,9 +54,11 @@ def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
     for name in frozenset[str]().union(*(situation.unused for situation in part.situations)):
         if name in part.scales:
             warnings |= part.table[name].is_not_null().to_numpy() & _is_unused(part, name)
-    # A waiver may be for a period that does not count (`idle`).
+    # A waiver may be for a period that does not count.
     warnings |= part.ask(
-        lambda situation: bool(situation.evidence.idle and situation.evidence.report.waivers)
+        lambda situation: bool(
+            situation.evidence.uncounted_period_suffixes and situation.evidence.report.waivers
+        )
     )
     # A row gives another target than the unit registered.
     warnings |= part.replaces_a_target()

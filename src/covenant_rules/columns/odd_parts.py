@@ -19,7 +19,13 @@ from covenant_rules.columns.sources import PARTED_NUMBER, ROW, SKIPPED, Source, 
 from covenant_rules.columns.spellings import bare_names
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT, VALUE, row_by_row
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.files.tabular.labels import NO_UNIT, PERSON, ROW_NUMBER, SIGNER, column_role
+from covenant_rules.files.tabular.labels import (
+    NON_UNIT_PATTERN,
+    PERSON,
+    ROW_NUMBER,
+    SIGNER,
+    column_role,
+)
 from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS, file_cells
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT
@@ -98,7 +104,7 @@ def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source
 
 def _lacks_figures(source: Source, vocabulary: Vocabulary) -> pl.Expr:
     """Return the condition that a row has no number in any column of figures."""
-    figures = [name for name in source.header if name == VALUE or vocabulary.measure(name)]
+    figures = [name for name in source.header if name == VALUE or vocabulary.key_for(name)]
     has_number = [as_text(name).str.contains("^[0-9][0-9.,]*$") for name in figures]
     return ~pl.any_horizontal(has_number or [False])
 
@@ -122,7 +128,7 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
     names = source.column(unit)
     # First look at the names alone. Most tables have no suspect one and no serial numbers, and are done here.
     unaccented = bare_names(names)
-    is_doubtful = unaccented.str.contains(f"{NO_UNIT}|{SIGNER}") | (names == unit_column)
+    is_doubtful = unaccented.str.contains(f"{NON_UNIT_PATTERN}|{SIGNER}") | (names == unit_column)
     serial_columns = [as_text(name) for name in source.header if column_role(name) == ROW_NUMBER]
     if not is_doubtful.any() and not serial_columns:
         return []
@@ -133,7 +139,7 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
         return [pl.col(ROW).is_not_null()]
     # A suspect name makes its row odd, except that of a signer, such as "Chủ tịch" (chair), which must also lack
     # figures.
-    is_signer = unaccented.str.contains(SIGNER) & ~unaccented.str.contains(NO_UNIT)
+    is_signer = unaccented.str.contains(SIGNER) & ~unaccented.str.contains(NON_UNIT_PATTERN)
     lacks_figures = _lacks_figures(source, vocabulary)
     is_odd = unit.is_in(names.filter(~is_signer).implode())
     if is_signer.any():  # with figures, the holder of a post is somebody who is scored

@@ -266,7 +266,7 @@ class Plan:
         key = ("program", *names, *shapes.values())
         roots = {name: self.results[name] for name in names}
         runner = self._once(key, lambda: ColumnProgram(lower_to_program(roots, shapes)))
-        if runner.program.beyond:  # it has a function that only the fold can compute
+        if runner.program.needs_fractions:  # it has a function that only the fold can compute
             raise UnsupportedFormulaError
         return runner.run(known.arrays(runner.program.inputs), len(known.table))
 

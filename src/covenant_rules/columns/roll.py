@@ -25,8 +25,8 @@ from covenant_rules.compiled.bloc import (
     Bloc,
     Registration,
     all_targets,
-    facts,
     fill,
+    registration_facts,
     shared_covenant,
 )
 from covenant_rules.compiled.covenant import Covenant
@@ -185,7 +185,7 @@ def _build(bloc: Bloc) -> Roll:
             tuple(member.posts.items()),
             member.unit in jurors and member.unit,  # a juror does not mark itself
             # Whether targets are missing, or below the least that a slot allows.
-            has_floors and (*member.targets, *facts(covenant, member).values()),
+            has_floors and (*member.targets, *registration_facts(covenant, member).values()),
         )
         rows.append((member.unit, number, peers.setdefault(peer_key, number), form, member.ranked))
     targets = _Targets.of(members)

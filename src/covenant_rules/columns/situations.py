@@ -92,7 +92,8 @@ class Situation:
         return frozenset(
             key
             for key, (name, period) in self._measures.items()
-            if key.endswith(self.evidence.idle) or self.evidence.is_excused(name, period)
+            if key.endswith(self.evidence.uncounted_period_suffixes)
+            or self.evidence.is_excused_juror(name, period)
         )
 
     @cached_property

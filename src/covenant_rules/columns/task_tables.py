@@ -27,7 +27,7 @@ from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.labels import (
     LIST,
-    NO_UNIT,
+    NON_UNIT_PATTERN,
     PERIOD,
     TASK_NUMBERS,
     column_role,
@@ -293,7 +293,7 @@ def _is_unusual(kind: pl.DataType) -> bool:
 def _task_names(names: pl.Series) -> tuple[pl.Series, pl.Series]:
     """Return the tidied names of tasks, and the odd rows: totals such as "Tổng cộng", and unprintable characters."""
     distinct = names.unique()
-    doubtful = distinct.filter(bare_names(distinct).str.contains(NO_UNIT))
+    doubtful = distinct.filter(bare_names(distinct).str.contains(NON_UNIT_PATTERN))
     odd = pl.Series([name for name in doubtful if is_total(name)], dtype=pl.String)
     odd.append(distinct.filter(distinct.str.contains(UNPRINTABLE)))
     is_odd = names.is_in(odd.implode())

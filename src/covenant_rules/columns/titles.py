@@ -66,7 +66,7 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
     unit_columns = [
         column
         for column, name in columns.items()
-        if column_role(name) in (UNIT, PERSON) and vocabulary.measure(name) is None
+        if column_role(name) in (UNIT, PERSON) and vocabulary.key_for(name) is None
     ]
     if len(unit_columns) != 1 or any(column_role(name) in (MEASURE, STAGE) for name in names):
         return {}

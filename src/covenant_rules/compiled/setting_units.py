@@ -15,11 +15,12 @@ from typing import Protocol
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.covenant import Computed, Source
+from covenant_rules.compiled.covenant import Computed, Line, Source
 from covenant_rules.compiled.targets import target_uses
 from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Quantity, Unit, fit_to_quantity
+from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.typed_numbers import (
     OTHER_UNIT_OF_MEASURE,
@@ -134,7 +135,7 @@ def setting_unit(
             return SettingUnit(evolve(quantity, unit=Unit.PERCENT), title="")
         if setting.name != use.step:
             continue
-        result = use.plain_result
+        result = use.unclamped_result
         if isinstance(result, Symbol):  # one of the line's figures is compared with the target
             counted = sources[result.name].quantity
             title = _scale_title(sources[result.name], figures)
@@ -154,7 +155,7 @@ def _compared_quantity(setting: Setting, sources: Mapping[str, Source]) -> Quant
         return None
     quantities = []
     for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
-        result = use.plain_result
+        result = use.unclamped_result
         if target == setting.name and isinstance(result, Symbol):
             quantities.append(sources[result.name].quantity)
     # Of several figures, the finest is the one that can equal a computed number.
@@ -194,3 +195,10 @@ def _common_scale_title(sources: list[Source], figures: Figures) -> str | None:
     titles = [_scale_title(source, figures) for source in sources]
     scales = {None if title is None else title_scale(title) for title in titles}
     return titles[0] if len(scales) == 1 else None
+
+
+def printed_quantity(line: Line, setting: Parameter) -> Quantity:
+    """Return the quantity in which a setting is printed: that of the figure that it is declared like, or its own."""
+    if setting.like is not None and setting.like in line.sources:
+        return line.sources[setting.like].quantity
+    return setting.quantity

@@ -159,7 +159,7 @@ def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
     return Text.joined(", ", dict.fromkeys(quoted))
 
 
-def names_a_parameter(covenant: Covenant, name: str) -> bool:
+def title_ends_in_parameter(covenant: Covenant, name: str) -> bool:
     """Say whether the brackets that end a measure's title hold a rule's parameter, and no unit of measure.
 
     Where a criterion has several figures, `covenant_of` gives each the id `CRITERION_PARAMETER`, and the

@@ -58,7 +58,7 @@ def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | Path
     problems = Problems(document.places)
     result = structure(document, kind, problems, _hooks_for_programs)
     if result is None:
-        raise SpecError(in_file_order(problems.found))
+        raise SpecError(in_file_order(problems.diagnostics))
     return result
 
 

@@ -172,7 +172,7 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
         lints.check_likely_mistakes(bloc.covenant, problems)
         if with_advice:
             lints.check_covenant(bloc.covenant, loading.registry, problems)
-        cache[with_advice] = tuple(problems.found)
+        cache[with_advice] = tuple(problems.diagnostics)
     loading.diagnostics += cache[with_advice]
     return bloc
 

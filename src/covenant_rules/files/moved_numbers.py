@@ -106,10 +106,14 @@ def checked_cells(
     warned_labels = set()
     for cell in expand_bundles(cells):
         number = _number_behind(cell.measure, places)
-        # `named` is the place of the label, which all cells of a column or row share.
-        if number in places.moved and _is_named_by_id(cell) and cell.named not in warned_labels:
-            warned_labels.add(cell.named)
-            diagnostics.append(_warning(cell.measure, places.moved[number], cell.named))
+        # This is the place of the label, which all cells of a column or row share.
+        if (
+            number in places.moved
+            and _is_named_by_id(cell)
+            and cell.measure_span not in warned_labels
+        ):
+            warned_labels.add(cell.measure_span)
+            diagnostics.append(_warning(cell.measure, places.moved[number], cell.measure_span))
         yield cell
 
 

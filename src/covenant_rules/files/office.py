@@ -95,7 +95,7 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
     problems = Problems(document.places, [])
     office = structure(document, Office, problems)
     if office is None:
-        raise SpecError(problems.found)
+        raise SpecError(problems.diagnostics)
     return evolve(office, members=_members_by_unit_id(office, blocs, document.places))
 
 

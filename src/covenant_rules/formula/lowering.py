@@ -40,14 +40,14 @@ class Shape:
     Where each row has a denominator too, *limits* may give the range that the caller vouches for.
     """
 
-    values: Bounds
+    numerator_bounds: Bounds
     scale: int = 1
     limits: Interval | None = None
 
     @property
     def range(self) -> Interval:
         """The range of the numbers."""
-        return Interval(*(Fraction(end, self.scale) for end in self.values))
+        return Interval(*(Fraction(end, self.scale) for end in self.numerator_bounds))
 
 
 class Ratio(NamedTuple):
@@ -126,11 +126,11 @@ class _Lowering:
         self.columns = columns
         self.steps = Builder()
         self.required: list[int] = []
-        self.beyond = False
+        self.needs_fractions = False
         self.zero = self.constant(Fraction(0))
         self.one = self.constant(Fraction(1))
         self.inputs = {
-            name: self.steps.input(name, *shape.values)
+            name: self.steps.input(name, *shape.numerator_bounds)
             for name, shape in columns.items()
             if isinstance(shape, Shape)
         }
@@ -148,7 +148,9 @@ class _Lowering:
         varying = {
             name: step for name, step in self.inputs.items() if self.steps.value(step) is None
         }
-        return self.steps.program(results, varying, tuple(self.required), beyond=self.beyond)
+        return self.steps.program(
+            results, varying, tuple(self.required), needs_fractions=self.needs_fractions
+        )
 
     # Numbers
 
@@ -307,7 +309,7 @@ class _Lowering:
 
     def placeholder(self, limit: Interval, decimals: int) -> Ratio:
         """Return a new input in place of a root or a logarithm, and mark the program as one that cannot be run."""
-        self.beyond = True
+        self.needs_fractions = True
         unit = Fraction(1, 10**decimals)
         low = -UNBOUNDED_LIMIT if limit.low is None else int(limit.low / unit)
         high = UNBOUNDED_LIMIT if limit.high is None else int(limit.high / unit)

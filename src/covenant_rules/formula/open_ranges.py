@@ -64,7 +64,7 @@ class OpenRanges:
         self.calculation = calculation
         self.remembered: dict[tuple[object, ...], _Open] = {}
 
-    def at(
+    def ranges_at(
         self,
         places: Sequence[int],
         numbers: Sequence[Pair | None],

@@ -56,7 +56,7 @@ class Program:
         results: for each result the steps of its numerator and of its denominator.
         inputs: the steps of all columns; the bounds rely on those that no result needs too.
         required: conditions without which a row has no result here.
-        beyond: whether the formulas hold a root or a logarithm, so that they must be computed with fractions instead.
+        needs_fractions: whether the formulas hold a root or a logarithm, which integers cannot compute.
     """
 
     steps: Mapping[int, Step]
@@ -64,7 +64,7 @@ class Program:
     results: Mapping[str, tuple[int, int]]
     inputs: Mapping[str, int]
     required: tuple[int, ...]
-    beyond: bool
+    needs_fractions: bool
 
 
 def bounds_of(code: Code, ends: Sequence[Bounds]) -> Bounds:
@@ -194,7 +194,7 @@ class Builder:
         inputs: Mapping[str, int],
         required: tuple[int, ...],
         *,
-        beyond: bool,
+        needs_fractions: bool,
     ) -> Program:
         """Return the program of *results*, without the steps that none of them needs."""
         needed = {*required, *(number for pair in results.values() for number in pair)}
@@ -203,4 +203,4 @@ class Builder:
             if number in needed:
                 needed.update(steps[number].args)
         steps = {number: step for number, step in steps.items() if number in needed}
-        return Program(steps, self.bounds, results, inputs, required, beyond)
+        return Program(steps, self.bounds, results, inputs, required, needs_fractions)

@@ -81,7 +81,7 @@ def compile_formulas(
             shapes[symbol.name + DENOMINATOR_SUFFIX] = Shape((1, LARGEST))
     program = lower_to_program({str(number): root for number, root in enumerate(roots)}, shapes)
     # It holds a root or a logarithm.
-    if program.beyond:
+    if program.needs_fractions:
         raise UnsupportedFormulaError
     source = _function_source(program, inputs, cell_count=len(readers))
     namespace: dict[str, Any] = {"floor": floor, "reduced": _reduced, "readers": readers}
@@ -190,7 +190,7 @@ def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
     turn 5/2 into 25 tenths, and refuse 1/3. Without such a step, they only check the limits.
     """
     shape = _shape(quantity)
-    least, most = map(hex, shape.values)  # Python reads no decimal of thousands of digits
+    least, most = map(hex, shape.numerator_bounds)  # Python reads no decimal of thousands of digits
     conditions = [f"{least} <= {top} <= {most}"]
     if quantity.grain is None:
         conditions.append(f"{bottom} <= {LARGEST:#x}")

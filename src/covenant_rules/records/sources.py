@@ -128,7 +128,7 @@ def _differences(
             yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
         elif _results(actual) != _results(expected):
             yield diagnostic(OTHER_RESULTS, source=name)
-    yield from (problem for problem in problems.found if problem.severity is Severity.ERROR)
+    yield from (problem for problem in problems.diagnostics if problem.severity is Severity.ERROR)
 
 
 def _results(extract: Extract) -> object:

@@ -20,9 +20,9 @@ from attrs import field, frozen
 
 TARGET = "target"
 AGAINST = "against"
-EACH = "each"
+EACH_SETTING = "each"
 LEADER = "leader"
-BONUS_SETTINGS = (EACH, "per", "counted", "steps_of", "most")
+BONUS_SETTINGS = (EACH_SETTING, "per", "counted", "steps_of", "most")
 SETTINGS = (TARGET, AGAINST, "below", *BONUS_SETTINGS)
 CHOICES = {
     AGAINST: ("best", "mean", LEADER),
@@ -152,7 +152,7 @@ class Indicator:
             "with": {
                 TARGET: self._target(settings),
                 "per": "$per",
-                EACH: "$each",
+                EACH_SETTING: "$each",
                 "better": self.better,
                 "steps_of": "$steps_of",
             },
@@ -186,7 +186,7 @@ class Indicator:
 def with_default_settings(rule: Mapping[str, str]) -> dict[str, str]:
     """Return the settings of a slot's rule with their defaults; without `each`, it has none for a bonus."""
     settings = {name: str(value) for name, value in USUAL.items()} | dict(rule)
-    if EACH in rule:
+    if EACH_SETTING in rule:
         return settings
     return {name: text for name, text in settings.items() if name not in BONUS_SETTINGS}
 

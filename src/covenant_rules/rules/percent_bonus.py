@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any
 
-from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.indicators import EACH_SETTING
 
-MOST = "most"
-AMOUNT_SETTINGS = (EACH, MOST)
+MOST_SETTING = "most"
+AMOUNT_SETTINGS = (EACH_SETTING, MOST_SETTING)
 
 
 def percent_of(amount: object) -> Fraction | None:

@@ -20,14 +20,14 @@ from covenant_rules.rules.definitions import (
     definition_of,
     rule_definition,
 )
-from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.indicators import EACH_SETTING
 from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.ready import indicator_of
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.sector import LoadedSector
 
 PUBLISHED = "published "  # before the name of a definition in the file
-NEW_ID = "restore it, and give the changed one another id"
+ADVICE_OF_NEW_ID = "restore it, and give the changed one another id"
 _NEW_EDITION = "restore it, and raise `edition` on a copy of its function whose name ends in `_`"
 
 
@@ -72,7 +72,7 @@ class Comparison:
         if now.fingerprint != before.fingerprint:
             if definition.kind == "rule":
                 return f"the parameters or the result of `{name}` changed: {_NEW_EDITION}"
-            return f"`{name}` changed: {NEW_ID}"
+            return f"`{name}` changed: {ADVICE_OF_NEW_ID}"
         # Names may differ, as after a rename, as long as they find the same edition of the same rule.
         for old_name, new_name in zip(before.rules, now.rules, strict=True):
             old_rule = pinned_rule_name(old_name, self.registry)
@@ -81,7 +81,7 @@ class Comparison:
                 return f'`{name}` now applies `{new_rule}`: write "{old_rule}" in its place'
         # The scale is the multiplier in a measure's title, such as millions. Older files lack it.
         if before.scale not in (None, now.scale):
-            return f"the title of `{name}` states another scale: {NEW_ID}"
+            return f"the title of `{name}` states another scale: {ADVICE_OF_NEW_ID}"
         # Only measures have limits.
         if before.limits is None or now.limits is None:
             return None
@@ -98,7 +98,7 @@ class Comparison:
         if not self.is_published(USE + ready_id) or self.definition(name) is None:
             return False
         before = evolve(self.sector.ready[ready_id], indicator={})
-        return indicator_of(before) is not None or EACH in before.optional
+        return indicator_of(before) is not None or EACH_SETTING in before.optional
 
 
 def changed_formula(name: str) -> str:
@@ -121,5 +121,5 @@ def _change_of_limits(name: str, before: Interval, now: Interval) -> str | None:
         return f"`{name}` has narrower limits: allow {before} again"
     # Only of a figure that starts at 0 does scoring know that 0 means no work.
     if before.low == 0 and now.low != 0:
-        return f"`{name}` no longer starts at 0: {NEW_ID}"
+        return f"`{name}` no longer starts at 0: {ADVICE_OF_NEW_ID}"
     return None

@@ -21,7 +21,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Quantity, Unit
 from covenant_rules.rules import indicators
-from covenant_rules.rules.indicators import AGAINST, EACH, TARGET, Indicator
+from covenant_rules.rules.indicators import AGAINST, EACH_SETTING, TARGET, Indicator
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
@@ -338,10 +338,10 @@ def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
     optional = _filled(ready.optional, renamed)
     if settings.get(AGAINST) == indicators.LEADER:
         # Against the bloc's leader, an excess earns part of the standard points, and no bonus.
-        optional.pop(EACH, None)
-    elif indicator.is_declared or EACH not in optional:
+        optional.pop(EACH_SETTING, None)
+    elif indicator.is_declared or EACH_SETTING not in optional:
         # An own bonus line stays only beside an indicator that was inferred from the scoring line.
-        optional[EACH] = indicator.bonus(settings, is_capped="most" in settings)
+        optional[EACH_SETTING] = indicator.bonus(settings, is_capped="most" in settings)
     return evolve(
         ready,
         definition=FrozenDict({**ready.definition, "lines": lines}),
@@ -355,16 +355,16 @@ def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
 def with_bonus_for_work(ready: Ready) -> Ready:
     """Return *ready* with its bonus line changed so that a unit without work, a ratio of 0 to 0, earns no bonus."""
     # Only a declared indicator says which figure that is, and the optional line under `each` is the bonus.
-    if not ready.indicator or "from" not in ready.optional.get(EACH, {}):
+    if not ready.indicator or "from" not in ready.optional.get(EACH_SETTING, {}):
         return ready
     indicator = Indicator.declared(ready.indicator)
-    bonus = ready.optional[EACH]
+    bonus = ready.optional[EACH_SETTING]
     sources = dict(bonus["from"])
     for name, source in bonus["from"].items():
         # `achieved` is the same ratio, counted as its worst value where it is 0 of 0.
         if source == indicator.figure:
             sources[name] = indicator.achieved
-    optional = {**ready.optional, EACH: {**bonus, "from": sources}}
+    optional = {**ready.optional, EACH_SETTING: {**bonus, "from": sources}}
     return evolve(ready, optional=FrozenDict(optional))
 
 

@@ -2,7 +2,7 @@
 
 Whatever judges or compares a unit by one part reads it here, so that an exemption counts alike everywhere.
 A *part* is a content or a criterion, by id, or `TOTAL`. A unit's *participation* says which periods count for it
-(`counting`) and which criteria apply. `evidence.shared` is the covenant that the unit signed.
+(`counted_periods`) and which criteria apply. `evidence.shared_covenant` is the covenant that the unit signed.
 """
 
 from __future__ import annotations
@@ -100,7 +100,7 @@ def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
 
     Units with the same exemptions and dates have the same standards, so these are computed once for all of them.
     """
-    cache = _standards_by_participation(evidence.shared)
+    cache = _standards_by_participation(evidence.shared_covenant)
     standards = cache.get(evidence.participation)
     if standards is None:
         if len(cache) >= MAX_KINDS:
@@ -133,7 +133,7 @@ def _compute_standards(evidence: UnitEvidence) -> dict[str, Standard]:
     anything of it applies. They are evaluated together, as one flat list.
     """
     participation = evidence.participation
-    of_covenant, parts, formulas = _formulas(evidence.shared, participation.stated)
+    of_covenant, parts, formulas = _formulas(evidence.shared_covenant, participation.stated)
     # Exemptions and dates are never open, so each of these is one number.
     numbers = [
         value.exact or Fraction(0)
@@ -147,7 +147,7 @@ def _compute_standards(evidence: UnitEvidence) -> dict[str, Standard]:
         if undone("standard-that-applies"):
             # Only while an old record is verified, whose release worked standards out otherwise.
             standards[part] = _former_standard(participation, part, declared)
-        elif participation.counting:
+        elif participation.counted_periods:
             standards[part] = Standard(declared, portion, bool(applies), parent)
         else:
             # No period counts for this unit, so nothing applies. The portion stays 1, since 0 would mark the part as
@@ -171,7 +171,7 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
     applies = part not in participation.exempt_throughout
     if not undone("conditions-skip-exemptions"):
         # Except in still older records, some criterion of the part must also apply in a period that counts.
-        applying = (participation.applying[period] for period in participation.counting)
+        applying = (participation.applying[period] for period in participation.counted_periods)
         applies &= any(criterion.id in inside for criteria in applying for criterion in criteria)
     return Standard(declared, _former_portion(participation, part), applies, parent=None)
 
@@ -184,13 +184,13 @@ def _former_portion(participation: Participation, part: str) -> Fraction:
     """
     covenant = participation.covenant
     node = covenant.nodes[part]
-    counting = [period for period in covenant.periods if period.id in participation.counting]
+    counting = [period for period in covenant.periods if period.id in participation.counted_periods]
     kept = Fraction(0)
     for period in counting:
         is_removed = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
             part, period.id
         )
-        if not is_removed and period.id not in participation.overridden.get(part, ()):
+        if not is_removed and period.id not in participation.overridden_by_content.get(part, ()):
             kept += period.weight
     # A part that was removed in every period kept the portion 1, since points are divided by it.
     return kept / sum(period.weight for period in counting) if kept else Fraction(1)

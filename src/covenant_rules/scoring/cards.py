@@ -34,10 +34,10 @@ from covenant_rules.text.semantics import undone
 def unit_totals(evidence: UnitEvidence) -> Totals:
     """Compute a unit's points in the ordinary way: put its evidence into the formula of its covenant.
 
-    `evidence.shared` is the covenant that the unit signed, with variables for its own targets. Where its report
+    The shared covenant is the one that the unit signed, with variables for its own targets. Where its report
     states the points of a criterion itself, the formula takes those in place of the rule.
     """
-    compiled = compile_covenant(evidence.shared, evidence.participation.stated)
+    compiled = compile_covenant(evidence.shared_covenant, evidence.participation.stated)
     evaluation = compiled.points.evaluate(evidence)
     values = evaluation.values(compiled.sections["totals"])
     return compiled.totals(values, evaluation)
@@ -91,7 +91,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         unit=registration.unit,
         title=registration.title,
         stage=evidence.report.stage,
-        bloc=evidence.every.bloc_of(registration),
+        bloc=evidence.bloc_evidence.bloc_of(registration),
         status=status,
         because=because,
         total=totals.total,
@@ -113,8 +113,8 @@ def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | Non
     # The quick card is always final, and has no slot that could still bring a veto.
     if plain is None or unclassified_reason(plain.example) or _slots_with_open_veto(plain.example):
         return lambda _unit: None
-    all_units = plain.example.every
-    covenant = plain.example.shared
+    all_units = plain.example.bloc_evidence
+    covenant = plain.example.shared_covenant
     no_stated_points = frozenset[str]()
     compiled = compile_covenant(covenant, no_stated_points)
     code = code_up_to(covenant, compiled, "totals")

@@ -15,7 +15,7 @@ from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.printed_numbers import UNBOUNDED_POINTS
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.model.terms import Unknown
-from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.indicators import EACH_SETTING
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.memo import once_per_value
 
@@ -41,7 +41,7 @@ def with_slot_bonuses(covenant: Covenant) -> Covenant:
     def with_bonus_cap(criterion: Criterion) -> Criterion:
         rule = criterion.slot and criterion.slot.with_
         # It is no slot with a rule, or that rule pays no bonus, or it has a cap already.
-        if not rule or rule.get(EACH, "0") == "0" or criterion.limits.bonus is not None:
+        if not rule or rule.get(EACH_SETTING, "0") == "0" or criterion.limits.bonus is not None:
             return criterion
         most = _most_bonus(rule.get("most"), covenant.rounding.decimals)
         return evolve(criterion, limits=evolve(criterion.limits, bonus=most))

@@ -146,23 +146,23 @@ class Participation:
         )
 
     @cached_property
-    def counting(self) -> tuple[str | None, ...]:
+    def counted_periods(self) -> tuple[str | None, ...]:
         """The periods that make up the result: those worked, within the part of the year that is scored."""
         # When one quarter is scored alone, the other periods have no weight.
         unscored = {period.id for period in self.covenant.periods if not period.weight}
         return tuple(period for period in self.worked if period not in unscored)
 
     @cached_property
-    def idle(self) -> tuple[str, ...]:
+    def uncounted_period_suffixes(self) -> tuple[str, ...]:
         """The periods that do not count for the unit, as endings of names such as `@t3`."""
         periods = self.covenant.periods
-        return tuple(period.mark for period in periods if period.id not in self.counting)
+        return tuple(period.mark for period in periods if period.id not in self.counted_periods)
 
     @cached_property
-    def derived(self) -> Mapping[str | None, tuple[Criterion, ...]]:
+    def scored_from_figures(self) -> Mapping[str | None, tuple[Criterion, ...]]:
         """For each period that counts, the criteria that are scored from figures: neither exempt nor stated."""
         marks = self.exempt | self.stated
-        periods = self.counting
+        periods = self.counted_periods
         if undone("nothing-to-assess"):
             # Old records scored a unit for which no period counts as if all did.
             periods = periods or self.covenant.period_ids
@@ -181,14 +181,14 @@ class Participation:
 
     def is_scored_from_evidence(self, criterion: Criterion, period: str | None) -> bool:
         """Return whether the points of *criterion* in *period* come from evidence."""
-        return criterion.id in map(attrgetter("id"), self.derived.get(period, ()))
+        return criterion.id in map(attrgetter("id"), self.scored_from_figures.get(period, ()))
 
     @cached_property
     def open_slots(self) -> tuple[Criterion, ...]:
         """The slots that the unit has not filled, among the criteria that are scored from figures."""
         slots = {
             criterion.id: criterion
-            for criteria in self.derived.values()
+            for criteria in self.scored_from_figures.values()
             for criterion in criteria
             if criterion.slot and not criterion.items
         }
@@ -199,7 +199,7 @@ class Participation:
         """The unfilled slots that apply, even under stated or agreed points, since those lift no veto."""
         slots = {
             criterion.id: criterion
-            for period in self.counting
+            for period in self.counted_periods
             for criterion in self.applying[period]
             if criterion.slot and not criterion.items and not self.is_exempt(criterion.id, period)
         }
@@ -208,7 +208,7 @@ class Participation:
     @cached_property
     def exempt_throughout(self) -> frozenset[str]:
         """The contents and criteria that are marked exempt in every period that counts."""
-        periods = self.counting or self.covenant.period_ids
+        periods = self.counted_periods or self.covenant.period_ids
         return frozenset(
             node
             for node in self.covenant.nodes
@@ -218,7 +218,7 @@ class Participation:
     @cached_property
     def stated_nodes(self) -> frozenset[str]:
         """The ids of the contents and criteria that have stated points, for the year or a period that counts."""
-        marks = (mark for mark in self.stated if not mark.endswith(self.idle))
+        marks = (mark for mark in self.stated if not mark.endswith(self.uncounted_period_suffixes))
         return frozenset(mark.partition("@")[0] for mark in marks)
 
     @cached_property
@@ -228,7 +228,7 @@ class Participation:
         if not nodes_of_each_post:
             return False
         nodes_of_any_post = set[str]().union(*nodes_of_each_post)
-        for period in self.counting:
+        for period in self.counted_periods:
             # A known post exempts from the criteria of the others, so that those left fit into one post.
             left = {node for node in nodes_of_any_post if not is_marked(self.exempt, node, period)}
             if left and not any(left <= nodes for nodes in nodes_of_each_post):
@@ -236,7 +236,7 @@ class Participation:
         return False
 
     @cached_property
-    def overridden(self) -> Mapping[str, list[str | None]]:
+    def overridden_by_content(self) -> Mapping[str, list[str | None]]:
         """By criterion, the periods in which its own points do not count, since its content is exempt or stated.
 
         A content for which that holds all year is left out, so that its criteria still show what they would have
@@ -248,8 +248,10 @@ class Participation:
         marks = self.exempt | self.stated
         overridden: dict[str, list[str | None]] = {}
         for content in self.covenant.contents:
-            periods = [period for period in self.counting if is_marked(marks, content.id, period)]
-            if 0 < len(periods) < len(self.counting):
+            periods = [
+                period for period in self.counted_periods if is_marked(marks, content.id, period)
+            ]
+            if 0 < len(periods) < len(self.counted_periods):
                 overridden |= {criterion.id: periods for criterion in content.criteria}
         return overridden
 

@@ -2,7 +2,7 @@
 
 They come from evaluating its formula with a range for each unknown variable. `known` maps the names of variables to
 their values or ranges, and the `hull` of some ranges is the narrowest range that holds them all.
-`evidence.shared` is the covenant that a unit signed, with its indicators in the slots.
+`evidence.shared_covenant` is the covenant that a unit signed, with its indicators in the slots.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Formulas, values_of
 from covenant_rules.scoring.evidence import (
-    OFF,
+    SWITCH_OFF,
     BlocEvidence,
     UnitEvidence,
     evidence_of,
@@ -39,7 +39,7 @@ def possible_total_range(bloc: Bloc) -> Interval:
     # Units with other indicators have other formulas. Of those that registered alike, one stands for all.
     known_by_formula: dict[Compiled, dict[object, dict[str, Interval]]] = {}
     for evidence in map(without_reports.of, without_reports.registrations):
-        compiled = _with_usual_slots(evidence.shared)
+        compiled = _with_usual_slots(evidence.shared_covenant)
         known_by_kind = known_by_formula.setdefault(compiled, {})
         registration = evidence.registration
         # All that can set a unit's possible total apart: what applies to it, when it signed, its bloc and its
@@ -76,7 +76,7 @@ def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[st
     for name, value in known.items():
         role, _key = split_variable_name(name)
         if role is Role.ABSENT:  # a line that gives 0 for lack of a figure may still get it
-            known[name] = hull([OFF, value])
+            known[name] = hull([SWITCH_OFF, value])
     return known
 
 
@@ -121,15 +121,15 @@ def compiled_for(
 
 def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the points, or their range, that a unit's figures give a content or criterion, `ID` or `ID@PERIOD`."""
-    return _derived_points(evidence.shared, node_key).evaluate(evidence).values()[0]
+    return _derived_points(evidence.shared_covenant, node_key).evaluate(evidence).values()[0]
 
 
 def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the possible points of a content or criterion under any figures, widened to include 0 and its standard."""
-    formulas = _derived_points(evidence.shared, node_key)
+    formulas = _derived_points(evidence.shared_covenant, node_key)
     numbers, _ = formulas.compute(evidence, without_figures=True)
-    (limits,) = formulas.open_ranges.at(formulas.calculation.results, numbers, {})
-    standard = evidence.shared.nodes[node_key.partition("@")[0]].points
+    (limits,) = formulas.open_ranges.ranges_at(formulas.calculation.results, numbers, {})
+    standard = evidence.shared_covenant.nodes[node_key.partition("@")[0]].points
     return hull([limits, Interval.of(0, 0), Interval.point(standard)])
 
 

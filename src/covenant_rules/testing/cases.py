@@ -135,11 +135,11 @@ class Case:
             try:
                 evidence[name] = quantity.parse(text)
             except CovenantError as error:
-                problems.take(error, (*self.path, "evidence", name))
+                problems.add_error(error, (*self.path, "evidence", name))
         scope = LineScope(self.registry, problems, {})
         settings = settings_of(self.rule, self.shape.with_ or {}, sources, "case", self.path, scope)
-        if problems.found or settings is None:
-            raise SpecError(problems.found)
+        if problems.diagnostics or settings is None:
+            raise SpecError(problems.diagnostics)
         settings[POINTS_SETTING] = constant(self.shape.points)
         arguments = {name: constant(value) for name, value in evidence.items()}
         return evaluate([bind_rule(self.rule, arguments, settings)], {})[0]
@@ -153,7 +153,7 @@ class Case:
             problems.add(
                 "E242", (*self.path, "evidence"), rule=self.rule.id, names=", ".join(names)
             )
-            raise SpecError(problems.found)
+            raise SpecError(problems.diagnostics)
 
 
 def read_cases(path: Path) -> tuple[Case, ...]:
@@ -168,14 +168,14 @@ def read_cases(path: Path) -> tuple[Case, ...]:
     problems = Problems(document.places)
     shape = structure(document, CasesShape, problems)
     if shape is None:
-        raise SpecError(problems.found)
+        raise SpecError(problems.diagnostics)
     sector = shape.rule.partition(".")[0]  # `police` of `police.clearance_rate`
     registry = registry_with(sector)
     try:
         rule = registry[shape.rule]
     except UnknownRuleError as error:
-        problems.take(error, ("rule",))
-        raise UnknownRuleError(problems.found) from None
+        problems.add_error(error, ("rule",))
+        raise UnknownRuleError(problems.diagnostics) from None
     return tuple(
         Case(rule, case, document, ("cases", number), registry)
         for number, case in enumerate(shape.cases)

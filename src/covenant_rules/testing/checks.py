@@ -181,7 +181,7 @@ def _evaluate_as_columns(
         program = lower_to_program({"points": formula}, shapes)
     except UnsupportedFormulaError:  # beyond its quantity a divisor may be zero
         return None
-    if program.beyond:  # it has a function that only the exact evaluator knows
+    if program.needs_fractions:  # it has a function that only the exact evaluator knows
         return None
     results = ColumnProgram(program).run(columns, len(rows))[0]
     numerators, denominators = results["points"]

@@ -19,7 +19,7 @@ from covenant_rules.rules.definitions import Definition, definitions_of
 from covenant_rules.rules.editions import may_have_meant_earlier_edition
 from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.meanings import Meaning, pinned_rule_name
-from covenant_rules.rules.published import NEW_ID, PUBLISHED, Comparison, changed_formula
+from covenant_rules.rules.published import ADVICE_OF_NEW_ID, PUBLISHED, Comparison, changed_formula
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.ready_fingerprints import former_key, had_ready_fingerprint
 from covenant_rules.testing.subject import Subject
@@ -76,7 +76,7 @@ class Publication:
         if definition.kind == "ready" and key in self._committed:
             is_same = had_ready_fingerprint(key, self._committed[key], self.subject.sector)
             if not is_same:
-                return f"`{name}` changed: pin its rules to the editions that they had, or {NEW_ID}"
+                return f"`{name}` changed: pin its rules to the editions that they had, or {ADVICE_OF_NEW_ID}"
         return None
 
     def entries(self) -> dict[str, Any]:

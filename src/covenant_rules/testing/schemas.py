@@ -130,5 +130,7 @@ def _loader_accepts(call: Call, settings: Mapping[str, Any]) -> bool:
     }
     scope = LineScope(Registry.of(), problems, {})
     settings_of(call.rule, written, sources, "line", (), scope)  # reports to `problems`
-    errors = {problem.code for problem in problems.found if problem.severity is Severity.ERROR}
+    errors = {
+        problem.code for problem in problems.diagnostics if problem.severity is Severity.ERROR
+    }
     return errors <= _ERRORS_OF_PROOFS

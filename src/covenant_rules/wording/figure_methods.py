@@ -13,6 +13,7 @@ from string import Formatter
 
 from covenant_rules.compiled.covenant import Covenant, Line, Source
 from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.setting_units import printed_quantity
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
@@ -86,8 +87,7 @@ def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Lan
         bound: Fraction | Node | object = settings.get(setting.name, line.bound.get(setting.name))
         value = bound.value if isinstance(bound, Constant) else bound
         if isinstance(value, Fraction):
-            # A setting that is declared to be like a figure is printed in that figure's unit.
-            quantity = line.sources.get(setting.like or "", setting).quantity
+            quantity = printed_quantity(line, setting)
             texts[setting.name] = format_figure(value, quantity, language)
         elif isinstance(value, str):
             texts[setting.name] = value

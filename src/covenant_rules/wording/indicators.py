@@ -47,8 +47,8 @@ class Indicator:
         direction: 1 where more is better, -1 where less is, 0 where the formula does not show it.
         strict: whether a result equal to the reference misses it.
         relative: whether the rule counts an excess in per cent of the reference.
-        counted: the result as the rule counts it, where that is held to limits.
-        has_zero: whether a share has a value where its whole is zero.
+        clamped_result: the result as the rule counts it, where that is held to limits.
+        has_value_if_whole_is_zero: whether a share has a value where its whole is zero.
         wholes: the figures at whose zero the rule never looks at the result that it holds against a target.
     """
 
@@ -59,8 +59,8 @@ class Indicator:
     direction: int = 0
     strict: bool = False
     relative: bool = False
-    counted: Node | None = field(default=None, eq=False)
-    has_zero: bool = True
+    clamped_result: Node | None = field(default=None, eq=False)
+    has_value_if_whole_is_zero: bool = True
     wholes: tuple[Node, ...] = ()
 
     @property
@@ -204,9 +204,9 @@ class _Reader:
         """Yield the results that the formula holds against a target, such as `done / due` in `done / due >= target`."""
         for target in targets_of(self.line):
             # Only a setting that is named as a target counts, and only if the formula holds something against it.
-            if target.setting not in TARGET_NAMES or target.use.operation is None:
+            if target.setting not in TARGET_NAMES or target.comparison.operation is None:
                 continue
-            result = target.use.plain_result
+            result = target.comparison.unclamped_result
             if result is None or (_is_weighted(result) and not _divides(result)):
                 continue  # twice a mark is no result that anybody has
             setting = self.symbols[target.setting]
@@ -223,7 +223,7 @@ class _Reader:
                 strict=target.is_strict,
                 # A bonus that divides by the target counts the excess in per cent of it.
                 relative=is_divisor and self.line.effect is Effect.BONUS,
-                counted=target.counted,
+                clamped_result=target.clamped_result,
             )
 
     def shares(self, figures: Collection[Source]) -> Iterator[Indicator]:
@@ -240,7 +240,12 @@ class _Reader:
             if not covered_measures.issuperset(symbols(figure.node)):
                 self.covered.update(name for name in sources if sources[name] in making.parts)
                 has_zero = bool(making.numbers)
-                yield Indicator(figure.node, PERCENT, counted=figure.clamped, has_zero=has_zero)
+                yield Indicator(
+                    figure.node,
+                    PERCENT,
+                    clamped_result=figure.clamped,
+                    has_value_if_whole_is_zero=has_zero,
+                )
 
     def sums(self) -> Iterator[Indicator]:
         """Yield the sums of counts, or of money, whose parameters nothing else covers, the outermost first."""

@@ -17,6 +17,7 @@ from functools import cached_property
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
+from covenant_rules.compiled.setting_units import printed_quantity
 from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.decimals import decimals_of
@@ -115,7 +116,7 @@ class LineClause:
     def comparisons(self) -> list[InBand | FigureComparison]:
         """Every comparison of its usual cases, and that of each figure with the start of its steps."""
         clauses = [
-            clause.spelt_out if isinstance(clause, Each) else clause
+            clause.as_arithmetic if isinstance(clause, Each) else clause
             for clause in clauses_in(self.clause)
         ]
         cases = (case for clause in clauses if isinstance(clause, Cases) for case in clause.cases)
@@ -243,8 +244,7 @@ def _settings(
     for parameter in line.rule.settings:
         # What the covenant gave: a number, a figure, a formula, or a table or a word, which stay as they are.
         bound = line.bound[parameter.name]
-        # A setting that is declared to be like a figure has that figure's unit.
-        quantity = line.sources.get(parameter.like or "", parameter).quantity
+        quantity = printed_quantity(line, parameter)
         if isinstance(bound, Symbol):
             _, key = split_variable_name(bound.name)
             if key in targets:  # the unit has registered it

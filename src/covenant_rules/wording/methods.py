@@ -15,6 +15,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line, lines_of
 from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
+from covenant_rules.compiled.setting_units import printed_quantity
 from covenant_rules.compiled.targets import TARGET_NAMES
 from covenant_rules.compiled.titles import bare_title, line_title, straight_quotes
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
@@ -441,8 +442,7 @@ def target_texts(
             fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
             target = targets.get((line.id, setting.name), fixed if with_fixed else None)
             if target is not None:
-                # A setting that is declared to be like a figure is printed in that figure's unit.
-                quantity = line.sources.get(setting.like or "", setting).quantity
+                quantity = printed_quantity(line, setting)
                 text = format_figure(target, quantity, language)
                 if is_in_dong and quantity.unit is Unit.MONEY:
                     text += f" {quantity.name.in_(language)}"

@@ -17,7 +17,7 @@ from covenant_rules.formula.amounts import compound_amount
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.typed_numbers import has_percent_sign
 from covenant_rules.model.terms import REGISTERED
-from covenant_rules.rules.indicators import EACH, TARGET, with_default_settings
+from covenant_rules.rules.indicators import EACH_SETTING, TARGET, with_default_settings
 from covenant_rules.text.language import Language, key_for_count, number_text, say
 from covenant_rules.wording.figure_methods import figure_texts
 from covenant_rules.wording.idle_gates import RELATIVE_BONUS
@@ -36,7 +36,7 @@ def slot_rule_texts(
     texts = [say("slots.met", language), say(f"slots.below_{rule['below']}", language)]
     if target != REGISTERED:
         texts.insert(0, say("slots.target", language, _number(target, language)))
-    if EACH in rule:
+    if EACH_SETTING in rule:
         texts += _bonus_texts(rule, language, standard)
     if rule["below"] == "ratio":  # "A miss earns nothing if the target or the result is 0 or less."
         texts.append(say("slots.zero_ratio", language))
@@ -49,7 +49,7 @@ def slot_rule_texts(
 
 def _bonus_texts(rule: Mapping[str, str], language: Language, standard: Standard) -> Iterator[str]:
     """Yield "Each 1 % of the target by which the result beats the target adds 0.5 points; …", and any cap."""
-    each = _points(rule[EACH], language, standard)
+    each = _points(rule[EACH_SETTING], language, standard)
     steps = say(f"slots.steps_of_{rule['steps_of']}", language)
     counted = _counted(rule)
     if rule["per"] == REGISTERED:
@@ -67,9 +67,9 @@ def _zero_target_texts(rule: Mapping[str, str], language: Language) -> Iterator[
     """Yield what a target of 0 earns, where the rule takes a per cent of the target."""
     if rule["below"] == "proportion":
         yield _sentence("zero_target_missed", language)
-    if EACH in rule and _counted(rule) == "relative":
+    if EACH_SETTING in rule and _counted(rule) == "relative":
         yield _sentence("zero_target_no_bonus", language)
-    elif EACH in rule and _counted(rule) != "points":
+    elif EACH_SETTING in rule and _counted(rule) != "points":
         # Whether steps are per cent of the target depends on what the unit registers.
         yield say("slots.zero_if_relative", language)
 
@@ -119,8 +119,8 @@ def indicator_text(method: Method) -> str:
     registered = [name for name, text in rule.items() if text == REGISTERED and name != TARGET]
     lines = list(criterion.lines)
     # The slot's rule gives a scoring line, and with `each` also a bonus.
-    has_other_lines = len(lines) != (2 if EACH in rule else 1)
-    if has_other_lines or not set(registered) <= {EACH, "per"}:
+    has_other_lines = len(lines) != (2 if EACH_SETTING in rule else 1)
+    if has_other_lines or not set(registered) <= {EACH_SETTING, "per"}:
         return ""
     award = lines[0]
     bonus = lines[-1]  # without a bonus, the scoring line again
@@ -153,7 +153,7 @@ def _own_setting_text(method: Method, bonus: Line, name: str) -> str:
 
 def _own_size(bonus: Line, setting: str, value: Fraction, language: Language) -> str:
     """Return the step that a unit registered, or its points for each step, with the unit of measure."""
-    if setting == EACH:
+    if setting == EACH_SETTING:
         return format_figure(value, POINTS, language, exactly=True)
     if bonus.rule.id == RELATIVE_BONUS:
         return number_text(value, language) + say("slots.counted_relative", language)

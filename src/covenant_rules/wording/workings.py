@@ -103,7 +103,7 @@ class Working:
             case Amount(formula):
                 return self._amount(formula, gives, rounded)
             case Each():
-                return self._clause(clause.spelt_out, gives, rounded)
+                return self._clause(clause.as_arithmetic, gives, rounded)
             case Limit():
                 return self._limited(clause, gives, rounded)
             case CornerCase():

@@ -1,7 +1,7 @@
 """Finds figures for which a formula lies within a band, such as the points of a class.
 
 An extreme has the farthest `value` found, its `figures`, and a proved `bound`. A *cluster* is a group of figures
-that checks tie together, such as a part and its whole. A figure that is not given has its `plain` value, near zero.
+that checks tie together, such as a part and its whole. A figure that is not given has its default value, near zero.
 """
 
 from __future__ import annotations
@@ -56,9 +56,9 @@ def _between(
     band_or_above = Band(low=band.low, with_low=band.with_low)
 
     def figures_after(steps: int) -> dict[str, Fraction]:
-        figures = {**space.plain, **worst}
+        figures = {**space.default_values, **worst}
         for cluster in clusters[:steps]:
-            figures |= {name: best.get(name, space.plain[name]) for name in cluster}
+            figures |= {name: best.get(name, space.default_values[name]) for name in cluster}
         return figures
 
     def has_arrived(steps: int) -> bool:

@@ -170,7 +170,7 @@ class Extremes:
             if move is Direction.UNKNOWN or self.space.conditions_on([name]):
                 continue
             if move is Direction.STEADY:  # any value will do
-                ends[name] = self.space.plain[name]
+                ends[name] = self.space.default_values[name]
                 continue
             end_sign = sign if move is Direction.RISING else -sign
             end = _end(self.space.symbols[name].quantity.range, end_sign)
@@ -220,7 +220,7 @@ class Extremes:
 
     def _whole_clusters(self, figures: Figures) -> dict[str, Fraction]:
         """Return *figures* with plain values for the rest of their clusters, so that merging them breaks no check."""
-        plain = self.space.plain
+        plain = self.space.default_values
         return {name: figures.get(name, plain[name]) for name in self.space.tied_to(figures)}
 
     def _improved_from_parts(

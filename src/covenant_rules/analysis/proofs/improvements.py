@@ -44,7 +44,7 @@ def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]
     line_claims = claims_by_line(reports.party.covenant)
     claims: dict[str, dict[str | None, list[Claim]]] = {}
     # Only criteria whose points come from figures count, and only their lines that are in force.
-    for period, criteria in participation.derived.items():
+    for period, criteria in participation.scored_from_figures.items():
         for criterion in criteria:
             for line in criterion.lines:
                 if not participation.in_force_by_name[line.id]:
@@ -63,7 +63,9 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
     The answer is proved if no such pair of reports exists, and refuted if the real engine confirms one.
     """
     formula = reports.formula
-    total = reports.fixed(formula.total)  # with the registered targets and the like filled in
+    total = reports.with_signed_values(
+        formula.total
+    )  # with the registered targets and the like filled in
 
     def best_and_worst_report() -> list[Figures]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
@@ -81,13 +83,13 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
             )
             node = formula.total if criterion is None else nodes[criterion].points
             sign = SIGNS[better]
-            loss = losses.find(reports.fixed(node), figure, sign)
+            loss = losses.find(reports.with_signed_values(node), figure, sign)
             if loss is IMPOSSIBLE:
                 yield evolve(undecided, verdict=Verdict.PROVED)
                 continue
             witnesses = None
             if isinstance(loss, Step):  # a loss was found; it is shown between close values
-                loss = losses.narrowed(reports.fixed(node), figure, loss, sign)
+                loss = losses.narrowed(reports.with_signed_values(node), figure, loss, sign)
                 witnesses = _replayed(reports, node, loss, sign)
             if witnesses:
                 yield evolve(undecided, verdict=Verdict.REFUTED, witnesses=witnesses)
@@ -106,7 +108,9 @@ def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witn
     pair = [completed(reports, scope, values) for values in (step.figures, step.after)]
 
     def still_loses(candidates: Sequence[Figures]) -> bool:
-        before, after = (reports.space.value(reports.fixed(node), values) for values in candidates)
+        before, after = (
+            reports.space.value(reports.with_signed_values(node), values) for values in candidates
+        )
         return sign * after < sign * before
 
     # Round figures read better, as long as they still show the loss. The total is slow to compute, so there

@@ -32,7 +32,7 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
     """Yield the least and the greatest total; each is proved if a witness reaches the bound that no report passes."""
     total = reports.formula.total
     for question, sign in ((Question.LEAST, DOWN), (Question.GREATEST, UP)):
-        extreme = reports.extremes.of(reports.fixed(total), sign)
+        extreme = reports.extremes.of(reports.with_signed_values(total), sign)
         # The example is easier to read without exemptions and the like that do not change its total.
         keeps_value = partial(eq, extreme.value)
         figures = without_needless_marks(reports, total, extreme.figures, keeps_value)
@@ -78,7 +78,7 @@ def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answe
     if undecided.question is Question.WITHOUT_BONUS:  # only scoring lines and penalties count
         node = total_of(reports.formula.overall.sides.with_penalty, reports.party.covenant)
 
-    figures = reports.extremes.passing(reports.fixed(node), limit, sign)
+    figures = reports.extremes.passing(reports.with_signed_values(node), limit, sign)
     if isinstance(figures, NoFigures):  # no report passes the limit, or the solver gave up
         return evolve(undecided, verdict=Verdict.PROVED) if figures is IMPOSSIBLE else undecided
 
@@ -86,7 +86,7 @@ def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answe
         return sign * points > sign * limit
 
     def still_passes(candidates: Sequence[Figures]) -> bool:
-        return passes(reports.space.value(reports.fixed(node), candidates[0]))
+        return passes(reports.space.value(reports.with_signed_values(node), candidates[0]))
 
     # A report passes it. That is made easy to read, and refutes the limit only if the real engine agrees.
     figures = without_needless_marks(reports, node, figures, passes)

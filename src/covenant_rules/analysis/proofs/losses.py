@@ -231,7 +231,7 @@ class Losses:
     def _step_from(self, solution: Figures, names: Iterable[str], changing: Iterable[str]) -> Step:
         """Return the two reports in a *solution*: the figures *names*, and the new values of those *changing*."""
         # A figure that the solver left free gets a value near zero.
-        figures = {name: solution.get(name, self.space.plain[name]) for name in names}
+        figures = {name: solution.get(name, self.space.default_values[name]) for name in names}
         changes = {name: solution.get(name + RAISED, figures[name]) for name in changing}
         return Step(figures, changes)
 

@@ -24,7 +24,7 @@ def ending_limits(reports: Reports, extreme: Figures, sign: int) -> dict[str, Fr
     """
     lines = (line for line in reports.party.covenant.lines if _may_run_on(line))
     measures = {measure for line in lines for measure in line.measures}
-    values = {**reports.space.plain, **extreme}
+    values = {**reports.space.default_values, **extreme}
     limits = {}
     for name, symbol in reports.figures.items():
         if name.partition("@")[0] not in measures:  # a name may be `measure@period`
@@ -67,7 +67,7 @@ def _goes_farther(
 ) -> bool:
     """Say whether the total would go farther than at *values* if the figure *name* could pass *limit* to *beyond*."""
     space = reports.space
-    total = reports.fixed(reports.formula.total)
+    total = reports.with_signed_values(reports.formula.total)
     widened = {**values, name: beyond}
     try:
         if not space.allows(widened, [name]):

@@ -170,7 +170,7 @@ def _party_key(
     return (
         tuple(evidence.registration.slots.items()),
         tuple(evidence.participation.in_force_by_name.items()),
-        evidence.participation.counting,  # the periods in which it is assessed
+        evidence.participation.counted_periods,  # the periods in which it is assessed
         evidence.participation.exempt,
         frozenset(evidence.registration.targets.items()),
         tuple(evidence.measure_value(fact) for fact in facts),

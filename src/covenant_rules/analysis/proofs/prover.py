@@ -141,7 +141,7 @@ class Prover:
         firsts: dict[object, Answer] = {}  # the first of each set of equal answers
         units: dict[object, dict[str, None]] = {}  # and the units of them all, as an ordered set
         for party in track_progress(parties, "proofs"):
-            if not party.evidence.participation.counting:
+            if not party.evidence.participation.counted_periods:
                 continue  # not assessed in this year
             # If no valid report was found, any claim about all reports might hold, and would mean nothing.
             has_no_reports = self.reports(party).space.seems_empty

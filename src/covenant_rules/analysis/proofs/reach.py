@@ -32,7 +32,7 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
     # The periods are walked backwards so that the earliest is written last.
     first_period = {
         criterion.id: period
-        for period in reversed(participation.counting)
+        for period in reversed(participation.counted_periods)
         for criterion in participation.applying[period]
     }
     criteria = [
@@ -73,7 +73,9 @@ def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
         return None
     figures: dict[str, Fraction] = {}
     for node in nodes:
-        figures |= completed(reports, node, reports.extremes.of(reports.fixed(node), UP).figures)
+        figures |= completed(
+            reports, node, reports.extremes.of(reports.with_signed_values(node), UP).figures
+        )
     return replay(reports, figures)
 
 
@@ -92,7 +94,9 @@ def class_answers(spaces: Sequence[Reports], policy: Policy) -> Iterator[Answer]
 
 def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -> Answer:
     """Return the answer *undecided* as proved if a witness has points in *band*, or as refuted if no report can."""
-    fixed = reports.fixed(node)  # the formula, with the registered targets and the like filled in
+    fixed = reports.with_signed_values(
+        node
+    )  # the formula, with the registered targets and the like filled in
     figures = figures_within(fixed, band, reports.extremes)
     if figures is IMPOSSIBLE:
         # The most that can be earned is told only if it is the reason; points may also jump over a band.

@@ -72,7 +72,7 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
     peers = [f"{unit}-{number}" for number in range(party.peers if others is not None else 0)]
     bloc = _bloc_with_peers(party, report, peers, peer_report)
     evidence = evidence_of(bloc, party.stage).of(unit)
-    if evidence.participation.counting != party.evidence.participation.counting:
+    if evidence.participation.counted_periods != party.evidence.participation.counted_periods:
         return None  # exempt from everything, the unit is not assessed at all
 
     # Keep what a reader will be shown of this report.
@@ -157,12 +157,12 @@ def surroundings(reports: Reports, values: Figures) -> Iterator[Figures | None]:
     if reports.aggregates.keys().isdisjoint(values):
         yield None
         return
-    own = {**space.plain, **values}
+    own = {**space.default_values, **values}
     yield _aimed_at_aggregates(reports, own)
     yield own  # all units report alike
-    total = reports.fixed(reports.formula.total)
+    total = reports.with_signed_values(reports.formula.total)
     for sign in (DOWN, UP):  # the peers have the worst total, or the best
-        yield {**space.plain, **reports.extremes.of(total, sign).figures}
+        yield {**space.default_values, **reports.extremes.of(total, sign).figures}
     for sign in (DOWN, UP):  # they differ only in what is compared, and have its least or its most
         yield own | _at_ends(reports, sign)
 
@@ -202,6 +202,7 @@ def _at_ends(reports: Reports, sign: int) -> dict[str, Fraction]:
             extreme = reports.extremes.of(share, sign)
             names = reports.space.tied_to(reports.space.names_in(share))
             figures |= {
-                name: extreme.figures.get(name, reports.space.plain[name]) for name in names
+                name: extreme.figures.get(name, reports.space.default_values[name])
+                for name in names
             }
     return figures

@@ -42,7 +42,7 @@ from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Unknown
-from covenant_rules.scoring.evidence import ON
+from covenant_rules.scoring.evidence import SWITCH_ON
 from covenant_rules.scoring.value_checks import MARK_IS_CUT, value_checks
 from covenant_rules.scoring.whole import Whole, build_whole_formula
 from covenant_rules.text.memo import once_per_value
@@ -107,7 +107,7 @@ class Reports:
         self.space = Space(self._open, binding, solver)
         self.extremes = Extremes(self.space)
 
-    def fixed(self, node: Node) -> Node:
+    def with_signed_values(self, node: Node) -> Node:
         """Return a node of the covenant's formula with all that the party has signed in place."""
         if node not in self._fixed:
             self._fix(node)
@@ -127,14 +127,14 @@ class Reports:
         """For each symbol, the award, bonus, penalty and points of the criteria that have it."""
         users: dict[str, list[Node]] = {}
         for parts in self._criteria():
-            for number in dict.fromkeys(map(self.fixed, parts.numbers)):
+            for number in dict.fromkeys(map(self.with_signed_values, parts.numbers)):
                 for name in self.space.names_in(number):
                     users.setdefault(name, []).append(number)
         return users
 
     def _criteria(self) -> Iterator[Parts]:
         """Yield the formulas of each criterion whose points come from figures, in each period that counts."""
-        for period, criteria in self.party.evidence.participation.derived.items():
+        for period, criteria in self.party.evidence.participation.scored_from_figures.items():
             nodes = self.formula.periods[period].nodes
             yield from (nodes[criterion.id] for criterion in criteria)
 
@@ -151,7 +151,7 @@ class Reports:
         covenant = self.party.covenant
         participation = self.party.evidence.participation
         users: dict[str, list[Line]] = {}
-        for period, criteria in participation.derived.items():
+        for period, criteria in participation.scored_from_figures.items():
             lines = (line for criterion in criteria for line in criterion.lines)
             for line in lines:
                 if participation.in_force_by_name[line.id]:
@@ -172,7 +172,9 @@ class Reports:
             measure, _, period = name.partition("@")
             if measure not in measures or name in evidence.linked:
                 continue  # it is a fact of the registration, or comes from another year
-            if not evidence.is_excused(measure, period or None):  # as an absent juror's grade is
+            if not evidence.is_excused_juror(
+                measure, period or None
+            ):  # as an absent juror's grade is
                 quantity = _on_grid(measures[measure].quantity, steps.get(name, []))
                 self.figures[name] = self._opened(Symbol(name, quantity))
         self._values |= self.figures
@@ -198,7 +200,12 @@ class Reports:
         subject = key[0]  # the id of the line, criterion or figure that the symbol is about
         if role is Role.WAIVED and self.with_marks:  # a report may waive this penalty
             return self._mark(Mark.WAIVER, subject)
-        if role is Role.APPLIES and self.with_marks and registered == ON and _is_of_node(subject):
+        if (
+            role is Role.APPLIES
+            and self.with_marks
+            and registered == SWITCH_ON
+            and _is_of_node(subject)
+        ):
             # This content or criterion applies unless the report exempts it.
             return tree.apply(Op.NOT, self._mark(Mark.NOT_APPLICABLE, subject))
         if registered is not None and registered.exact is not None:
@@ -288,7 +295,7 @@ class Reports:
             if role is None and symbol.name not in self.figures:
                 # A figure that is not reported may still be linked, registered, or an absent juror's.
                 is_known = evidence.measure_value(symbol.name) or measure in BUILT_IN_MEASURES
-                if not (is_known or evidence.is_excused(measure, period or None)):
+                if not (is_known or evidence.is_excused_juror(measure, period or None)):
                     return False
         return True
 
@@ -303,7 +310,7 @@ class Reports:
             # A single figure has its limits in its symbol, and a value with unreported figures is never checked.
             if isinstance(check.node, Symbol) or not self._is_reported(check.node):
                 continue
-            value = self.fixed(check.node)
+            value = self.with_signed_values(check.node)
             if check.low:  # limits and steps are pairs of numerator and denominator
                 yield tree.at_least(value, Constant(Fraction(*check.low)))
             if check.high:
@@ -319,7 +326,7 @@ class Reports:
         covenant = self.party.covenant
         if not self.with_marks:  # these reports have no exemptions
             return
-        for period in self.party.evidence.participation.counting:
+        for period in self.party.evidence.participation.counted_periods:
             nodes = self.formula.periods[period].nodes
             applying = [
                 tree.all_of(nodes[content.id].applies, nodes[criterion.id].applies)
@@ -328,7 +335,7 @@ class Reports:
                 if criterion.points
             ]
             if applying:
-                yield self.fixed(tree.any_of(*applying))
+                yield self.with_signed_values(tree.any_of(*applying))
 
     def _bounds_of_aggregates(self) -> Iterator[Node]:
         """Yield conditions that keep each number over the bloc realistic: its maximum is at least the unit's value.
@@ -400,7 +407,9 @@ class Reports:
         is_compared = any(
             split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(node)
         )
-        return self.fixed(node) if self._is_reported(node) and not is_compared else None
+        return (
+            self.with_signed_values(node) if self._is_reported(node) and not is_compared else None
+        )
 
 
 def _when_rejected(line: Line) -> Unknown:

@@ -164,7 +164,7 @@ class Space:
 
     def value(self, node: Node, figures: Figures) -> Fraction:
         """Return the exact value of *node*; a symbol that *figures* lack has its plain value."""
-        return self._compute(node, ChainMap(figures, self.plain))  # type: ignore[arg-type]
+        return self._compute(node, ChainMap(figures, self.default_values))  # type: ignore[arg-type]
 
     def _compute(self, node: Node, figures: Figures) -> Fraction:
         if node not in self._calculations:
@@ -188,7 +188,7 @@ class Space:
         self, figures: Figures, freed: Iterable[Sequence[str]], *wanted: Node
     ) -> Figures | None:
         """Return *figures* with only the *freed* clusters changed so that the *wanted* conditions hold."""
-        start = {**self.plain, **figures}
+        start = {**self.default_values, **figures}
         free = {name for cluster in freed for name in cluster}
         fixed = {name: Constant(value) for name, value in start.items() if name not in free}
         simpler = replaced(wanted, fixed)
@@ -201,7 +201,7 @@ class Space:
         return values_near(self.symbols[name].quantity, thresholds)
 
     @cached_property
-    def plain(self) -> Figures:
+    def default_values(self) -> Figures:
         """A value for every symbol, near to zero; it keeps the conditions unless the space `seems_empty`."""
         plain = {
             name: min(values_near(symbol.quantity), key=abs)

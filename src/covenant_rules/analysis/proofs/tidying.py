@@ -23,14 +23,14 @@ def completed(reports: Reports, node: Node | None, values: Figures) -> dict[str,
     """
     space = reports.space
     if node is None:
-        return {**space.plain, **values}
+        return {**space.default_values, **values}
     # The names are read before targets are filled in: a figure that a target of 0 cancels must still be reported.
     names = [name for name in space.names_in(node) if name in space.symbols]
     # For the bloc's mean or the like, the unit must report its own share in it.
     for name in list(names):
         if (share := reports.aggregates.get(name)) is not None:
             names += space.names_in(share)
-    return {name: values.get(name, space.plain[name]) for name in space.tied_to(names)}
+    return {name: values.get(name, space.default_values[name]) for name in space.tied_to(names)}
 
 
 def without_needless_marks(
@@ -40,7 +40,7 @@ def without_needless_marks(
     for name in reports.marks:
         if values.get(name):
             unmarked = {**values, name: Fraction(0)}
-            if suffices(reports.space.value(reports.fixed(node), unmarked)):
+            if suffices(reports.space.value(reports.with_signed_values(node), unmarked)):
                 values = unmarked
     return values
 

@@ -237,7 +237,7 @@ def _check_test(said: AllOf, path: PathKey, problems: Problems) -> None:
     try:
         parsed = parse_test(said.test)
     except CovenantError as error:
-        problems.take(error, (*path, "test"))
+        problems.add_error(error, (*path, "test"))
         return
     if parsed is None:
         problems.add("E607", (*path, "test"), test=said.test)

@@ -61,12 +61,12 @@ def compile_table(
     gives: Quantity | None = None,
 ) -> Table | None:
     """Return the table that *value* writes over *columns*; None if it is malformed, or has gaps or overlaps."""
-    problems_before = len(problems.found)
+    problems_before = len(problems.diagnostics)
     is_decision_table = shape is Shape.DECISION
     read = _read_decision_table if is_decision_table else _read_bands
     rows, otherwise = read(value, path, columns, problems, gives)
     # Of all that reading may report, only a number that might mean thousands leaves the table usable.
-    if any(problem.code != READ_AS_DECIMAL for problem in problems.found[problems_before:]):
+    if any(problem.code != READ_AS_DECIMAL for problem in problems.diagnostics[problems_before:]):
         return None
     if not rows:
         problems.add(NO_ROWS, path, key=True)
@@ -83,7 +83,9 @@ def compile_table(
             _warn_of_contradiction(rows, result.doubled, columns, problems)
         elif result.doubled:  # some value lies in two bands, and nothing says which of them counts
             _report_overlap(rows, result.doubled[0], columns, problems)
-    has_error = any(problem.code.startswith("E") for problem in problems.found[problems_before:])
+    has_error = any(
+        problem.code.startswith("E") for problem in problems.diagnostics[problems_before:]
+    )
     return None if has_error else table
 
 
@@ -129,12 +131,12 @@ def _cell(
     in words: a level, yes or no, or a day.
     """
     if gives is None or gives.unit not in UNITS_IN_WORDS or isinstance(value, dict | list):
-        before = len(problems.found)
+        before = len(problems.diagnostics)
         number = problems.number(value, path)
-        has_warning = len(problems.found) > before
+        has_warning = len(problems.diagnostics) > before
         if number is not None and has_warning and undone("table-keeps-doubted-number"):
             # For an old record, a number such as 1.000 leaves its table out, and the warning must say so.
-            del problems.found[before:]
+            del problems.diagnostics[before:]
             problems.add(TABLE_LEFT_OUT, path, decimal=unambiguous_text(number))
         return number
     with problems.collecting_errors(path):

@@ -22,7 +22,7 @@ from covenant_rules.model import covenant as shapes
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.rules.indicators import (
     AGAINST_LEADER,
-    EACH,
+    EACH_SETTING,
     EXCESS_RULE,
     RELATIVE_EXCESS_RULE,
     TARGET,
@@ -47,7 +47,7 @@ def with_bonus_rule(
     figure is an amount, such as revenue. It then gets the second edition of that rule, which allows a target of 0.
     Any other bonus is left as it is.
     """
-    bonus = ready.optional.get(EACH, {})
+    bonus = ready.optional.get(EACH_SETTING, {})
     is_relative = bonus.get("bonus") == RELATIVE_EXCESS_RULE
     if bonus.get("bonus") == EXCESS_RULE and has_percent_sign(_text(settings.get("per"))):
         is_relative = _is_amount(figure, scope)
@@ -56,11 +56,11 @@ def with_bonus_rule(
     optional = dict(ready.optional)
     core = scope.registry.sector("core")
     if core is not None and RELATIVE_FROM_ZERO in core.editions:
-        optional[EACH] = {**bonus, "bonus": RELATIVE_FROM_ZERO}
+        optional[EACH_SETTING] = {**bonus, "bonus": RELATIVE_FROM_ZERO}
     elif (_text(settings.get(TARGET)) or str(ready.defaults.get(TARGET))) == "0":
         # The second edition is missing when a record of 0.6.0 is replayed. That release gave no bonus
         # where the target, written or by default, was 0.
-        del optional[EACH]
+        del optional[EACH_SETTING]
     return evolve(ready, optional=FrozenDict(optional))
 
 

@@ -149,7 +149,7 @@ class _KeptLines:
         quiet = evolve(self.scope, problems=problems)
         title = title_of(use.shape, self.ready)
         lines = [kept.placed(use.of, title or use.of.title, target, quiet) for kept in self.lines]
-        if problems.found:
+        if problems.diagnostics:
             return None
         self._copy_to_scope(use)
         return Filling(tuple(filter(None, lines)), title, self.combine, self.ready)
@@ -288,7 +288,7 @@ def _compile(use: _Use, ready: Ready, target_key: str) -> _Way | None:
         return None
     shape, fitted_ready = expanded
     items = scope.lines(shape, of, _ANY_PATH)
-    if scope.problems.found or fitted_ready is None:
+    if scope.problems.diagnostics or fitted_ready is None:
         return None
 
     # The entry is valid only as long as the sectors of its measures and rules stay the same.

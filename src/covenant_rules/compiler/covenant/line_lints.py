@@ -60,7 +60,7 @@ def check_lines(covenant: Covenant, problems: Problems) -> None:
     for line in covenant.lines:
         path = places.items[line.id]
         if pair := _find_reversed_pair(line):
-            at = places.part(path, str(line.effect), "rule")
+            at = places.path_of_first_key(path, str(line.effect), "rule")
             first_evidence = next(iter(line.sources))
             _warn_of_pair(FAVOURS_WORSE_RESULT, pair, at, line, first_evidence, problems)
         for node in arrange([line.formula]):
@@ -82,7 +82,7 @@ def _check_table(table: Table, line: Line, path: PathKey, problems: Problems) ->
     ]
     # Only a table of one column has a single order in which its points should go.
     if len(axes) == 1 and (pair := _find_pair_out_of_order(table, axes[0])):
-        at = problems.places.part((*path, "with"), "table", "levels", "rows")
+        at = problems.places.path_of_first_key((*path, "with"), "table", "levels", "rows")
         _warn_of_pair(TABLE_OUT_OF_ORDER, pair, at, line, table.columns[0], problems)
 
     # Without `otherwise`, a gap is an error already. With it, a gap between bands is easily overlooked.

@@ -19,7 +19,7 @@ def check_posts(covenant: Covenant, problems: Problems) -> None:
         for number, name in enumerate(names):
             path = ("posts", post, number)
             if name not in nodes:
-                problems.unknown(UNKNOWN_NODE, path, node=name, nodes=nodes)
+                problems.add_unknown_name(UNKNOWN_NODE, path, node=name, nodes=nodes)
             elif nodes[name].not_applicable is None:
                 problems.add(NO_TREATMENT, path, node=name)
 
@@ -38,7 +38,7 @@ def read_posts(
     periods = [str(period.id) for period in covenant.periods]
     for period in written:
         if period not in periods:
-            problems.unknown(
+            problems.add_unknown_name(
                 UNKNOWN_PERIOD, (*path, period), key=True, period=period, periods=periods
             )
     posts: dict[str | None, str] = {}
@@ -54,5 +54,5 @@ def read_posts(
 def _read_post(written: Plain, covenant: Covenant, path: PathKey, problems: Problems) -> str:
     post = written.text if isinstance(written, Scalar) else "…"
     if post not in covenant.posts:
-        problems.unknown(UNKNOWN_POST, path, post=post, posts=covenant.posts)
+        problems.add_unknown_name(UNKNOWN_POST, path, post=post, posts=covenant.posts)
     return post

@@ -24,7 +24,7 @@ from covenant_rules.rules.indicators import (
     AGAINST,
     BONUS_SETTINGS,
     CHOICES,
-    EACH,
+    EACH_SETTING,
     OTHER_NAMES,
     SETTINGS,
     TARGET,
@@ -64,13 +64,15 @@ def checked_rule(rule: SlotRule | None, path: PathKey, problems: Problems) -> Sl
         if name == AGAINST:  # units register different figures, so the bloc has no best one
             problems.add(COMPARED_IN_A_SLOT, at, key=True)
         elif name not in known:
-            problems.unknown(UNKNOWN_SETTING, at, key=True, setting=name, settings=known)
-        elif name in BONUS_SETTINGS and EACH not in rule:  # without `each` there is no bonus
-            problems.add(MISSING_SETTING, at, key=True, setting=EACH)
+            problems.add_unknown_name(UNKNOWN_SETTING, at, key=True, setting=name, settings=known)
+        elif (
+            name in BONUS_SETTINGS and EACH_SETTING not in rule
+        ):  # without `each` there is no bonus
+            problems.add(MISSING_SETTING, at, key=True, setting=EACH_SETTING)
         elif text == REGISTERED or text in CHOICES.get(name, ()):
             valid[name] = text
         elif name in CHOICES:
-            problems.unknown(UNKNOWN_CHOICE, at, word=text, words=CHOICES[name])
+            problems.add_unknown_name(UNKNOWN_CHOICE, at, word=text, words=CHOICES[name])
         elif (number := _checked_number(name, text, at, problems)) is not None:
             valid[name] = number
     return FrozenDict(valid)
@@ -90,14 +92,14 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
         unit = ""
     if is_amount and compound_amount(text):  # such as "1 giờ 30 phút" (1 hour 30 minutes)
         return text
-    problems_before = len(problems.found)
+    problems_before = len(problems.diagnostics)
     number = read_setting(
         digits, quantity, path, problems, partial(parse_typed_number, quantity=quantity)
     )
     if number is not None and name != TARGET and number <= 0:  # only a target may be 0 or less
         problems.add(NOT_ABOVE_ZERO, path, setting=name)
         return None
-    has_warning = len(problems.found) > problems_before
+    has_warning = len(problems.diagnostics) > problems_before
     # Old records dropped a number that got a warning, such as 1.000, which might mean a thousand.
     if number is None or (has_warning and undone("slot-keeps-doubted-number")):
         return None
@@ -144,7 +146,7 @@ def settings_under(
 
     A unit may write what the slot leaves to it, and may repeat what the slot has fixed.
     """
-    before = len(problems.found)
+    before = len(problems.diagnostics)
     fixed = with_default_settings(rule)
     allowed = left_to_units(rule, ready)
 
@@ -169,7 +171,7 @@ def settings_under(
         if text == REGISTERED and name in (*CHOICES, "most"):
             problems.add(MISSING_SETTING, path, key=True, setting=name)
         settings[name] = Scalar(text)
-    return settings if len(problems.found) == before else None
+    return settings if len(problems.diagnostics) == before else None
 
 
 def _is_same(text: str, fixed: str) -> bool:

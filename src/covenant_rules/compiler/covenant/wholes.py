@@ -36,11 +36,13 @@ def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> 
                 source = scope.source(whole, here)
                 if source is not None:
                     at = problems.places.of(here)
-                    problems.found.extend(check_units(part, quantity, whole, source.quantity, at))
+                    problems.diagnostics.extend(
+                        check_units(part, quantity, whole, source.quantity, at)
+                    )
                     wholes.append(whole)
         scope.wholes[part] = tuple(wholes)
         at = problems.places.of(path)
-        problems.found.extend(check_part_of_cycle(part, partial(_wholes_of, scope), at))
+        problems.diagnostics.extend(check_part_of_cycle(part, partial(_wholes_of, scope), at))
 
 
 def _each(written: Plain, path: PathKey) -> list[tuple[PathKey, Plain]]:

@@ -52,7 +52,7 @@ def check_classes(context: Context) -> None:
         problems.add(ABOVE_EVERY_CLASS, top.path, points=top.limit)
 
     # The search for units without a class needs a policy without errors, such as a cycle.
-    if any(problem.code.startswith("E") for problem in problems.found):
+    if any(problem.code.startswith("E") for problem in problems.diagnostics):
         return
     ranked = sum(registration.ranked for registration in context.bloc.registrations)
     for gap in find_gaps(policy, ranked):

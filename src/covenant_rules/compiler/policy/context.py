@@ -98,7 +98,7 @@ class Context:
             known = [titles.get(other, other) for other in known]
         is_key = path[-1] == name  # the name is written as a key, so the error points at that
         what = word(f"files.what_{noun}")
-        self.problems.unknown(
+        self.problems.add_unknown_name(
             UNKNOWN_NAME, path, key=is_key, name=name, names=list(known), what=what
         )
 
@@ -118,4 +118,4 @@ class Context:
         places = self.problems.places
         span = places.cells.get((*path, key)) or places.of(needed_by or path, key=True)
         error = evolve(missing_key_error(key, choices, places), span=span)
-        self.problems.found.append(places.with_column_heads(error))
+        self.problems.diagnostics.append(places.with_column_heads(error))

@@ -52,7 +52,7 @@ def check_required_keys(context: Context) -> None:
     elif class_ids and (shape.vetoes or context.veto_lines):
         context.add_missing_key("vetoed", (), [NONE, *class_ids], needed_by=("classes",))
     if not class_ids:  # `unclassified` then has no effect
-        context.problems.idle(shape, ("unclassified",), (), "idle_unclassified")
+        context.problems.add_keys_without_effect(shape, ("unclassified",), (), "idle_unclassified")
 
     # Whether others move up must be said once the facts list a unit that withdrew or was disqualified.
     for section, key in (("withdrawn", "withdrawal"), ("disqualified", "disqualification")):

@@ -161,7 +161,7 @@ def text_without_awards(document: Document) -> str:
 
 def has_errors(problems: Problems) -> bool:
     """Say whether any of *problems* stops scoring."""
-    return any(problem.severity is Severity.ERROR for problem in problems.found)
+    return any(problem.severity is Severity.ERROR for problem in problems.diagnostics)
 
 
 def with_source_unit_ids(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shapes.Links:
@@ -245,10 +245,12 @@ def check_names(
             match_path = ("sources", source, "match", unit)
             has_ended = not counterparts and unit in extract.units
             if unit not in units and not has_ended:
-                problems.unknown(UNKNOWN_UNIT, match_path, key=True, unit=unit, units=units)
+                problems.add_unknown_name(
+                    UNKNOWN_UNIT, match_path, key=True, unit=unit, units=units
+                )
             for name in counterparts:
                 if name not in extract.units and counterparts != ALL_UNITS:
-                    problems.unknown(
+                    problems.add_unknown_name(
                         UNKNOWN_RESULT, match_path, name=name, names=extract.units, source=source
                     )
     for path, link in links_of(shape):

@@ -38,7 +38,7 @@ def check_shape(shape: Links, problems: Problems) -> None:
     for path, name in named_sources(shape):
         used.add(name)
         if name not in shape.sources:
-            problems.unknown(UNKNOWN_SOURCE, path, source=name, sources=shape.sources)
+            problems.add_unknown_name(UNKNOWN_SOURCE, path, source=name, sources=shape.sources)
     for name in shape.sources.keys() - used:
         problems.add(UNUSED_SOURCE, ("sources", name), key=True, source=name)
     for path, link in links_of(shape):
@@ -120,7 +120,7 @@ def check_ratios(bloc: Bloc, problems: Problems) -> None:
         evidence = evidence_of(bloc, FINAL).of(unit)
         # There is no cell of a report to point at, so each problem points at `figures`.
         for problem in check_computed_values(evidence, lambda *_: None):
-            problems.found.append(evolve(problem, span=span))
+            problems.diagnostics.append(evolve(problem, span=span))
 
 
 def check_groups(bloc: Bloc, problems: Problems) -> None:

@@ -110,7 +110,7 @@ def idle_units(standings: Standings) -> tuple[str, ...]:
     """Return the units that have nothing to assess."""
     # The code for awards calls them bystanders, and finds them without any rules of awards.
     empty_policy = Policy(standings.covenant.id, rounded=True)
-    return tuple(sorted(Numbers(empty_policy, standings).bystanders))
+    return tuple(sorted(Numbers(empty_policy, standings).unassessed_units))
 
 
 def extract_columns(
@@ -295,11 +295,11 @@ def _figure_column(standings: Standings, key: str, source: str) -> ResultColumn:
     evidence = evidence_of(standings.bloc, standings.stage)
     values = {}
     for result in standings:
-        if evidence.of(result.unit).is_excused(name, period or None):
+        if evidence.of(result.unit).is_excused_juror(name, period or None):
             continue  # the mark of a juror who is absent, or is the unit itself
         value = value_of(key, evidence.of(result.unit))
         # A missing figure stays as an open range, but nobody waits for one that does not apply to the unit.
-        if value.exact is not None or evidence.of(result.unit).is_compared(key):
+        if value.exact is not None or evidence.of(result.unit).counts_in_aggregates(key):
             values[result.unit] = value
     measure = measures_by_key[key]
     return ResultColumn(measure.title, values, unit_of_measure(measure.quantity))

@@ -97,7 +97,9 @@ class LinkBuilder:
         for name, link in self.shape.figures.items():
             path = ("figures", name)
             if name not in periods_of:
-                self.problems.unknown(UNKNOWN_MEASURE, path, key=True, name=name, names=periods_of)
+                self.problems.add_unknown_name(
+                    UNKNOWN_MEASURE, path, key=True, name=name, names=periods_of
+                )
                 continue
             measure_id = name.partition("@")[0]
             measure = covenant.measures[measure_id]

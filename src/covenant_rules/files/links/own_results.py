@@ -156,7 +156,9 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     # Score once those units that take no figure from others and are not compared with others; no round changes them.
     independent = {}
     for unit in scored_units:
-        if unit in own.awaited or compares_units(evidence_of(card_owner, stage).of(unit).shared):
+        if unit in own.awaited or compares_units(
+            evidence_of(card_owner, stage).of(unit).shared_covenant
+        ):
             continue
         independent[unit] = scorecard_of(card_owner, unit, stage)
 
@@ -193,11 +195,11 @@ def _run_rounds(
             conclusions = conclude(standings, bloc.awards or own.policy)
         extracts = _extracts(standings, conclusions, own.shape, problems)
         if has_errors(problems):
-            return links, problems.found
+            return links, problems.diagnostics
         # Compute the leaders' figures from those results.
         computed = LinkBuilder(year, own.shape, extracts, problems).figures()
         if has_errors(problems):
-            return links, problems.found
+            return links, problems.diagnostics
 
         links = evolve(links, figures=_with_computed(bloc.links.figures, own.awaited, computed))
         # Stop once all are exact, or the round has changed nothing.

@@ -153,7 +153,7 @@ class SourceFinder:
             # Errors with a place point into the source's files, so one more points at the link.
             if any(problem.span for problem in error.diagnostics):
                 problems.add(UNUSABLE, path, key=True, source=name)
-            problems.take(error, path, key=True)
+            problems.add_error(error, path, key=True)
             return None
 
         extract = extract_results(standings, shape, name, problems)

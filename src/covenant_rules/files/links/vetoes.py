@@ -69,7 +69,9 @@ def barred_units(standings: Standings) -> dict[str, LinkedValue]:
     barred = evaluator.truth(AnyOf((VETOED, Marked("barred", (ALL,)))))
     vetoes = {veto.title: evaluator.truth(Marked("veto", (veto.id,))) for veto in policy.vetoes}
     units = {}
-    for unit in sorted(barred.possible - facts.numbers.bystanders):  # those have nothing to assess
+    for unit in sorted(
+        barred.possible - facts.numbers.unassessed_units
+    ):  # those have nothing to assess
         reasons = [title for title, truth in vetoes.items() if unit in truth.possible]
         # "struck" is a veto line of the covenant, and "barred" any other ground, such as a withdrawal.
         reasons += [fact.says for fact in facts.stored_facts(unit, "struck")]

@@ -3,7 +3,7 @@
 A unit without late reports may well leave that cell blank. Such a measure is *best at zero*: it counts from 0, less
 is better, and its line gives nothing without it. A *key* is a measure's id with its period, such as `late@h1`.
 Units that fill a slot alike share one formula, and each unit's own numbers are that formula's *arguments*.
-A unit's *evidence* is its report at one stage with all that follows from it, and `evidence.shared` is its covenant.
+A unit's *evidence* is its report at one stage with all that follows from it.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ def keys_at_stake(evidence: UnitEvidence) -> dict[str, list[str]]:
     # In a slot, the unit's own numbers may decide whether less is better, so those lines are kept as possible.
     fillings = evidence.registration.slots.values()
     lines_with_arguments = [line for filling in fillings for line, _ in filling.arguments]
-    measures_by_line = best_at_zero(evidence.shared, *lines_with_arguments)
+    measures_by_line = best_at_zero(evidence.shared_covenant, *lines_with_arguments)
     keys: dict[str, list[str]] = {}
     # Only the lines and periods that count for this unit matter.
     if measures_by_line:

@@ -119,7 +119,7 @@ def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]
     )
 
     def locate(unit: str, stage: str, key: str) -> Span:
-        return drafts[unit, stage].cells[key].at
+        return drafts[unit, stage].cells[key].value_span
 
     # Whether points on a form are agreed ones depends on the unit's figures, so it is known only now.
     have_drafts_changed = _mark_agreed_points(bloc, drafts.values(), locate)
@@ -277,7 +277,7 @@ class _Builder:
                 self.take_all(cell._replace(value=None, note="") for cell in without_draft)
         for cells in skipped.values():
             parts = Text.joined("; ", map(_skipped_part, cells))
-            self.problems.append(diagnostic(SKIPPED, cells[0].named, parts=parts))
+            self.problems.append(diagnostic(SKIPPED, cells[0].measure_span, parts=parts))
 
     def _is_misspelt(self, cells: list[Cell]) -> bool:
         """Say whether an unknown name, under which these *cells* stand, is a typo for a measure that it resembles.
@@ -381,7 +381,9 @@ class _Builder:
         elif cached is not None:
             draft.values[key] = cached
         elif isinstance(value, str) and len(value) > LARGEST_CELL:
-            self.problems.append(diagnostic(VALUE_TOO_LONG, cell.at, value=value[:40] + "…"))
+            self.problems.append(
+                diagnostic(VALUE_TOO_LONG, cell.value_span, value=value[:40] + "…")
+            )
         elif may_be_thousands(value) and not cell.is_lookalike:
             # `2.500` waits until the file shows its decimal mark. A misspelt name cannot wait:
             # it gets here only to be refused, after the waiting cells were taken.
@@ -392,7 +394,7 @@ class _Builder:
                 return
             measure = self.measures[key]
             if warning := reading_warning(value, measure.quantity, measure.title.vi):
-                self.problems.append(evolve(warning, span=cell.at))
+                self.problems.append(evolve(warning, span=cell.value_span))
             elif is_cacheable:
                 self.parsed[key, value] = number
 
@@ -414,8 +416,8 @@ class _Builder:
             self.problems.append(
                 diagnostic(
                     REPORTED_IN_TWO_FILES,
-                    cell.at,
-                    related=(earlier.at,),
+                    cell.value_span,
+                    related=(earlier.value_span,),
                     title=self.vocabulary.unit_titles.get(unit, unit),
                     count=len(pairs),
                     first=PurePath(first_file).name,
@@ -436,7 +438,9 @@ class _Builder:
             holds = mark != WAIVER and not undone("reason-alone-means-yes")
             answer = word("ledger.yes" if holds else "ledger.no")
             self.problems.append(
-                diagnostic(REASON_WITHOUT_ANSWER, cell.at, measure=cell.measure[:80], answer=answer)
+                diagnostic(
+                    REASON_WITHOUT_ANSWER, cell.value_span, measure=cell.measure[:80], answer=answer
+                )
             )
             if holds:
                 self._take(cell._replace(value=True), draft)
@@ -452,14 +456,14 @@ class _Builder:
             self.in_two_files[draft.unit, first, second].append((earlier, cell))
         elif cell.origin.lists_tasks:
             self.problems.append(
-                diagnostic(TASK_COUNTED_AGAIN, cell.at, task=cell.note, unit=draft.unit)
+                diagnostic(TASK_COUNTED_AGAIN, cell.value_span, task=cell.note, unit=draft.unit)
             )
         else:
             self.problems.append(
                 diagnostic(
                     REPORTED_TWICE,
-                    cell.at,
-                    related=(earlier.at,),
+                    cell.value_span,
+                    related=(earlier.value_span,),
                     unit=draft.unit,
                     measure=cell.measure,
                 )
@@ -478,31 +482,33 @@ class _Builder:
             mark, colon, _ = cell.measure.partition(":")
             if colon and " " not in mark:  # a special row, and no title that has a colon
                 self.marks.take(cell, draft, decimal_mark)
-            elif cell.named not in self.unknown_measures:  # once for a column
-                self.unknown_measures.add(cell.named)
+            elif cell.measure_span not in self.unknown_measures:  # once for a column
+                self.unknown_measures.add(cell.measure_span)
                 self.problems.append(self._wrong_measure(cell))
         except NumberError as error:
-            self.problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
+            self.problems += [
+                evolve(problem, span=cell.value_span) for problem in error.diagnostics
+            ]
         return None
 
     def _wrong_measure(self, cell: Cell) -> Diagnostic:
         """Return the error for a name that is no key: it is ambiguous, of a computed figure, or unknown."""
         name = cell.measure
-        candidates = self.vocabulary.keys(name)
+        candidates = self.vocabulary.candidate_keys(name)
         if name in self.vocabulary.covenant.measures:  # it lacks its period
             candidates = tuple(key for key in self.measures if key.partition("@")[0] == name)
         if len(candidates) > 1:
             meanings = ", ".join(f"`{key}`" for key in candidates)
-            return diagnostic(AMBIGUOUS_NAME, cell.named, name=name, meanings=meanings)
+            return diagnostic(AMBIGUOUS_NAME, cell.measure_span, name=name, meanings=meanings)
         if name.partition("@")[0] in self.vocabulary.covenant.computed:
-            return diagnostic(COMPUTED_MEASURE, cell.named, measure=name[:80])
+            return diagnostic(COMPUTED_MEASURE, cell.measure_span, measure=name[:80])
         titles = {measure.title.vi for measure in self.measures.values()}
         # Suggest a title for a name of several words, and an id for any other.
         is_like_title = " " in name
         near = did_you_mean(name, titles if is_like_title else self.measures)
         code = COMPUTED_MEASURE if name in BUILT_IN_MEASURES else UNKNOWN_MEASURE
-        problem = diagnostic(code, cell.named, measure=name[:80], suggestion=near)
-        is_from_program = cell.named.path is not None
+        problem = diagnostic(code, cell.measure_span, measure=name[:80], suggestion=near)
+        is_from_program = cell.measure_span.path is not None
         if code == UNKNOWN_MEASURE and is_from_program and self.measures:
             return with_help(problem, self._help_for_program(name))
         return problem
@@ -542,7 +548,7 @@ class _Builder:
                 warning = thousands_warning(cell.value, number, quantity)
             if warning is not None:
                 warned.add(cell.measure)
-                self.problems.append(evolve(warning, span=cell.at))
+                self.problems.append(evolve(warning, span=cell.value_span))
 
     def _decimal_marks(self) -> tuple[dict[str, str], set[tuple[str, str]]]:
         """Return the decimal mark of each file whose figures agree on one, as `95,5` and `7,25` do.
@@ -576,7 +582,7 @@ class _Builder:
             for total in totals:
                 cells.remove(total)
                 row = word("files.skipped_row").filled(total.row, total.note)
-                self.problems.append(diagnostic(SKIPPED, total.at, parts=row))
+                self.problems.append(diagnostic(SKIPPED, total.value_span, parts=row))
             tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
             if len(tasks) < len(cells):  # a list with an incomplete task has no sums yet
                 continue
@@ -595,7 +601,7 @@ class _Builder:
             if name is None:
                 self.problems.append(
                     unknown_name_diagnostic(
-                        UNKNOWN_TASK_LIST, cells[0].named, list=written, lists=lists
+                        UNKNOWN_TASK_LIST, cells[0].measure_span, list=written, lists=lists
                     )
                 )
             else:

@@ -2,7 +2,7 @@
 
 A `ValueCheck` has a formula (`node`), the `quantity` whose limits and step its value must keep, and the `code` of its
 diagnostic. If it has a `pair`, it checks that a part does not exceed its whole.
-A unit's *evidence* is its report at one stage with all that follows from it, and `evidence.shared` is its covenant.
+A unit's *evidence* is its report at one stage with all that follows from it.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 
 def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Yield a diagnostic for each value that the figures of one unit make impossible."""
-    checks, formulas = checks_of(evidence.shared)
+    checks, formulas = checks_of(evidence.shared_covenant)
     if not checks:
         return
     numbers, _ = formulas.compute(evidence)
@@ -65,7 +65,7 @@ def _explain(
             return  # a mean of marks need not keep their steps
         code = OUT_OF_RANGE  # a warning
     # The other checks matter only if the figures count for this unit.
-    do_figures_count = any(map(evidence.is_compared, measures))
+    do_figures_count = any(map(evidence.counts_in_aggregates, measures))
     if not do_figures_count and code not in (OFF_STEP, LINE_OUT_OF_RANGE):
         return
     if code == NO_JUROR:  # point at a row that excuses a juror, in this period or in all

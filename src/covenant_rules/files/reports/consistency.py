@@ -1,8 +1,8 @@
 """Check what several cells say together, once every cell has been read.
 
-A unit's *evidence* is its report at one stage with all that follows from it; `evidence.shared` is its covenant.
-Its *participation* says which periods are `counting` for it. The others are *idle*, such as a month of leave, and are
-named by the endings of their keys, such as `@t3`. A *node* is a content or criterion.
+A unit's *evidence* is its report at one stage with all that follows from it.
+A period that does not count for it, such as a month of leave, is named by the ending of its keys, such as `@t3`.
+A *node* is a content or criterion.
 """
 
 from __future__ import annotations
@@ -110,7 +110,7 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
     Also warn of points for something from which the unit is exempt, and of points that escape the rounding.
     """
     report = evidence.report
-    if evidence.idle and not evidence.participation.counting:
+    if evidence.uncounted_period_suffixes and not evidence.participation.counted_periods:
         return  # no period counts, so every range is 0..0; `_check_idle_periods` names the points
     exempt = evidence.participation.exempt
     for name, points in report.stated.items():  # a name is like `1.2`, or `1.2@h1` for one period
@@ -124,16 +124,16 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
             code = IMPOSSIBLE_POINTS
             limits = limits_of_evidence(evidence, name)
         node, _, named_period = name.partition("@")
-        periods = [named_period] if named_period else evidence.participation.counting
+        periods = [named_period] if named_period else evidence.participation.counted_periods
         if not limits.contains(points):
             at = locate(report.unit, report.stage, key)
             yield diagnostic(code, at, node=name, value=points, range=limits)
         elif any(is_marked(exempt, node, period) for period in periods):
             at = locate(report.unit, report.stage, key)
             yield diagnostic(POINTS_AND_EXEMPTION, at, node=name, unit=report.unit)
-        if _escapes_rounding(points, node, evidence.shared):
+        if _escapes_rounding(points, node, evidence.shared_covenant):
             at = locate(report.unit, report.stage, key)
-            decimals = evidence.shared.rounding.decimals
+            decimals = evidence.shared_covenant.rounding.decimals
             yield diagnostic(UNROUNDED_POINTS, at, node=name, unit=report.unit, decimals=decimals)
 
 
@@ -152,7 +152,9 @@ def _escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
 
 def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Warn once if a unit reports something for periods that do not count for it, such as a month of leave."""
-    idle_endings = evidence.idle  # how the keys of those periods end, such as `@t3`
+    idle_endings = (
+        evidence.uncounted_period_suffixes
+    )  # how the keys of those periods end, such as `@t3`
     if not idle_endings:
         return
     report = evidence.report
@@ -163,12 +165,14 @@ def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
         if key.endswith(idle_endings) and not key.startswith(f"{NOT_APPLICABLE}:")
     ]
     endings = {key[key.index("@") :] for key in unused}
-    if report.stated and not evidence.participation.counting:
+    if report.stated and not evidence.participation.counted_periods:
         # No period counts, so points for the whole year are unused too.
         unused += [key for key in keys_of(report) if key.partition(":")[0] in (STATED, AGREED)]
         endings = set(idle_endings)
     if unused:
-        titles = [period.title for period in evidence.shared.periods if period.mark in endings]
+        titles = [
+            period.title for period in evidence.shared_covenant.periods if period.mark in endings
+        ]
         at = locate(report.unit, report.stage, unused[0])
         periods = Text.joined(", ", titles)
         yield diagnostic(IDLE_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
@@ -177,10 +181,10 @@ def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
 def _check_excused_jurors(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Warn of each mark by a juror who is absent, or who is the unit itself."""
     report = evidence.report
-    for measure in evidence.shared.jurors:
-        for period in evidence.participation.counting:
+    for measure in evidence.shared_covenant.jurors:
+        for period in evidence.participation.counted_periods:
             name = id_at_period(measure, period)
-            if name in report.values and evidence.is_excused(measure, period):
+            if name in report.values and evidence.is_excused_juror(measure, period):
                 at = locate(report.unit, report.stage, name)
                 yield diagnostic(EXCUSED_MARK, at, measure=name, unit=report.unit)
 
@@ -189,7 +193,7 @@ def _check_post(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Warn if a person's post is unknown in some period, although it decides which criteria apply."""
     if evidence.participation.lacks_post:
         report = evidence.report
-        nodes_by_post = evidence.shared.posts
+        nodes_by_post = evidence.shared_covenant.posts
         posts = "; ".join(f"{post} ({', '.join(nodes)})" for post, nodes in nodes_by_post.items())
         yield diagnostic(NO_POST, _first_cell(report, locate), unit=report.unit, posts=posts)
 

@@ -48,7 +48,7 @@ def complete_corrections(
         originals = next((stages[name] for name in chain if name in stages), {})
         # It corrects a stage that nobody has reported, so its reports are likely incomplete.
         if chain and not originals:
-            at = next((cell.at for cell in first.cells.values()), None)
+            at = next((cell.value_span for cell in first.cells.values()), None)
             problems.append(diagnostic(NOTHING_TO_CORRECT, at, stage=first.stage, earlier=chain[0]))
         for unit, original in originals.items():
             draft = stages[stage].setdefault(unit, Draft(unit, first.stage))
@@ -65,7 +65,7 @@ def _complete(draft: Draft, original: Draft, problems: list[Diagnostic]) -> None
         problems.append(
             diagnostic(
                 INHERITED_DECISIONS,
-                first_correction.at,
+                first_correction.value_span,
                 unit=draft.unit,
                 stage=draft.stage,
                 earlier=original.stage,

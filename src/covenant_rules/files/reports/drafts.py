@@ -260,7 +260,11 @@ class Drafts:
             if draft.bloc and name_key(draft.bloc) != name_key(cell.bloc):
                 self.problems.append(
                     diagnostic(
-                        TWO_BLOCS, cell.who, unit=draft.unit, first=draft.bloc, second=cell.bloc
+                        TWO_BLOCS,
+                        cell.unit_span,
+                        unit=draft.unit,
+                        first=draft.bloc,
+                        second=cell.bloc,
                     )
                 )
             draft.bloc = cell.bloc
@@ -325,7 +329,7 @@ class Drafts:
         self._stage_spellings.setdefault(stage, set()).add(cell.stage)
         if len(self._stage_spellings) > MAX_STAGES:
             self.problems.append(
-                diagnostic(TOO_MANY_STAGES, cell.at, limit=MAX_STAGES, stage=cell.stage)
+                diagnostic(TOO_MANY_STAGES, cell.value_span, limit=MAX_STAGES, stage=cell.stage)
             )
             return None
         draft = self._by_key.setdefault((unit, stage), Draft(unit, cell.stage))
@@ -341,20 +345,20 @@ class Drafts:
     def _unit(self, cell: Cell) -> str | None:
         """Return the unit of *cell*, or None with an error added for the place that names it."""
         unit = self._unit_named(cell.unit)
-        if unit is None and cell.who not in self._refused:  # once for a row of a wide table
-            self._refused.add(cell.who)
+        if unit is None and cell.unit_span not in self._refused:  # once for a row of a wide table
+            self._refused.add(cell.unit_span)
             self.problems.append(self._wrong_unit(cell))
         return unit
 
     def _wrong_unit(self, cell: Cell) -> Diagnostic:
         """Return the error for a unit's name that is blank, means several units, or is unknown."""
         if not cell.unit:
-            return diagnostic(BLANK_UNIT, cell.who, column=UNIT)
+            return diagnostic(BLANK_UNIT, cell.unit_span, column=UNIT)
         titles = self.vocabulary.unit_titles
         if candidates := self.vocabulary.units(cell.unit):
             meanings = ", ".join(f"`{unit}` ({titles[unit].vi})" for unit in candidates)
-            return diagnostic(AMBIGUOUS_NAME, cell.who, name=cell.unit, meanings=meanings)
+            return diagnostic(AMBIGUOUS_NAME, cell.unit_span, name=cell.unit, meanings=meanings)
         # The message offers titles for a name like `An Bình`, and ids for one like `an-binh`.
         is_title = " " in cell.unit or not cell.unit.isascii()
         names = [title.vi for title in titles.values()] if is_title else list(titles)
-        return unknown_name_diagnostic(UNKNOWN_UNIT, cell.who, unit=cell.unit, units=names)
+        return unknown_name_diagnostic(UNKNOWN_UNIT, cell.unit_span, unit=cell.unit, units=names)

@@ -1,7 +1,7 @@
 """Warn of results that are about a hundred times off their targets, or more: one of the two is in another scale.
 
 A unit may have registered 5 for 5 billion đồng, and then report 4,000 in millions.
-A unit's *evidence* is its report at one stage with all that follows from it, and `evidence.shared` is its covenant.
+A unit's *evidence* is its report at one stage with all that follows from it.
 """
 
 from __future__ import annotations
@@ -114,7 +114,7 @@ def _formulas(covenant: Covenant) -> Formulas:
 
 def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Yield a warning for each result of one unit that is far off its target."""
-    covenant = evidence.shared
+    covenant = evidence.shared_covenant
     comparisons = comparisons_of(covenant)
     if not comparisons:
         return
@@ -127,7 +127,9 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
         if is_far != rationals.ONE or result is None or number is None:
             continue
         measures = measures_in(comparison.result)
-        if any(map(evidence.is_compared, measures)):  # else these figures do not count for the unit
+        if any(
+            map(evidence.counts_in_aggregates, measures)
+        ):  # else these figures do not count for the unit
             yield diagnostic(
                 FAR_RESULT,
                 locate_any(evidence, measures, locate),

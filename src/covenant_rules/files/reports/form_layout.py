@@ -3,7 +3,7 @@
 Writing and reading a form share this layout. There is a page for each content, and a *last page* for special rows
 and for figures that earn no points. A row is known by its unit and its *key*, which is what a report has in its
 column `measure`: a figure (`late`, or `late@h1` in a period) or a special row (`waiver:1.2/1`). A heading or remark
-asks for nothing, and its key begins with `SAYS`, which is `#`. A *node* is a content or criterion, and a period's
+asks for nothing, and its key begins with `#`. A *node* is a content or criterion, and a period's
 `mark` is the ending that it gives to keys, such as `@h1`.
 """
 
@@ -66,7 +66,7 @@ COLUMNS = (
 )  # fmt: skip
 PRINTED_COLUMN_COUNT = 5  # the first of them are printed on every row, the rest are filled in
 HOW_SCORED_COLUMN, SELF_SCORE_COLUMN = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
-SAYS = "#"
+REMARK_KEY_PREFIX = "#"
 YES = "có"
 NO = "không"
 
@@ -449,7 +449,7 @@ class RuleColumn:
                 yield _with_rule(row, "\n".join(filter(None, [*quoted, texts.rest, documents])))
             elif row.kind in (Kind.MEASURE, Kind.REMARK) and criteria[number].items:
                 # A remark in place of a figure has a key like `#1.2:late@h1`. An unfilled slot has no items.
-                measure = row.key.removeprefix(f"{SAYS}{number}:").partition("@")[0]
+                measure = row.key.removeprefix(f"{REMARK_KEY_PREFIX}{number}:").partition("@")[0]
                 if own_rule := texts.by_measure.get(measure):
                     yield _with_rule(row, own_rule)
                 else:
@@ -521,7 +521,7 @@ class _UnitForm:
 
     def _unit_row(self, page: str) -> Row:
         name = reporting_unit_name(self.unit, self.registration, self.language)
-        return self._row(f"{SAYS}unit:{page}", Kind.UNIT, title=name)
+        return self._row(f"{REMARK_KEY_PREFIX}unit:{page}", Kind.UNIT, title=name)
 
     def _row(  # noqa: PLR0913  (one for each printed column)
         self,
@@ -552,7 +552,12 @@ class _UnitForm:
     def _node_row(self, node: Content | Criterion | Heading, kind: Kind, target: str = "") -> Row:
         points = number_text(node.points, self.language)
         return self._row(
-            f"{SAYS}{node.id}", kind, number=node.id, title=node.title, points=points, target=target
+            f"{REMARK_KEY_PREFIX}{node.id}",
+            kind,
+            number=node.id,
+            title=node.title,
+            points=points,
+            target=target,
         )
 
     def _criterion_rows(self, criterion: Criterion) -> Iterator[Row]:
@@ -566,7 +571,7 @@ class _UnitForm:
         yield self._node_row(criterion, Kind.CRITERION, self._targets(lines_by_measure[None]))
         is_unfilled_slot = not criterion.items and criterion.slot is not None
         if is_unfilled_slot:
-            key = f"{SAYS}{criterion.id}:unfilled"
+            key = f"{REMARK_KEY_PREFIX}{criterion.id}:unfilled"
             yield self._row(key, Kind.REMARK, title=word("papers.unfilled"))
         names = (name for line in criterion.lines for name in _measures(line, self.covenant))
         for measure in dict.fromkeys(names):
@@ -579,7 +584,7 @@ class _UnitForm:
         """Return the row that asks for a figure; a remark instead if a link gives it, or it was asked for before."""
         title = self._title(key)
         quantity = self.covenant.measures[key.partition("@")[0]].quantity
-        remark_key = f"{SAYS}{criterion}:{key}"
+        remark_key = f"{REMARK_KEY_PREFIX}{criterion}:{key}"
         if key in self.linked:
             from_link = word("links.not_asked").filled(title, self.linked[key].origin)
             return self._row(remark_key, Kind.REMARK, title=from_link)
@@ -656,14 +661,22 @@ class _UnitForm:
         rows = [self._unit_row("")]
         if deciding:
             title = word("papers.section_deciding")
-            rows += [self._row(f"{SAYS}deciding", Kind.SECTION, title=title), *deciding]
+            rows += [
+                self._row(f"{REMARK_KEY_PREFIX}deciding", Kind.SECTION, title=title),
+                *deciding,
+            ]
         if last_year:
             title = word("papers.section_last_year")
-            rows += [self._row(f"{SAYS}last_year", Kind.SECTION, title=title), *last_year]
+            rows += [
+                self._row(f"{REMARK_KEY_PREFIX}last_year", Kind.SECTION, title=title),
+                *last_year,
+            ]
         filled_kinds = [kind for kind in sections if sections[kind]]
         for numeral, kind in zip(("I", "II", "III", "IV", "V"), filled_kinds, strict=False):
             title = word(f"papers.section_{kind}")
-            heading = self._row(f"{SAYS}{kind}", Kind.SECTION, number=numeral, title=title)
+            heading = self._row(
+                f"{REMARK_KEY_PREFIX}{kind}", Kind.SECTION, number=numeral, title=title
+            )
             rows += [heading, *sections[kind]]
         return rows
 

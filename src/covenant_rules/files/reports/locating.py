@@ -55,7 +55,7 @@ def locate_any(evidence: UnitEvidence, keys: Iterable[str], locate: Locate) -> S
     registration = evidence.registration
     for key in keys:
         for unit in (registration.unit, *registration.merged_from):
-            report = evidence.every.reports.get(unit)
+            report = evidence.bloc_evidence.reports.get(unit)
             if report is not None and key in keys_of(report):
                 return locate(unit, report.stage, key)
     return None

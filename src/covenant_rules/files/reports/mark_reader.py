@@ -100,7 +100,11 @@ class MarkReader:
             near = did_you_mean(mark, MARKS)
             self.problems.append(
                 diagnostic(
-                    UNKNOWN_MARK, cell.named, mark=mark, marks=marks, suggestion=near and f"{near}:"
+                    UNKNOWN_MARK,
+                    cell.measure_span,
+                    mark=mark,
+                    marks=marks,
+                    suggestion=near and f"{near}:",
                 )
             )
 
@@ -116,7 +120,11 @@ class MarkReader:
             answer = word("ledger.yes" if holds else "ledger.no")
             self.problems.append(
                 diagnostic(
-                    UNCLEAR_ANSWER, cell.at, value=cell.value, measure=cell.measure, answer=answer
+                    UNCLEAR_ANSWER,
+                    cell.value_span,
+                    value=cell.value,
+                    measure=cell.measure,
+                    answer=answer,
                 )
             )
         if not holds:
@@ -132,10 +140,10 @@ class MarkReader:
         """Take the stated or agreed points of a node; agreed ones need a note that says who decided."""
         mark, _, name = cell.measure.partition(":")
         if mark == AGREED and not cell.note:
-            self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
+            self.problems.append(diagnostic(NO_REASON, cell.value_span, node=name))
         elif name in draft.stated:  # it has both `points:` and `agreed:`
             self.problems.append(
-                diagnostic(REPORTED_TWICE, cell.at, unit=draft.unit, measure=cell.measure)
+                diagnostic(REPORTED_TWICE, cell.value_span, unit=draft.unit, measure=cell.measure)
             )
         elif node := self._node(cell, name):
             draft.stated[name] = parse_points(cell.value, node.points, decimal_mark)
@@ -153,7 +161,10 @@ class MarkReader:
         if not corrected_stages(draft.stage, self.vocabulary.covenant.corrects):
             self.problems.append(
                 diagnostic(
-                    NO_IS_NOT_ZERO, cell.at, value=cell_text(cell.value), measure=cell.measure
+                    NO_IS_NOT_ZERO,
+                    cell.value_span,
+                    value=cell_text(cell.value),
+                    measure=cell.measure,
                 )
             )
 
@@ -164,14 +175,16 @@ class MarkReader:
         if not isinstance(criterion, Criterion):
             criteria = [known.id for known in covenant.criteria]
             self.problems.append(
-                unknown_name_diagnostic(UNKNOWN_NODE, cell.named, node=name, nodes=criteria)
+                unknown_name_diagnostic(UNKNOWN_NODE, cell.measure_span, node=name, nodes=criteria)
             )
             return
         try:
             draft.self_scores[name] = parse_points(cell.value, criterion.points)
         except NumberError:
             self.problems.append(
-                diagnostic(SELF_SCORE_IS_NO_NUMBER, cell.at, value=str(cell.value)[:40], node=name)
+                diagnostic(
+                    SELF_SCORE_IS_NO_NUMBER, cell.value_span, value=str(cell.value)[:40], node=name
+                )
             )
 
     def _take_waiver(self, cell: Cell, name: str, draft: Draft) -> None:
@@ -180,10 +193,12 @@ class MarkReader:
             line.id for line in self._lines(draft) if line.effect in (Effect.PENALTY, Effect.VETO)
         ]
         if self._without_period(name) not in penalties:
-            no_line = unknown_name_diagnostic(NO_PENALTY, cell.named, line=name, lines=penalties)
+            no_line = unknown_name_diagnostic(
+                NO_PENALTY, cell.measure_span, line=name, lines=penalties
+            )
             self.problems.append(self._unknown_period(cell, name) or no_line)
         elif not cell.note:
-            self.problems.append(diagnostic(WAIVER_WITHOUT_REASON, cell.at, line=name))
+            self.problems.append(diagnostic(WAIVER_WITHOUT_REASON, cell.value_span, line=name))
         else:
             draft.waivers[name] = Waiver(cell_text(cell.value), cell.note)
 
@@ -192,7 +207,9 @@ class MarkReader:
         covenant = self.vocabulary.covenant
         period = next((period for period in covenant.periods if period.mark == name), None)
         if period is not None and period.valid == ALWAYS:  # nobody is on leave without dates
-            self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.at, period=period.id))
+            self.problems.append(
+                diagnostic(PERIOD_WITHOUT_DATES, cell.value_span, period=period.id)
+            )
             return
         is_of_node = period is None and self._without_period(name) not in covenant.jurors
         # Leave and a juror's absence are always allowed, but a content or criterion must provide for an exemption.
@@ -201,12 +218,14 @@ class MarkReader:
             if node is None:
                 return
             if node.not_applicable is None:  # the covenant does not say what the node earns then
-                self.problems.append(diagnostic(EXEMPTION_NOT_FORESEEN, cell.at, node=node.id))
+                self.problems.append(
+                    diagnostic(EXEMPTION_NOT_FORESEEN, cell.value_span, node=node.id)
+                )
                 return
         if cell.note:
             draft.not_applicable[name] = cell.note
         else:
-            self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
+            self.problems.append(diagnostic(NO_REASON, cell.value_span, node=name))
 
     def _take_rejection(self, cell: Cell, name: str, draft: Draft) -> None:
         """Take the rejection of a figure with its reason; each line that uses it must say what happens then."""
@@ -214,15 +233,17 @@ class MarkReader:
         if name not in measures:
             near = did_you_mean(name, measures)
             self.problems.append(
-                diagnostic(UNKNOWN_MEASURE, cell.named, measure=name[:80], suggestion=near)
+                diagnostic(UNKNOWN_MEASURE, cell.measure_span, measure=name[:80], suggestion=near)
             )
         elif not cell.note:
-            self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
+            self.problems.append(diagnostic(NO_REASON, cell.value_span, node=name))
         else:
             for line in self._lines(draft):
                 if line.when_invalid is None and self._without_period(name) in line.measures:
                     self.problems.append(
-                        diagnostic(REJECTION_NOT_FORESEEN, cell.at, measure=name, line=line.id)
+                        diagnostic(
+                            REJECTION_NOT_FORESEEN, cell.value_span, measure=name, line=line.id
+                        )
                     )
             draft.invalid[name] = cell.note
 
@@ -236,7 +257,9 @@ class MarkReader:
         nodes = self.vocabulary.covenant.nodes
         node = nodes.get(self._without_period(name))
         if node is None:
-            no_node = unknown_name_diagnostic(UNKNOWN_NODE, cell.named, node=name, nodes=nodes)
+            no_node = unknown_name_diagnostic(
+                UNKNOWN_NODE, cell.measure_span, node=name, nodes=nodes
+            )
             self.problems.append(self._unknown_period(cell, name) or no_node)
         return node
 
@@ -249,7 +272,9 @@ class MarkReader:
         _, _, period = name.partition("@")
         if not periods or not period or period in periods:
             return None
-        return unknown_name_diagnostic(UNKNOWN_PERIOD, cell.named, period=period, periods=periods)
+        return unknown_name_diagnostic(
+            UNKNOWN_PERIOD, cell.measure_span, period=period, periods=periods
+        )
 
     def _lines(self, draft: Draft) -> Iterable[Line]:
         """Return the lines that score the unit of *draft*, with those that it registered for its slots."""

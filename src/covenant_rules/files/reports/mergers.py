@@ -3,7 +3,7 @@
 A measure's `merge` says how their figures are put together, for example as a sum or a mean. The result may be
 a value that no single unit could report: beyond the measure's limits, or between two of its steps or levels.
 A *key* names a figure (`late@h1`, in a period) or a special row (`waiver:1.2/1`). A unit's *evidence* is its report
-at one stage with all that follows from it, and `evidence.shared` is its covenant.
+at one stage with all that follows from it.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
         if name in report.values and name not in report.invalid:
             continue  # the unit's own figure counts instead
         measure, _, period = name.partition("@")
-        quantity = evidence.shared.measures[measure].quantity
+        quantity = evidence.shared_covenant.measures[measure].quantity
         in_range = quantity.range.contains(value)
         # A mean of whole counts, say, may be 2.5.
         is_between_steps = quantity.grain and value % quantity.grain

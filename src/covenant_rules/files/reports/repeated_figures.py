@@ -17,7 +17,7 @@ from functools import partial
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc, all_targets, facts, shared_slots
+from covenant_rules.compiled.bloc import Bloc, all_targets, registration_facts, shared_slots
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, split_variable_name
@@ -118,7 +118,7 @@ def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
         shared_slots(registration),
         frozenset(targets),
         # A late day of signing and a target below its floor count through these.
-        tuple(facts(bloc.covenant, registration).items()),
+        tuple(registration_facts(bloc.covenant, registration).items()),
         stage,
     )
     return evolve(_shared_shortcuts(bloc.covenant, kind), targets=targets)
@@ -140,10 +140,10 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
         return None
 
     # The formulas of the total, the unrounded total and the contents, and then those of the checks.
-    compiled = compile_covenant(example.shared, frozenset())
+    compiled = compile_covenant(example.shared_covenant, frozenset())
     contents = compiled.points.roots[compiled.sections["contents"]]
     card_formulas = [compiled.formula.total, compiled.formula.overall.points, *contents]
-    conditions = failure_conditions(example.shared).values()
+    conditions = failure_conditions(example.shared_covenant).values()
     # Whatever is the same in each call, such as a fact about the unit, becomes a constant.
     roots = _of_arguments_alone([*card_formulas, *conditions], example)
     if roots is None:

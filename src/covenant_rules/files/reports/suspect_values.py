@@ -23,7 +23,7 @@ from covenant_rules.text.memo import once_per_value
 
 def is_suspect(evidence: UnitEvidence) -> bool:
     """Say whether a value of the unit is beyond the limits of its check, or a result is far off its target."""
-    covenant = evidence.shared
+    covenant = evidence.shared_covenant
     common = covenant_with_empty_slots(covenant)
     if _look_at_all(common).finds_fault(evidence):
         return True

@@ -22,13 +22,13 @@ def explain_excess(
     """Yield an error or a warning for a part that is above its whole in a *period*."""
     part = id_at_period(pair.part, period)
     whole = id_at_period(pair.whole, period)
-    covenant = evidence.shared
+    covenant = evidence.shared_covenant
     # Given a ≤ b ≤ c, an a above c is reported only where b is unknown.
     for name in pair.between:
         is_known = name in covenant.measures or name in covenant.computed
         if is_known and value_of(id_at_period(name, period), evidence).exact is not None:
             return  # a nearer pair, with this measure, has the diagnostic
-    if part.endswith(evidence.idle):
+    if part.endswith(evidence.uncounted_period_suffixes):
         return  # figures of a period that does not count have their own warning
     figures = measures_in(excess_over_whole(pair, covenant, period))
     # What comes from predecessors or from another year cannot be corrected in this report, so it is no error.

@@ -89,7 +89,7 @@ class Cell(NamedTuple):
     bloc: str = ""
 
     @property
-    def at(self) -> Span:
+    def value_span(self) -> Span:
         """Where the value stands."""
         span = self.origin.grid.span(self.row, self.column)
         # In a program's list of rows the place is like `[17].value`, which does not tell whose row that is.
@@ -98,12 +98,12 @@ class Cell(NamedTuple):
         return span
 
     @property
-    def named(self) -> Span:
+    def measure_span(self) -> Span:
         """Where its measure is named."""
         return self._label(self.origin.measure_column)
 
     @property
-    def who(self) -> Span:
+    def unit_span(self) -> Span:
         """Where its unit is named."""
         return self._label(self.origin.unit_column)
 

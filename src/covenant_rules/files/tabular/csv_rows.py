@@ -94,7 +94,7 @@ def _may_be_parted(table: Table, row: int, vocabulary: Vocabulary) -> bool:
         if not _looks_parted(table, row, column + 1):
             continue
         # The measure is named by the column's header, or else by the row.
-        key = figures.measure or vocabulary.measure(table.grid.text(row, layout.roles[MEASURE]))
+        key = figures.measure or vocabulary.key_for(table.grid.text(row, layout.roles[MEASURE]))
         measure = vocabulary.covenant.measures.get((key or "").partition("@")[0])
         if measure is None or measure.quantity.decimals != 0:  # `95,5` may be 95.5
             return True

@@ -137,4 +137,4 @@ def with_columns_of_units(
 
 
 def _is_rate(name: str, vocabulary: Vocabulary) -> bool:
-    return vocabulary.measure(name) in vocabulary.percentages
+    return vocabulary.key_for(name) in vocabulary.percentages

@@ -50,7 +50,7 @@ def _has_meaning(name: str, vocabulary: Vocabulary) -> bool:
     """Say whether a column of this name is read: as part of a registration, a fact of its row, or a measure."""
     is_of_registration = name == "ranked" or name.startswith("target:")
     is_fact = column_role(name) not in (None, ASIDE, ROW_NUMBER)
-    return is_of_registration or is_fact or bool(vocabulary.keys(name))
+    return is_of_registration or is_fact or bool(vocabulary.candidate_keys(name))
 
 
 def range_index(schema: Any, count: int) -> dict[str, range]:

@@ -169,7 +169,7 @@ class Grid:
         """Return the text of a cell, or of the merged area that covers it."""
         if not self.merged:
             return self.text(row, column)
-        return self.text(*self.anchors.get((row, column), (row, column)))
+        return self.text(*self.merged_area_corners.get((row, column), (row, column)))
 
     def at(self, row: int, column: int) -> Box:
         """Return a cell with its location; a merged one cannot be taken as a figure."""
@@ -177,7 +177,7 @@ class Grid:
 
     def problem(self, row: int, column: int) -> Diagnostic | None:
         """Return why a cell cannot be taken as a figure, if it cannot."""
-        if (row, column) in self.anchors:
+        if (row, column) in self.merged_area_corners:
             return diagnostic(MERGED_CELL, self.span(row, column))
         value = self.value(row, column)
         if isinstance(value, BadCell):
@@ -202,7 +202,7 @@ class Grid:
         return max(map(len, self.values.values()), default=0)
 
     @cached_property
-    def anchors(self) -> Mapping[Position, Position]:
+    def merged_area_corners(self) -> Mapping[Position, Position]:
         """The top left cell of its merged area, for each merged cell; areas are cut off at the table's edges."""
         anchors: dict[Position, Position] = {}
         last_row = max(self.values, default=0)

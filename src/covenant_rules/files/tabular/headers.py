@@ -138,7 +138,7 @@ def _name_columns(
     roles = {
         column: column_role(text)
         for column, text in texts.items()
-        if text not in exact and vocabulary.measure(text) is None
+        if text not in exact and vocabulary.key_for(text) is None
     }
 
     def labelled(*wanted: str | None) -> list[int]:
@@ -167,7 +167,9 @@ def _name_columns(
     unit_of_measure = None
     if not task:
         candidates = [column for column in [*labelled(MEASURE), *unlabelled] if column != unit]
-        measure = exact.get(MEASURE) or _best_column(grid, candidates, sample, vocabulary.keys)
+        measure = exact.get(MEASURE) or _best_column(
+            grid, candidates, sample, vocabulary.candidate_keys
+        )
         if measure is None:
             # A title may be split over two columns, as `Diện tích` (area) and `ha`.
             pairs = product(candidates, labelled(UNIT_OF_MEASURE, UNIT))
@@ -272,7 +274,7 @@ def _has_several_names(vocabulary: Vocabulary, values: tuple[str, ...]) -> bool:
     texts = [cell_text(value) for value in values if value and not is_figure(value)]
     return any(
         len(set(filter(None, map(find, texts)))) > 1
-        for find in (vocabulary.unit, vocabulary.measure)
+        for find in (vocabulary.unit, vocabulary.key_for)
     )
 
 
@@ -295,7 +297,7 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
         or usual_stage(text)
         or (len(columns) > 1 and names_other_figures(text, vocabulary.covenant.edition))
         or (UNIT not in names and vocabulary.unit(text))
-        or (MEASURE not in names and vocabulary.measure(text))
+        or (MEASURE not in names and vocabulary.key_for(text))
         for text in texts
     )
 
@@ -305,7 +307,7 @@ def _continues_header(
 ) -> bool:
     """Say whether a *row* under the header's row *top* still belongs to the header."""
     name_column = min(names.values())
-    merged_from_row, _ = grid.anchors.get((row, name_column), (row, name_column))
+    merged_from_row, _ = grid.merged_area_corners.get((row, name_column), (row, name_column))
     if merged_from_row <= top:  # the label of the names is merged down into this row
         return True
     if column_role(grid.text(row, name_column)) == UNIT_OF_MEASURE:  # a row `ĐVT | % | ha`
@@ -330,7 +332,7 @@ def _labels(grid: Grid, rows: Sequence[int]) -> dict[int, tuple[str, ...]]:
     labels = {}
     texts_to_left: list[str] = []
     for column in range(1, max(len(grid.values[row]) for row in rows) + 1):
-        _, merged_from_column = grid.anchors.get((rows[-1], column), (0, column))
+        _, merged_from_column = grid.merged_area_corners.get((rows[-1], column), (0, column))
         if merged_from_column != column:
             continue  # the right half of a wide column
         texts = [clean_name(grid.merged_text(row, column)) for row in rows]

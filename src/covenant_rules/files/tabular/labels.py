@@ -86,7 +86,7 @@ _SIGNATURE = re.compile(
 _DITTO = re.compile(r"""["“”〃]|''|nt|-nt-|nhu tren""")  # `như trên` (as above)
 # A bare name that matches neither of these is a unit; polars reads them too. The first is for a total,
 # a ditto mark, a column's number such as `(1)`, a blank, or a heading such as `I. Cụm 1`.
-NO_UNIT = rf"^({_TOTAL.pattern}|{_DITTO.pattern}|\(\w\)|)$|^([ivx]+|[a-h])[.)] "
+NON_UNIT_PATTERN = rf"^({_TOTAL.pattern}|{_DITTO.pattern}|\(\w\)|)$|^([ivx]+|[a-h])[.)] "
 SIGNER = f"^({_POST.pattern}|{_SIGNATURE.pattern})"
 # `Kế hoạch năm 2026` (plan), `Dự toán giao` (budget estimate), `Cùng kỳ năm trước` (same period of last year).
 _NOT_RESULTS = re.compile(
@@ -166,7 +166,7 @@ def may_be_no_unit(name: str) -> bool:
     >>> may_be_no_unit("Tổng cộng"), may_be_no_unit("I. Cụm 1"), may_be_no_unit("Xã Cộng Hòa")
     (True, True, False)
     """
-    return re.match(f"{NO_UNIT}|{SIGNER}", _bare(name)) is not None
+    return re.match(f"{NON_UNIT_PATTERN}|{SIGNER}", _bare(name)) is not None
 
 
 def is_column_numbering(texts: Sequence[str]) -> bool:

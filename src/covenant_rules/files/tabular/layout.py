@@ -260,7 +260,7 @@ def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) ->
         # The lowest label that is a measure's title, alone or with the one above it, names the column.
         if not rows_name_measures and not is_named:
             joined = _joined_with_label_above(labels, depth, vocabulary)
-            if measure := vocabulary.measure(joined) or vocabulary.measure(label):
+            if measure := vocabulary.key_for(joined) or vocabulary.key_for(label):
                 unit_of_measure = figures.unit_of_measure or vocabulary.unit_of_measure(joined)
                 figures = evolve(figures, measure=measure, unit_of_measure=unit_of_measure)
                 is_named = True
@@ -293,7 +293,7 @@ def _joined_with_label_above(labels: tuple[str, ...], depth: int, vocabulary: Vo
         return label
     above = labels[depth - 1]
     joined = f"{above} {label}"
-    if vocabulary.measure(joined) or vocabulary.measure(label):
+    if vocabulary.key_for(joined) or vocabulary.key_for(label):
         return joined
     return vocabulary.name_with_unit(above, label) or joined
 
@@ -305,7 +305,7 @@ def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool
     # `Kế hoạch` (plan) above `Ngày gửi kế hoạch` (day of sending the plan) is only a topic.
     # It may also begin the title of a measure.
     is_topic = f"-{id_of(label)}-" in f"-{id_of(below)}-"
-    return not (is_topic or vocabulary.measure(f"{label} {below}"))
+    return not (is_topic or vocabulary.key_for(f"{label} {below}"))
 
 
 def _qualified(
@@ -369,7 +369,7 @@ def _unmatched_measures(
         for column, name in names.items()
         if is_unknown_id(name, header)
         or are_too_many_to_compare
-        or vocabulary.keys(name)
+        or vocabulary.candidate_keys(name)
         or any(resembles(label, absent) for label in header.labels[column])
     }
 

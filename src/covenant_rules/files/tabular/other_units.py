@@ -33,7 +33,7 @@ def check_other_units(table: Table, vocabulary: Vocabulary) -> Iterator[Diagnost
         if (name, unit) in seen:
             continue
         seen.add((name, unit))
-        key = vocabulary.measure(name) or ""
+        key = vocabulary.key_for(name) or ""
         measure = vocabulary.covenant.measures.get(key.partition("@")[0])
         if measure and _is_other_unit(unit, measure, vocabulary.covenant.edition):
             span = table.grid.span(*position)

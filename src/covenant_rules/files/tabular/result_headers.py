@@ -46,7 +46,7 @@ def _plain_label(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
     name, unit_of_measure = split_unit(clean_name(label[:MAX_LABEL_LENGTH]))
     match = _RESULTS.fullmatch(fold_for_search(name))
     # The name of a registered unit or of a measure stays, even if it reads like a wording of results.
-    if match is None or vocabulary.units(label) or vocabulary.keys(label):
+    if match is None or vocabulary.units(label) or vocabulary.candidate_keys(label):
         return (label,)
     time = match["time"]
     if match["head"].strip() in _ALSO_NAMES and not _CLEAR_TIME.search(time):

@@ -67,7 +67,9 @@ class RowSorter:
             return True
         name = self.grid.merged_text(row, self.column)
         if name not in self.known_names:
-            meanings_of = self.vocabulary.units if self.role == UNIT else self.vocabulary.keys
+            meanings_of = (
+                self.vocabulary.units if self.role == UNIT else self.vocabulary.candidate_keys
+            )
             if not meanings_of(self._full_name(name, row)) or self._is_column_numbering(row):
                 return False
             self.known_names.add(name)
@@ -111,7 +113,9 @@ class RowSorter:
             if values and not self._is_column_numbering(row):
                 # A year such as `2026` may be a label too.
                 has_number = any(text[0].isdigit() and not _YEAR.fullmatch(text) for text in values)
-                names_measures = any(map(self.vocabulary.keys, filterfalse(is_figure, values)))
+                names_measures = any(
+                    map(self.vocabulary.candidate_keys, filterfalse(is_figure, values))
+                )
                 is_header = names_measures or self.may_be_header(row)
                 return not is_header and (has_number or self.has_known_name(row))
         return False
@@ -199,7 +203,7 @@ class RowSorter:
             return len(self.grid.filled_columns(row)) > 1 or is_frame
         is_heading = _HEADING.match(self.grid.text(row, self.column)) and not layout.header.uses_ids
         # A heading is also often merged across the table.
-        return not is_heading and (row, self.column) not in self.grid.anchors
+        return not is_heading and (row, self.column) not in self.grid.merged_area_corners
 
     def _is_column_numbering(self, row: int) -> bool:
         """Say whether a row before the first report only numbers the columns, as `A 1 2 3` does."""
@@ -223,7 +227,7 @@ def is_merged_label(table: Table, row: int) -> bool:
     # Old records did not tell a label by its merged cells.
     if column is None or not grid.merged or undone("merged-label-is-no-unit"):
         return False
-    anchor = grid.anchors.get((row, column))  # the top left cell of the merged area
+    anchor = grid.merged_area_corners.get((row, column))  # the top left cell of the merged area
     if anchor is None:
         return False
     _, leftmost_column = anchor
@@ -232,7 +236,7 @@ def is_merged_label(table: Table, row: int) -> bool:
     neighbours = {leftmost_column, column + 1} - {column, *table.layout.value_columns}
     nearby_rows = [*table.rows[-1:], *range(row + 1, row + SAMPLE_ROWS)]
     for neighbour in neighbours:
-        is_covered = grid.anchors.get((row, neighbour)) == anchor
+        is_covered = grid.merged_area_corners.get((row, neighbour)) == anchor
         if is_covered and any(is_figure(grid.value(near, neighbour)) for near in nearby_rows):
             return True
     return False

@@ -86,4 +86,4 @@ def _unstated_keys(table: Table, vocabulary: Vocabulary) -> Iterator[str]:
                 continue
             if is_figure(grid.value(row, column)):
                 yielded.add((name, column))
-                yield figures.measure or vocabulary.measure(name) or ""
+                yield figures.measure or vocabulary.key_for(name) or ""

@@ -114,7 +114,7 @@ class Table:
         """Put into *values* the text of each merged area that covers the row; a merged figure becomes a bad cell."""
         value_columns = self.layout.value_columns
         for column in (*self.layout.roles.values(), *value_columns):
-            anchor = self.grid.anchors.get((row, column))
+            anchor = self.grid.merged_area_corners.get((row, column))
             if anchor and anchor != (row, column) and (text := self.grid.text(*anchor)):
                 # One figure across two units may be of each, or of both together.
                 values[column - 1] = BadCell(MERGED_CELL, text) if column in value_columns else text
@@ -296,7 +296,7 @@ def _reaches_known_name(
     for row in rows:
         for column in layout.header.names.values():
             name = grid.text(row, column)
-            if vocabulary.units(name) or vocabulary.keys(name):
+            if vocabulary.units(name) or vocabulary.candidate_keys(name):
                 return True
         texts = [grid.text(row, column) for column in layout.figures]
         # A dash stands for a missing figure, and is no word. In old records it counted as one.

@@ -48,7 +48,7 @@ def _is_value(text: str, vocabulary: Vocabulary) -> bool:
     digits, unit_of_measure = split_amount(text)
     if is_figure(text) or (digits and is_unit_of_measure(unit_of_measure)):
         return True
-    if vocabulary.keys(text.partition(":")[0]):
+    if vocabulary.candidate_keys(text.partition(":")[0]):
         return True
     for quantity in _quantities_in_words(vocabulary):
         with suppress(CovenantError):

@@ -132,12 +132,12 @@ class Vocabulary:
                     months.setdefault(name, []).append(period.id)
         return months
 
-    def measure(self, name: str) -> str | None:
+    def key_for(self, name: str) -> str | None:
         """Return the key of a report that *name* means, such as `ho_so@h1` or `points:1.2`."""
-        keys = self.keys(name)
+        keys = self.candidate_keys(name)
         return keys[0] if len(keys) == 1 else None
 
-    def keys(self, name: str) -> tuple[str, ...]:
+    def candidate_keys(self, name: str) -> tuple[str, ...]:
         """Return the keys that *name* may mean: several where measures share a title."""
         if name in self.measures or name in BUILT_IN_MEASURES:
             return (name,)
@@ -159,10 +159,10 @@ class Vocabulary:
 
     def name_with_unit(self, name: str, unit_of_measure: str) -> str | None:
         """Return *name* with its unit of measure, as `Diện tích (ha)`, if only both find a measure; else None."""
-        if not name or not unit_of_measure or self.measure(name) or undone("name-with-its-unit"):
+        if not name or not unit_of_measure or self.key_for(name) or undone("name-with-its-unit"):
             return None
         joined = with_unit(name, unit_of_measure.strip("()"))
-        return joined if self.measure(joined) else None
+        return joined if self.key_for(joined) else None
 
     def unit_of_measure(self, name: str) -> str:
         """Return the last unit of measure that a name states in brackets: `tỷ đồng` of `Thu (tỷ đồng) (ước)`."""

@@ -167,7 +167,7 @@ def data_rows(table: Table, warnings: list[Diagnostic]) -> list[int]:
             is_in_signatures = False
         else:
             is_in_signatures = is_in_signatures or is_signature(first_text)
-            is_one_merged_cell = len(columns) == 1 and (row, columns[0]) in grid.anchors
+            is_one_merged_cell = len(columns) == 1 and (row, columns[0]) in grid.merged_area_corners
             is_title = row < header_row or is_one_merged_cell
             if is_title or is_in_signatures or is_total(first_text):
                 skipped.append(grid.at(row, columns[0]))

@@ -18,7 +18,7 @@ from covenant_rules.office.docx.tables import TEXT_WIDTH, Row, bar_chart, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.standings import MAX_NOTED, standings_notes, total_text
 from covenant_rules.output.wording.tables import (
-    INCLUDED,
+    INCLUDED_IN_TOTAL,
     PointsTable,
     Series,
     content_table,
@@ -77,7 +77,9 @@ def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
         kind = series.step if series.step in (ROUNDING, RESCALE) else "step"
         yield year.say(f"column_{kind}", series.title)
     # Bonus and penalty are shown for information, and must not be added again.
-    included = [series.title.in_(language) for series in points.series if series.kind == INCLUDED]
+    included = [
+        series.title.in_(language) for series in points.series if series.kind == INCLUDED_IN_TOTAL
+    ]
     if included:
         yield year.say("included", "”, “".join(included))
 

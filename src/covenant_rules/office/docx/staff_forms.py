@@ -36,7 +36,7 @@ def write_form_01(year: Year, unit: str) -> bytes:
     """Return form 01 for each period that a person worked, or a single one if only part of the year is scored."""
     bloc = year.standings.bloc
     language = year.language
-    worked = evidence_of(bloc, year.standings.stage).of(unit).participation.counting
+    worked = evidence_of(bloc, year.standings.stage).of(unit).participation.counted_periods
     periods = [period for period in bloc.covenant.periods if period.id in worked]
     if year.is_partial or not periods:
         # Its title spans the periods that are scored, which are those with a weight: "January – June".

@@ -122,7 +122,7 @@ def _unit_column(table: ScoringTable) -> int:
 def merged_from_above(row: PrintedRow, column: int) -> str:
     """Return the text of a cell that is merged down into this row; "" if there is none."""
     grid = row.table.grid
-    top, _ = grid.anchors.get((row.number, column), (row.number, column))
+    top, _ = grid.merged_area_corners.get((row.number, column), (row.number, column))
     return row.table.body.get(top, {}).get(column, "") if top < row.number else ""
 
 

@@ -21,7 +21,7 @@ from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.form_layout import (
-    SAYS,
+    REMARK_KEY_PREFIX,
     Kind,
     Row,
     kind_of_key,
@@ -196,13 +196,13 @@ class _Carrier:
         """
         kept = []
         for cell in self.form.cells:
-            if cell.at in refusals and cell.at in self.carried:
-                reason = Text.each(refusals[cell.at].message)
-                self.lost[cell.at] = word("papers.carried_refused").filled(
-                    self.carried[cell.at], reason
+            if cell.value_span in refusals and cell.value_span in self.carried:
+                reason = Text.each(refusals[cell.value_span].message)
+                self.lost[cell.value_span] = word("papers.carried_refused").filled(
+                    self.carried[cell.value_span], reason
                 )
                 # A lost answer needs no second warning that its row has changed.
-                self.changed.pop(cell.at, None)
+                self.changed.pop(cell.value_span, None)
             else:
                 kept.append(cell)
         dropped = len(self.form.cells) - len(kept)
@@ -238,7 +238,7 @@ class _Carrier:
     def _new_rows(self, unit: str, old: Outline) -> dict[str, Row]:
         """Return today's rows of *unit* by key. What only the old form asks for gets an `extra` row."""
         form = self.form
-        old_keys = {unit: [key for key in old.texts if not key.startswith(SAYS)]}
+        old_keys = {unit: [key for key in old.texts if not key.startswith(REMARK_KEY_PREFIX)]}
         pages = lay_out_pages(form.bloc, [unit], old.language, old_keys, form.passport.stage)
         return {row.key: row for page in pages for row in page.rows}
 

@@ -3,7 +3,7 @@
 The *passport* is a hidden sheet that says for which covenant, edition and stage the form was made. Each *page* is
 a sheet with a hidden row that names its columns. A row has two hidden ids: its *owner*, the unit that fills it in,
 and its *key*, which is what a report has as its `measure`, such as `late` or `waiver:1.1/2`. The key of a row that
-asks for nothing begins with `SAYS`. Where the covenant lists tasks, they have a plain sheet of their own.
+asks for nothing begins with `REMARK_KEY_PREFIX`. Where the covenant lists tasks, they have a plain sheet of their own.
 
 A `Grid` is a worksheet, counted from 1, and a `Box` is one of its cells. A `Cell` is a value taken for a report.
 """
@@ -22,7 +22,7 @@ from covenant_rules.files.reports.form_layout import (
     CHOICES,
     COLUMNS,
     PRINTED_COLUMN_COUNT,
-    SAYS,
+    REMARK_KEY_PREFIX,
     Kind,
     choice_word,
     kind_of_key,
@@ -366,7 +366,9 @@ class FilledForm:
         """Sort a row into `captions`, `skipped` or `rows` by its hidden ids, or report it as inserted or copied."""
         grid = row.grid
         owner, key = row.text(OWNER), row.text(KEY)
-        if not owner and key.startswith(SAYS):  # a title above the table, or a place to sign
+        if not owner and key.startswith(
+            REMARK_KEY_PREFIX
+        ):  # a title above the table, or a place to sign
             self.captions.append(row.first_cell)
         elif not owner and not key:  # somebody inserted it
             first_cell = row.first_cell

@@ -4,7 +4,7 @@ Each row is compared with the *expected* row, which would be printed now. Points
 gets a warning. A form is *current* if the covenant and the registrations are still those that it was made from, and
 else *outdated*. A difference is damage on a current form; on an outdated one it is a change, which refuses the form.
 
-A row is known by its unit and its *key*, such as `late` for a figure. A key that begins with `SAYS`, such as `#1.1`,
+A row is known by its unit and its *key*, such as `late` for a figure. A key that begins with `#`, such as `#1.1`,
 is that of a content, heading, criterion or remark. An `Outline` knows what stands above each row of one unit.
 An expected row is `extra` if the covenant does not ask for it, and it is only laid out because the form has its key.
 """
@@ -23,7 +23,7 @@ from covenant_rules.files.reports.form_layout import (
     COLUMNS,
     HOW_SCORED_COLUMN,
     PRINTED_COLUMN_COUNT,
-    SAYS,
+    REMARK_KEY_PREFIX,
     SELF_SCORE_COLUMN,
     Kind,
     Row,
@@ -138,7 +138,7 @@ def _expected_rows(form: FilledForm) -> ExpectedRows:
         # A unit that has left gets no expected rows, so that its rows show up as unknown.
         if unit in reporters:
             asked_keys.setdefault(unit, [])
-            if not key.startswith(SAYS):
+            if not key.startswith(REMARK_KEY_PREFIX):
                 asked_keys[unit].append(key)
     units = list(asked_keys)
     pages = lay_out_pages(form.bloc, units, passport.language, asked_keys, passport.stage)
@@ -166,7 +166,11 @@ def _new_ids(
     new_ids = {}
     for unit, (old, new) in outlines.items():
         for key, new_key in pair_rows(old, new, under_any_heading=True).items():
-            if key != new_key and not key.startswith(SAYS) and (unit, new_key) in expected:
+            if (
+                key != new_key
+                and not key.startswith(REMARK_KEY_PREFIX)
+                and (unit, new_key) in expected
+            ):
                 new_ids[unit, key] = (unit, new_key)
     # Two rows must not end up with one id. So a move to the id of a row that stays is cancelled. The cancelled row then
     # stays too and may block a third, so this repeats until nothing collides.
@@ -285,7 +289,12 @@ class _Reader:
             page, row = self.expected.get((unit, key), ("", None))
             is_registered = unit in vocabulary.reporters
             # First the rows that today's covenant does not have. One that asked for nothing can be passed over.
-            if row is None and is_registered and key.startswith(SAYS) and filled.is_blank(VALUE):
+            if (
+                row is None
+                and is_registered
+                and key.startswith(REMARK_KEY_PREFIX)
+                and filled.is_blank(VALUE)
+            ):
                 continue  # a remark or heading that is no longer printed
             if row is None or _is_no_longer_asked(row, filled, vocabulary):
                 yield _unknown_row(unit, key, filled, is_registered=is_registered)
@@ -298,7 +307,7 @@ class _Reader:
             if row.is_asked:
                 form.take_answer(unit, key, filled)
             elif row.kind is Kind.CRITERION:
-                form.take_self_score(unit, key.removeprefix(SAYS), filled)
+                form.take_self_score(unit, key.removeprefix(REMARK_KEY_PREFIX), filled)
         # A page with damaged columns was not read at all, so each of its rows would seem to be missing.
         if not form.has_unread_page:
             yield from self._missing_rows(worksheets)
@@ -428,7 +437,7 @@ def _is_no_longer_asked(row: Row, filled: FilledRow, vocabulary: Vocabulary) -> 
     Such a row is `extra`, and its key means nothing today. But a row whose title is just its key was already unknown
     when the form was prefilled, so nothing has changed for it.
     """
-    return row.extra and not vocabulary.keys(row.key) and filled.texts[TITLE] != row.key
+    return row.extra and not vocabulary.candidate_keys(row.key) and filled.texts[TITLE] != row.key
 
 
 def _unknown_row(unit: str, key: str, filled: FilledRow, *, is_registered: bool) -> _Difference:

@@ -2,7 +2,7 @@
 
 An `Outline` has one unit's rows by their *keys*, of which there are these kinds:
 
-- `#unit:…`: the unit's name, with which each page begins. `#` is `SAYS`, and marks a row that asks for nothing.
+- `#unit:…`: the unit's name, with which each page begins. `#` marks a row that asks for nothing.
 - `#1.1`: a *node*, that is a content, heading or criterion. It prints its standard points.
 - `late` or `late@h1`: a *question*, which asks for a figure, perhaps in one period. So does, here, the waiver of a
   line, `waiver:1.1/2`. Its *owners* are the criteria that it belongs to.
@@ -33,7 +33,7 @@ from covenant_rules.compiled.pairing import (
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.form_layout import (
     HOW_SCORED_COLUMN,
-    SAYS,
+    REMARK_KEY_PREFIX,
     Kind,
     Row,
     kind_of_key,
@@ -46,7 +46,7 @@ from covenant_rules.text.language import Language
 from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
-PAGE_START = f"{SAYS}unit:"
+PAGE_START = f"{REMARK_KEY_PREFIX}unit:"
 # The share of its letters that a title keeps when a typo in it is fixed.
 LEAST_RESEMBLANCE = Fraction(9, 10)
 MAX_COMPARED_LETTERS = 300
@@ -96,7 +96,7 @@ class Outline:
         self._find_owners()
 
     def _is_node(self, key: str) -> bool:
-        return key.startswith(SAYS) and bool(self.texts[key][POINTS])
+        return key.startswith(REMARK_KEY_PREFIX) and bool(self.texts[key][POINTS])
 
     def _heading_keys(self) -> set[str]:
         """Return the keys of the rows that look like headings, and not like criteria.
@@ -108,7 +108,8 @@ class Outline:
         return {
             key
             for key, below in pairwise(self.texts)
-            if self._is_node(below) and f"{Kind.POINTS}:{key.removeprefix(SAYS)}" not in self.texts
+            if self._is_node(below)
+            and f"{Kind.POINTS}:{key.removeprefix(REMARK_KEY_PREFIX)}" not in self.texts
         }
 
     def _find_parents(self) -> None:
@@ -172,10 +173,10 @@ class Outline:
             elif kind_of_key(key) is Kind.WAIVER:  # `waiver:1.1/2` belongs to `#1.1`
                 line = key.partition(":")[2]
                 criterion_id = line.partition("/")[0]
-                owners[key].append(f"{SAYS}{criterion_id}")
+                owners[key].append(f"{REMARK_KEY_PREFIX}{criterion_id}")
         for key in self.texts:
             # Remarks ask for nothing, and a row such as an exemption follows the row that it is about.
-            is_question = not key.startswith(SAYS) and self.subject(key) == key
+            is_question = not key.startswith(REMARK_KEY_PREFIX) and self.subject(key) == key
             if is_question:
                 self.owners[key] = [owner for owner in owners[key] if owner in self.nodes]
 
@@ -243,7 +244,7 @@ class Outline:
         elif mark == Kind.WAIVER:  # `waiver:1.1/2@h1` is about `waiver:1.1/2`
             subject = key.partition("@")[0]
         else:  # `points:1.1@h1` is about `#1.1`
-            subject = f"{SAYS}{name.partition('@')[0]}"
+            subject = f"{REMARK_KEY_PREFIX}{name.partition('@')[0]}"
         # If the form lacks that row, the special row has to stand for itself.
         return subject if subject in self.texts else key
 
@@ -353,7 +354,7 @@ def _with_special_rows(pairs: Mapping[str, str], old: Outline) -> dict[str, str]
             continue
         mark = key.partition(":")[0]
         # The bare id of today's subject: `1.2` for `#1.2`, and `1.2/1` for `waiver:1.2/1`.
-        new_id = pairs[subject].removeprefix(SAYS).removeprefix(f"{mark}:")
+        new_id = pairs[subject].removeprefix(REMARK_KEY_PREFIX).removeprefix(f"{mark}:")
         # The subject of a rejection is a figure, whose key already has the period.
         period = None if mark == Kind.INVALID else key.partition("@")[2]
         special[key] = f"{mark}:{id_at_period(new_id, period or None)}"

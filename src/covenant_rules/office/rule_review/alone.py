@@ -141,7 +141,7 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
         covenant = build_covenant(written, scope)
     except CovenantError:
         return None
-    if any(problem.severity is Severity.ERROR for problem in problems.found):
+    if any(problem.severity is Severity.ERROR for problem in problems.diagnostics):
         return None
     return covenant
 

@@ -19,7 +19,7 @@ from covenant_rules.formula.tree import Constant, arrange
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
 from covenant_rules.office.rule_text.plans import below_choices_in, unused_plan_phrase
 from covenant_rules.office.rule_text.vocabulary import read_number
-from covenant_rules.rules.indicators import EACH, RULE_BY_BELOW, with_default_settings
+from covenant_rules.rules.indicators import EACH_SETTING, RULE_BY_BELOW, with_default_settings
 from covenant_rules.text.language import Text, number_text, word
 
 # `5`, `0,5` or `1.000`, but no part of `1/2`.
@@ -43,7 +43,7 @@ _IMPLIED = {"per": 1, "step": 1, "target": 100}
 # The words of a slot, by the setting of its rule that they state.
 _OF_A_SLOT = {
     # `cộng thêm 0,5 điểm` (add 0.5 points)
-    EACH: rf"\b(?:cộng|thưởng)(?: thêm)?:? ({_NUMBER}) ?(?:điểm|đ)\b",
+    EACH_SETTING: rf"\b(?:cộng|thưởng)(?: thêm)?:? ({_NUMBER}) ?(?:điểm|đ)\b",
     # `vượt 5%` (5 % above)
     "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
     # `tối đa 2 điểm` (at most 2 points)
@@ -210,7 +210,7 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
             return word("rule_review.figures_differ").filled(_listed(stated), _listed(applied))
         # The words have a number for a setting that the rule lacks. For a step or a cap, that matters only if the
         # rule has a bonus at all.
-        if stated and (name == EACH or EACH in rule):
+        if stated and (name == EACH_SETTING or EACH_SETTING in rule):
             return word(f"rule_review.lacks_{name}").filled(_listed(stated))
     return None
 

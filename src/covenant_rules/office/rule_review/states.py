@@ -219,11 +219,11 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             open_rows[criterion.id] = (*path, "review")
             replacements[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
         if verdict.difference is not None:
-            span = places.of(places.part(path, "wording", "title"))
+            span = places.of(places.path_of_first_key(path, "wording", "title"))
             # The warning advises confirming only if that would end it, so try that out.
             after_confirmation = verdict_on(criterion, _confirmed(written), covenant).difference
             is_guess = verdict.difference != after_confirmation
-            problems.found.append(
+            problems.diagnostics.append(
                 words_differ_warning(
                     span, criterion.id, fingerprint(written), verdict.difference, is_guess=is_guess
                 )

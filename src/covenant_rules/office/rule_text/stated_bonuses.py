@@ -17,8 +17,8 @@ from attrs import frozen
 
 from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.office.rule_text.reading_forms import NoSentenceError, number_of
-from covenant_rules.rules.indicators import EACH, TARGET, with_default_settings
-from covenant_rules.rules.percent_bonus import AMOUNT_SETTINGS, MOST, percent_of
+from covenant_rules.rules.indicators import EACH_SETTING, TARGET, with_default_settings
+from covenant_rules.rules.percent_bonus import AMOUNT_SETTINGS, MOST_SETTING, percent_of
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import decimal_places, exact_text
 
@@ -132,7 +132,7 @@ def _amounts_in(wording: str) -> set[tuple[str, str]]:
         if amount["cap"] or amount["verb"] or amount["points"]:
             number = Fraction(amount["number"].replace(",", "."))
             text = f"{exact_text(number)}%" if amount["sign"] else unambiguous_text(number)
-            amounts.add((MOST if amount["cap"] else EACH, text))
+            amounts.add((MOST_SETTING if amount["cap"] else EACH_SETTING, text))
     return amounts
 
 

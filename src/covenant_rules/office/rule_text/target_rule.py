@@ -24,8 +24,8 @@ from covenant_rules.office.rule_text.reading_forms import (
 )
 from covenant_rules.office.rule_text.retyped_lines import split_riders
 from covenant_rules.office.rule_text.writer import Body
-from covenant_rules.rules.indicators import CHOICES, EACH
-from covenant_rules.rules.percent_bonus import MOST, percent_of
+from covenant_rules.rules.indicators import CHOICES, EACH_SETTING
+from covenant_rules.rules.percent_bonus import MOST_SETTING, percent_of
 from covenant_rules.text.language import Language, say
 
 
@@ -39,7 +39,7 @@ def rule_text(settings: Body, language: Language) -> str:
         raise NoSentenceError
     miss = say(f"reading.target_{settings['below']}", language)
     text = say("reading.target_rule", language, miss=miss)
-    return f"{text}; {_bonus(settings, language)}" if EACH in settings else text
+    return f"{text}; {_bonus(settings, language)}" if EACH_SETTING in settings else text
 
 
 def _bonus(settings: Body, language: Language) -> str:
@@ -53,7 +53,7 @@ def _bonus(settings: Body, language: Language) -> str:
 
     per = str(settings["per"])
     step = show_number(number_of(per.rstrip("% ")), language)
-    each = say("reading.bonus", language, points=amount(EACH))
+    each = say("reading.bonus", language, points=amount(EACH_SETTING))
     if settings.get("counted") == "relative":  # the step is a per cent of the target
         text = say("reading.target_relative", language, share=f"{step}%", each=each)
     else:
@@ -101,7 +101,7 @@ def _split_percents(text: str, language: Language) -> tuple[str, dict[str, str]]
         points = show_points(number, language)
         # It is the cap if the text up to here ends with “tối đa …” (at most).
         is_cap = match("with_at_most", text[: percent.start()] + points, language) is not None
-        percents[MOST if is_cap else EACH] = f"{show_number(number, 'en')}%"
+        percents[MOST_SETTING if is_cap else EACH_SETTING] = f"{show_number(number, 'en')}%"
         return points
 
     pattern = rf"(?<= )\d[\d.,/]{{0,30}} ?% {say('reading.target_of_points', language)}"
@@ -117,10 +117,10 @@ def _read_bonus(text: str, language: Language) -> dict[str, Any]:
     # Only two endings fit a bonus: its cap, and that a part of a step counts too.
     if gaps is None or not riders.keys() <= {"at_most", "parts"}:
         raise NoSentenceError
-    effect, each = typed_amount(gaps[EACH], language)
+    effect, each = typed_amount(gaps[EACH_SETTING], language)
     if effect != "bonus":  # its verb must be “cộng” (add)
         raise NoSentenceError
-    settings: dict[str, Any] = {EACH: each}
+    settings: dict[str, Any] = {EACH_SETTING: each}
     if "share" in gaps:  # “đủ 5% của chỉ tiêu” (a whole 5 % of the target)
         settings |= {"per": typed_number(gaps["share"], language), "counted": "relative"}
     elif gaps["per"].endswith("%"):  # “đủ 5%”

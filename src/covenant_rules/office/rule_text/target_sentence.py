@@ -36,7 +36,12 @@ from covenant_rules.office.rule_text.statements import NotUnderstoodError, Origi
 from covenant_rules.office.rule_text.target_rule import read_rule, rule_text
 from covenant_rules.office.rule_text.target_terms import TargetTerms, step_of
 from covenant_rules.office.rule_text.writer import Body
-from covenant_rules.rules.indicators import BONUS_SETTINGS, EACH, TARGET, with_default_settings
+from covenant_rules.rules.indicators import (
+    BONUS_SETTINGS,
+    EACH_SETTING,
+    TARGET,
+    with_default_settings,
+)
 from covenant_rules.text.language import Language, say
 
 _DIRECTIONS = ("higher", "lower")
@@ -124,7 +129,7 @@ def reading_of_terms(
     if terms.below and (terms.below, settings["below"]) != ("proportion", "ratio"):
         settings["below"] = terms.below
     if bonus := terms.bonus:
-        settings |= {EACH: bonus.points, "per": f"{step_of(bonus)}%", "most": bonus.at_most}
+        settings |= {EACH_SETTING: bonus.points, "per": f"{step_of(bonus)}%", "most": bonus.at_most}
     sentence = _sentence(name, traits, rule_text(settings, "vi"), "vi")
     rows = [sentence, *(clause.text for clause in terms.others)]
     if any(clause.sign == "penalty" for clause in terms.others):

@@ -94,7 +94,7 @@ def _columns_under_header_cells(
     starts = {}
     for column in range(1, grid.width + 1):
         # The anchor of a merged cell is its top left corner.
-        _, starts[column] = grid.anchors.get((header_row, column), (header_row, column))
+        _, starts[column] = grid.merged_area_corners.get((header_row, column), (header_row, column))
     right_ends = {(top, left): right for top, left, _, right in grid.merged}
     under_header: dict[tuple[int, int], list[int]] = defaultdict(list)
     for number, cells in body.items():

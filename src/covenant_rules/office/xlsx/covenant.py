@@ -181,7 +181,7 @@ def _compile(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
         compiled = read_covenant(document, registry, problems)
     except SpecError:
         return None
-    if compiled is None or errors_among(problems.found):
+    if compiled is None or errors_among(problems.diagnostics):
         return None
     covenant, _ = compiled
     return covenant

@@ -226,7 +226,7 @@ class _Writer:
         """Write every unit's points at every stage, and the difference from each stage to the next."""
         language = self.language
         wording = ReviewWording(review_for_stage(self.standings.bloc, self.standings.stage))
-        review = wording.found  # with the points rounded as they are printed
+        review = wording.printed_review  # with the points rounded as they are printed
         stages = [name.in_(language) for name in wording.names]
         differences = [self._say("delta", later, earlier) for earlier, later in pairwise(stages)]
         heads = self._heads(item=9, title=50) + [(head, 14) for head in (*stages, *differences)]

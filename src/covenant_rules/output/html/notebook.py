@@ -9,7 +9,7 @@ from covenant_rules.account.html_table import AccountRow, render_html_table
 from covenant_rules.account.mid_year import title_at_stage
 from covenant_rules.account.sums import RowKind
 from covenant_rules.output.wording.awards import conclusion_lines
-from covenant_rules.output.wording.tables import INCLUDED, ranking_table, sort_best_first
+from covenant_rules.output.wording.tables import INCLUDED_IN_TOTAL, ranking_table, sort_best_first
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
@@ -22,7 +22,9 @@ def standings_table(standings: Standings, language: Language) -> str:
     standings = sort_best_first(standings)
     points = ranking_table(standings)
     total = [series for series in points.series if series.kind == RowKind.TOTAL]
-    parts = [series for series in points.series if series.kind not in (RowKind.TOTAL, INCLUDED)]
+    parts = [
+        series for series in points.series if series.kind not in (RowKind.TOTAL, INCLUDED_IN_TOTAL)
+    ]
     shown = [*total, *parts]
 
     head = [say("standings.unit", language), *(series.head.in_(language) for series in shown)]

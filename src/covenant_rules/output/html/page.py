@@ -129,7 +129,7 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
         warnings=_warnings_for_readers(bloc, None if scope.unit else conclusions),
         spread=None if unranked else spread(standings),
         stages=stages,
-        lines=_totals_by_stage(stages.found) if stages else {},
+        lines=_totals_by_stage(stages.printed_review) if stages else {},
         found=conclusions,
         verdicts=verdicts,
         awards=awards,
@@ -176,7 +176,7 @@ def _unit_sections(
     """Yield the template's fields for each unit within *scope*, best first: its account, advice and verdicts."""
     bloc = standings.bloc
     covenant = standings.covenant
-    reviews = {review.unit: review for review in stages.found.units} if stages else {}
+    reviews = {review.unit: review for review in stages.printed_review.units} if stages else {}
     verdicts_of = _verdicts_by_subject(verdicts)
     reports = bloc.at(standings.stage)
     peers = Peers(result.card for result in standings)

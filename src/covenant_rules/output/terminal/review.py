@@ -25,7 +25,7 @@ def print_review(console: Console, review: Review, language: Language, unit: str
     from covenant_rules.output.terminal.printing import print_lines, print_table  # noqa: PLC0415  (the page has no terminal)
 
     wording = ReviewWording(review)
-    review = wording.found  # with its points rounded as printed
+    review = wording.printed_review  # with its points rounded as printed
     views = Text.joined(" – ", wording.names)
     title = Text.same("{} · {}").filled(review.covenant.title, review_text("review", views))
     print_lines(console, language, title)
@@ -58,7 +58,7 @@ def print_review(console: Console, review: Review, language: Language, unit: str
 
 def _totals_table(wording: ReviewWording) -> tuple[list[Text], list[list[Text]]]:
     """Return the heads and the rows of each unit's total in every view, with its inflation if the review has that."""
-    review = wording.found
+    review = wording.printed_review
     heads = [review_text("unit"), *wording.names]
     if review.inflation:
         heads.append(review_text("above"))
@@ -74,8 +74,8 @@ def _totals_table(wording: ReviewWording) -> tuple[list[Text], list[list[Text]]]
 
 def _inflation_rows(wording: ReviewWording) -> Iterator[list[Text | str]]:
     """Yield the mean and the largest inflation of the total, and of each criterion in which some unit's score moved."""
-    titles = {unit.unit: unit.title for unit in wording.found.units}
-    for inflation in wording.found.inflation:
+    titles = {unit.unit: unit.title for unit in wording.printed_review.units}
+    for inflation in wording.printed_review.inflation:
         is_total = not inflation.node
         if is_total or any(map(may_have_changed, inflation.units.values())):
             yield [

@@ -21,7 +21,7 @@ from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.compiled.titles import bare_title, names_a_parameter, title_with_period
+from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter, title_with_period
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
@@ -258,7 +258,7 @@ class UnitFigures:
             folded_title=title_with_period(covenant, title, self.period or "").vi.casefold(),
             title=title,
             period=next(period_titles, None),
-            has_parameter=names_a_parameter(covenant, measure.id),
+            has_parameter=title_ends_in_parameter(covenant, measure.id),
         )
 
     def _measure(self, symbol: Symbol) -> Measure:

@@ -23,7 +23,7 @@ from covenant_rules.compiled.printed_numbers import (
     round_without_crossing,
 )
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS
-from covenant_rules.compiled.titles import bare_title, names_a_parameter
+from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter
 from covenant_rules.formula.quantity import POINTS, Unit
 from covenant_rules.formula.units_of_measure import states_denomination
 from covenant_rules.output.wording.overview import (
@@ -219,7 +219,7 @@ class Highlights:
         # Only a reported amount has its unit in its title. A rate, say, is printed with its own.
         if quantity.unit not in AMOUNT_UNITS or not is_single_figure:
             return number
-        if any(names_a_parameter(card.filled, figure.name) for figure in outcome.figures):
+        if any(title_ends_in_parameter(card.filled, figure.name) for figure in outcome.figures):
             return number  # the brackets of the title hold a rule's parameter, and no unit
         # Whether brackets hold a unit is judged by the Vietnamese title too, in either language.
         vietnamese = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)

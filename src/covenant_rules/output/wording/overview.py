@@ -405,7 +405,7 @@ class Overview:
         participation = self.evidence(card.unit).participation
         return {
             period: signed
-            for period in participation.derived
+            for period in participation.scored_from_figures
             for signed in card.filled.criteria
             if signed.id == criterion.id and participation.is_scored_from_evidence(signed, period)
         }

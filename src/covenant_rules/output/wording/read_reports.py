@@ -90,7 +90,7 @@ def _lacking(
 
 def _gap_text(gap: Gap, language: Language) -> str:
     """Return a result beside its target or ceiling: "- An Bình: New jobs: 15,400, target 1,600"."""
-    covenant = gap.evidence.shared
+    covenant = gap.evidence.shared_covenant
     figure = title_with_period(
         covenant, describe_target(gap.target, covenant).figure, gap.period or ""
     )

@@ -55,12 +55,12 @@ def review_text(key: str, *values: object) -> Text:
 
 
 class ReviewWording:
-    """Words one review. *found* is that review with its points as printed, and *names* are those of its views."""
+    """Words one review. *printed_review* has its points as printed, and *names* are those of its views."""
 
     def __init__(self, review: Review) -> None:
         self.rounding = review.covenant.rounding
         # Differences are taken between printed points, so that a reader gets the same.
-        self.found = build_review(
+        self.printed_review = build_review(
             review.views, tuple(_printed(unit, self.rounding) for unit in review.units)
         )
         self.registrations = {signed.unit: signed for signed in review.views[0].bloc.registrations}
@@ -70,7 +70,7 @@ class ReviewWording:
         ]
 
     def _covenant(self, unit: UnitReview) -> Covenant:
-        return fill(self.found.covenant, self.registrations[unit.unit])
+        return fill(self.printed_review.covenant, self.registrations[unit.unit])
 
     def rows(
         self, unit: UnitReview, *, with_lines: bool = False

@@ -38,7 +38,7 @@ from covenant_rules.text.language import Language, Text, decimal_places, say, wo
 MAX_ACCOUNTS = 60  # units whose accounts and reasons stand in one page, paper or workbook
 STATED = "*"
 GRANTED = "†"
-INCLUDED = "included"  # the kind of a series that is already inside the total
+INCLUDED_IN_TOTAL = "included"  # the kind of a series that is already inside the total
 PERIOD = "period"
 
 
@@ -189,7 +189,7 @@ def _total_series(covenant: Covenant, cards: Sequence[Scorecard]) -> Iterator[Se
     for key, cells in included.items():
         if any(cell.points and cell.points.exact != 0 for cell in cells):
             head, title = word(f"standings.{key}"), word(f"standings.{key}_title")
-            yield Series(INCLUDED, "", head, title, cells)
+            yield Series(INCLUDED_IN_TOTAL, "", head, title, cells)
 
 
 def periods_table(standings: Standings) -> PointsTable:

@@ -100,11 +100,11 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
 
     Generated code is made only once enough units have needed it, so each unit that lacks it is counted here.
     """
-    compiled = compile_covenant(evidence.shared, evidence.participation.stated)
+    compiled = compile_covenant(evidence.shared_covenant, evidence.participation.stated)
     sections = compiled.sections
     # Links often ask for each period's total, which lies on the way to the year's.
     last_section = "totals" if evidence.bloc.links.shape is None else "terms"
-    totals_code = code_up_to(evidence.shared, compiled, last_section)
+    totals_code = code_up_to(evidence.shared_covenant, compiled, last_section)
     numbers = totals_code.numbers(evidence)
     if numbers is not None:
         values = map(point_interval, numbers[sections["totals"]])
@@ -161,7 +161,7 @@ def _is_single_report(evidence: UnitEvidence) -> bool:
 
 def _units_with_figures(evidence: UnitEvidence) -> int:
     """Estimate how many units of the bloc have figures, from their reports or from linked years."""
-    return max(len(evidence.every.reports), len(evidence.bloc.links.figures))
+    return max(len(evidence.bloc_evidence.reports), len(evidence.bloc.links.figures))
 
 
 def _compile(roots: Sequence[Node], example: UnitEvidence) -> StraightLine | None:

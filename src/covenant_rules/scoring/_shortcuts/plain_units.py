@@ -30,7 +30,7 @@ class PlainUnits:
         compiled = code.compiled_for(self.example)
         if compiled is None:
             return None
-        all_units = self.example.every
+        all_units = self.example.bloc_evidence
         figures = all_units.reports[unit].values
         return compiled.plain_numbers(figures, all_units.registrations[unit].targets)
 
@@ -54,7 +54,7 @@ def plain_units(bloc: Bloc, stage: str, /) -> PlainUnits | None:
         return None
     example = all_units.of(units[0])
     # If some period does not count, each unit needs its own warning about its figures for that period.
-    return None if example.idle else PlainUnits(dict.fromkeys(units), example)
+    return None if example.uncounted_period_suffixes else PlainUnits(dict.fromkeys(units), example)
 
 
 def _tells_units_apart(bloc: Bloc) -> bool:

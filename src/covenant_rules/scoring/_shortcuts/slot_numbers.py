@@ -34,7 +34,7 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     Building one is slow, and units that chose their own indicators would each need it. So only the unit's slots are
     computed, and their points are put into the bloc's common formula, in which all slots are empty.
     """
-    covenant = evidence.shared  # with the unit's indicators in its slots
+    covenant = evidence.shared_covenant  # with the unit's indicators in its slots
     common = covenant_with_empty_slots(covenant)
     has_filled_slots = common is not covenant
     # Three numbers cannot stand for a slot in several periods, and stated points change the formula itself. An old
@@ -63,7 +63,7 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
 
 def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:
     """Return the unit's number for each variable of its filled slots; None if one is open, or has no variable."""
-    prepared = _slot_formulas(evidence.shared)
+    prepared = _slot_formulas(evidence.shared_covenant)
     if prepared is None:
         return None
     names, formulas = prepared

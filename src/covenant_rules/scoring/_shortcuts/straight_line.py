@@ -15,7 +15,7 @@ from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.straight_line import compile_formulas
 from covenant_rules.formula.tree import NO, YES, Node, Symbol, arrange, put_in, symbols
-from covenant_rules.scoring.evidence import ON, UnitEvidence
+from covenant_rules.scoring.evidence import SWITCH_ON, UnitEvidence
 
 
 class StraightLine:
@@ -102,7 +102,7 @@ def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list
         if isinstance(node, Symbol):
             role, key = split_variable_name(node.name)
             if role in (Role.APPLIES, Role.IN_FORCE):
-                switches[node.name] = YES if example.symbol_value(role, key) == ON else NO
+                switches[node.name] = YES if example.symbol_value(role, key) == SWITCH_ON else NO
     if not switches:
         return list(roots)
     simplified: dict[Node, Node] = {}
@@ -118,4 +118,4 @@ def _figures_of_line(line_at_period: str, example: UnitEvidence) -> list[str]:
     line, _, period = line_at_period.partition("@")
     measures = example.participation.lines[line].measures
     names = [id_at_period(measure, period or None) for measure in measures]
-    return [name for name in names if not name.endswith(example.idle)]
+    return [name for name in names if not name.endswith(example.uncounted_period_suffixes)]

@@ -54,7 +54,7 @@ def refutation_message(
 
 def _trial_of_witness(subject: Subject, witness: Witness) -> Trial:
     """Return the trial of a witness's figures, with the prover's plain value for each that it leaves out."""
-    plain = subject.reports.space.plain
+    plain = subject.reports.space.default_values
     figures: dict[str, Fraction] = {}
     for name, quantity in subject.quantities.items():
         is_in_witness = name in witness.figures

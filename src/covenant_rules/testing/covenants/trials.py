@@ -90,8 +90,8 @@ class Subject:
     @cached_property
     def extremes(self) -> Sequence[Figures]:
         """The worst and the best report that the prover knows; a figure that it leaves open has its plain value."""
-        total = self.reports.fixed(self.reports.formula.total)
-        plain = self.reports.space.plain
+        total = self.reports.with_signed_values(self.reports.formula.total)
+        plain = self.reports.space.default_values
         reports = []
         for direction in (DOWN, UP):
             figures = self.reports.extremes.of(total, direction).figures
