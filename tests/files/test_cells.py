@@ -60,8 +60,8 @@ def test_places_of_cells():
     """A cell knows its line and column, after quoted cells and line breaks too."""
     text = 'unit,measure,value,note\n"a,a",n,10,"x\ny"\nb,n,20,\n'
     first, second = cells_of(text, open_bloc(), [])
-    assert (first.at.line, first.at.column, first.at.length) == (2, 9, 2)
-    assert (second.at.line, second.at.column, second.at.text) == (4, 5, "b,n,20,")
+    assert (first.value_span.line, first.value_span.column, first.value_span.length) == (2, 9, 2)
+    assert (second.value_span.line, second.value_span.column, second.value_span.text) == (4, 5, "b,n,20,")
 
 
 @pytest.mark.parametrize(

@@ -15,8 +15,8 @@ from covenant_rules.compiled.bloc import (
     UNFILLED,
     Filling,
     Registration,
-    facts,
     fill,
+    registration_facts,
 )
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Ranking
 from covenant_rules.formula.rounding import RoundingMode
@@ -88,13 +88,13 @@ def test_a_filling_replaces_what_stands_in_its_slot():
 )
 def test_days_late_are_whole_days_after_the_due_day(due, signed, late):
     """No day early is counted; where one of the days is not known, nothing is."""
-    assert facts(sheet(due=due), unit(signed=signed)).get(DAYS_LATE) == late
+    assert registration_facts(sheet(due=due), unit(signed=signed)).get(DAYS_LATE) == late
 
 
 def test_unfilled_slots_are_counted():
     """Of three slots one is filled: two are not; a criterion that is no slot does not count."""
     covenant = sheet(FIXED, slot("2.1"), slot("3.1"), slot("4.1"))
-    found = facts(covenant, unit(slots={"3.1": Filling(())}))
+    found = registration_facts(covenant, unit(slots={"3.1": Filling(())}))
     assert dict(found) == {UNFILLED: 2, BELOW_FLOOR: 0, PERIODS: 0}
 
 
@@ -117,17 +117,17 @@ def test_targets_below_their_floor_are_counted(settings, targets, below):
     filling = Filling((line("a", **settings),))
     registered = {key: Fraction(value) for key, value in targets.items()}
     covenant = sheet(FIXED, slot("2.1", target=70, least=5), slot("3.1", target=99))
-    assert facts(covenant, unit(slots={"2.1": filling}, targets=registered))[BELOW_FLOOR] == below
+    assert registration_facts(covenant, unit(slots={"2.1": filling}, targets=registered))[BELOW_FLOOR] == below
 
 
 def test_slots_and_their_targets_are_counted_together():
     """One target below its floor in each of two slots are two."""
     covenant = sheet(slot("1.1", target=70), slot("2.1", target=50))
     slots = {"1.1": Filling((line("a", target=60),)), "2.1": Filling((line("b", target=40),))}
-    assert dict(facts(covenant, unit(slots=slots))) == {UNFILLED: 0, BELOW_FLOOR: 2, PERIODS: 0}
+    assert dict(registration_facts(covenant, unit(slots=slots))) == {UNFILLED: 0, BELOW_FLOOR: 2, PERIODS: 0}
 
 
 def test_one_target_of_two_lines_is_counted_once():
     """Lines of one filling that share a target under its floor count as one such target."""
     filling = Filling((line("a", target=60), line("b", target=60), line("c", target=61)))
-    assert facts(sheet(slot("1.1", target=70)), unit(slots={"1.1": filling}))[BELOW_FLOOR] == 2
+    assert registration_facts(sheet(slot("1.1", target=70)), unit(slots={"1.1": filling}))[BELOW_FLOOR] == 2
