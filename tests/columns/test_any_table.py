@@ -325,7 +325,7 @@ def test_progress_reaches_watchers_of_both_kinds_and_a_pipe(
 def test_a_covenant_is_lowered_once_and_gaps_are_not_folded(monkeypatch):
     bloc = load(None, RATIO)
     frame = {"unit": range(30), "rate": [50, None, 50] * 10, "budget": [None, 200, 200] * 10}
-    monkeypatch.setattr(plan, "_fold", None)
+    monkeypatch.setattr(plan, "_evaluate_row", None)
     cr.score(bloc, frame)
     monkeypatch.setattr(plan, "lower_to_program", None)
     assert cr.score(bloc, frame).table.select("low", "high").rows()[:3] == [

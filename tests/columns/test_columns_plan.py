@@ -15,7 +15,7 @@ from tests.differential.covenants import ends_of, known_of
 import covenant_rules as cr
 from covenant_rules.columns import program
 from covenant_rules.columns.arrays import narrowed
-from covenant_rules.columns.known import Known
+from covenant_rules.columns.inputs import Inputs
 from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.columns.results import exact_column
 from covenant_rules.columns.wide_rows import partly_wide
@@ -50,7 +50,7 @@ def test_a_plan_without_a_column_says_which():
     made = plan(cr.load(R01).covenant)
     name = made.symbols()[0].name
     with pytest.raises(ColumnNotFoundError, match=name):
-        made.run(Known(pl.DataFrame({"unit": ["a"]}), {}, {}), {"total": 2})
+        made.run(Inputs(pl.DataFrame({"unit": ["a"]}), {}, {}), {"total": 2})
 
 
 def test_a_value_beyond_its_quantity_is_computed_for_what_it_is():
@@ -80,7 +80,7 @@ def test_the_way_follows_from_the_number_of_rows():
     node = tree.rounded(tree.apply(Op.DIVIDE, a, b), 0, RoundingMode.HALF_UP)
     for rows in (1, 17, 999, 100_001):
         found = Plan({"x": node}).run(
-            Known(pl.DataFrame({"a": [5] * rows, "b": [2] * rows}), {"a": 1, "b": 1}, {}), {"x": 0}
+            Inputs(pl.DataFrame({"a": [5] * rows, "b": [2] * rows}), {"a": 1, "b": 1}, {}), {"x": 0}
         )
         assert found["x"].to_list() == [3] * rows
 
@@ -119,7 +119,7 @@ def test_a_sum_of_unlike_fractions_that_is_whole_is_seen():
 def test_missing_evidence_gives_the_ends():
     """Half of `a`, of which 0 to 10 is possible, is between 0 and 5 while `a` is missing, else known."""
     a = Symbol("a", Quantity("count", 0, 10))
-    given = Known(pl.DataFrame({"a": [7, None]}), {"a": 1}, {})
+    given = Inputs(pl.DataFrame({"a": [7, None]}), {"a": 1}, {})
     found = ends_of({"x": tree.multiply(tree.constant(Fraction(1, 2)), a)}, given)
     assert found["x"] == ([Fraction(7, 2), 0], [Fraction(7, 2), 5])
 
@@ -127,7 +127,7 @@ def test_missing_evidence_gives_the_ends():
 def test_an_end_that_is_open_leaves_the_result_open():
     """The maximum of a bloc is at least 4, or known to be 3: twice it is 8 or more, and 6."""
     a = Symbol("a", Quantity("count", 0))
-    given = Known(pl.DataFrame({"a": [None, 3], "a<": [4, 3], "a>": [None, 3]}), {"a": 1}, {})
+    given = Inputs(pl.DataFrame({"a": [None, 3], "a<": [4, 3], "a>": [None, 3]}), {"a": 1}, {})
     found = ends_of({"x": tree.multiply(tree.constant(2), a)}, given)
     assert found["x"] == ([8, 6], [None, 6])
 
@@ -138,7 +138,7 @@ def test_results_that_turn_with_what_is_missing_are_folded():
     The unit beside it, of which `a` is missing, has 0 to 10 thirds.
     """
     a, b = (Symbol(name, Quantity("count", 0, high)) for name, high in (("a", 10), ("b", 3)))
-    given = Known(pl.DataFrame({"a": [6, None], "b": [None, 3]}), {"a": 1, "b": 1}, {})
+    given = Inputs(pl.DataFrame({"a": [6, None], "b": [None, 3]}), {"a": 1, "b": 1}, {})
     results = {"x": tree.ratio(a, b, tree.constant(7)), "y": tree.add(a, b)}
     found = ends_of(results, given)
     assert found == {"x": ([2, 0], [7, Fraction(10, 3)]), "y": ([6, 3], [9, 13])}

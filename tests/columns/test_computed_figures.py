@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules.columns import cells, tables
-from covenant_rules.columns.names import Kind, Word
+from covenant_rules.columns.names import ColumnMeaning, Kind
 from covenant_rules.files.tabular.cells import plain_text
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.computed_numbers import meant_fraction
@@ -74,7 +74,7 @@ def one_by_one(cell, quantity):
 
 def as_column(values, quantity):
     """Return the figures of a column, with None for a refused cell."""
-    words = {"x": Word(Kind.MEASURE, "x", quantity)}
+    words = {"x": ColumnMeaning(Kind.MEASURE, "x", quantity)}
     read = cells.read_cells(pl.DataFrame({"x": values}), words, lambda: None)
     return [None if top is None else Fraction(top, read.scales["x"]) for top in read.numbers["x"]]
 
@@ -113,7 +113,7 @@ def test_no_computed_rate_is_left_to_the_reader_of_single_cells(monkeypatch, for
     # 997 is a prime, so that no rate has just three decimals, which could be thousands.
     values = [FORMS[form](100 * dice.randint(1, 996) / 997) for _ in range(200)]
     wanted = [parse_value(value, UNDECLARED) for value in values]
-    monkeypatch.setattr(cells, "_meaning", None)
+    monkeypatch.setattr(cells, "_parse_cell", None)
 
     assert as_column(values, UNDECLARED) == wanted
     assert list(map(plain_number_parser(UNDECLARED), map(plain_text, values))) == wanted

@@ -56,8 +56,8 @@ def compare(seed):
 
 def estimate_coarsely(patch):
     """Estimate every result that decides ranks, and so coarsely that many units are near ties."""
-    patch(plan, "FEW", 0)
-    patch(layout, "LARGEST", 0)
+    patch(plan, "FEW_ROWS", 0)
+    patch(layout, "MAX_INT64", 0)
     patch(layout, "ESTIMATE", (0, RoundingMode.HALF_UP))
 
 

@@ -26,7 +26,7 @@ def slow_rows(monkeypatch):
     """Count the rows that are scored unit by unit, and those that the exact fold evaluates."""
     counts = Counter()
     by_unit = batch.score_by_unit
-    folded = plan.Plan._folded
+    folded = plan.Plan._run_row_by_row
 
     def counting_by_unit(*args):
         outcome = by_unit(*args)
@@ -38,8 +38,8 @@ def slow_rows(monkeypatch):
         return folded(self, known, *others)
 
     monkeypatch.setattr(batch, "score_by_unit", counting_by_unit)
-    monkeypatch.setattr(plan.Plan, "_folded", counting_folded)
-    monkeypatch.setattr(plan, "FEW", 0)
+    monkeypatch.setattr(plan.Plan, "_run_row_by_row", counting_folded)
+    monkeypatch.setattr(plan, "FEW_ROWS", 0)
     return counts
 
 

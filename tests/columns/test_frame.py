@@ -18,7 +18,7 @@ from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
 from covenant_rules.columns.cells import read_cells
-from covenant_rules.columns.names import Kind, NotPlainError, Word
+from covenant_rules.columns.names import ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.results import exact_column
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiler.documents.in_memory import Given
@@ -313,9 +313,9 @@ COLUMNS = st.one_of(
 
 def read(column, quantity, kind=Kind.MEASURE):
     """Return the numbers of a column, None where there is none, and the codes of refused cells by row."""
-    cells = read_cells(pl.DataFrame({"m": column}), {"m": Word(kind, "m", quantity)}, lambda: None)
+    cells = read_cells(pl.DataFrame({"m": column}), {"m": ColumnMeaning(kind, "m", quantity)}, lambda: None)
     found = [None if top is None else Fraction(top, cells.scales["m"]) for top in cells.numbers["m"]]
-    return found, {row: why.code for row, _, why in cells.wrong if why.code[0] == "E"}
+    return found, {row: why.code for row, _, why in cells.findings if why.code[0] == "E"}
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from tests.columns.frames import expected, got
 import covenant_rules as cr
 from covenant_rules.columns import batch, tables
 from covenant_rules.columns.cells import read_cells
-from covenant_rules.columns.names import Kind, Word
+from covenant_rules.columns.names import ColumnMeaning, Kind
 from covenant_rules.formula.quantity import Quantity
 
 ROWS = 45
@@ -159,7 +159,7 @@ def test_only_the_column_that_needs_them_has_more_bits():
         "fine": [1 / 3, 15_000.0],
         "wrong": [1, 10**7],
     }
-    words = {name: Word(Kind.MEASURE, name, quantity) for name in columns}
+    words = {name: ColumnMeaning(Kind.MEASURE, name, quantity) for name in columns}
 
     cells = read_cells(pl.DataFrame(columns), words, lambda: None)
 

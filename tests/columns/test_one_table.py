@@ -59,7 +59,7 @@ THRESHOLDS = [
     (batch, "MAX_CELLS_HELD", 0),
     (tables, "CHUNK", 3),
     (spellings, "SLICE", 2),
-    (plan, "FEW", 0),
+    (plan, "FEW_ROWS", 0),
     (readers, "LARGE_FRAME_ROWS", 0),
     (readers, "LARGE_CSV_BYTES", 0),
 ]

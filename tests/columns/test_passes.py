@@ -10,7 +10,7 @@ from tests.columns.test_one_table import SLACK, count_calls
 from tests.differential.covenants import differences, draw, ends_of
 
 from covenant_rules.columns import plan
-from covenant_rules.columns.known import Known
+from covenant_rules.columns.inputs import Inputs
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.formula.tree import Op, Symbol
@@ -24,7 +24,7 @@ IS_HIGH = Symbol("is_high", SWITCH)
 
 def test_a_missing_switch_is_tried_in_columns(monkeypatch):
     """With the switch a unit gets its part, and without it a third of its whole. Either may be more."""
-    monkeypatch.setattr(plan.Plan, "_folded", None)
+    monkeypatch.setattr(plan.Plan, "_run_row_by_row", None)
     third = tree.multiply(WHOLE, tree.constant(Fraction(1, 3)))
     points = tree.add(
         tree.multiply(IS_HIGH, PART), tree.multiply(tree.subtract(tree.ONE, IS_HIGH), third)
@@ -34,7 +34,7 @@ def test_a_missing_switch_is_tried_in_columns(monkeypatch):
         is_high=pl.lit(None, pl.Int64)
     )
 
-    low, high = ends_of({"x": points}, Known(table, dict.fromkeys(table.columns, 1), {}))["x"]
+    low, high = ends_of({"x": points}, Inputs(table, dict.fromkeys(table.columns, 1), {}))["x"]
     assert low == [min(part, Fraction(whole, 3)) for part, whole in pairs]
     assert high == [max(part, Fraction(whole, 3)) for part, whole in pairs]
 
@@ -42,7 +42,7 @@ def test_a_missing_switch_is_tried_in_columns(monkeypatch):
 def test_a_figure_that_cannot_count_is_no_gap(monkeypatch):
     monkeypatch.setattr(plan.Plan, "_ranges", None)
     table = pl.DataFrame({"part": range(20), "whole": pl.Series([None] * 20, dtype=pl.Int64)})
-    known = Known(table, {"part": 1, "whole": 1}, {"is_high": Fraction(1)})
+    known = Inputs(table, {"part": 1, "whole": 1}, {"is_high": Fraction(1)})
 
     assert ends_of({"x": tree.when(IS_HIGH, PART, WHOLE)}, known)["x"] == (
         [*range(20)],
@@ -64,7 +64,7 @@ def test_wide_fractions_cost_no_python_calls():
                 for divisor in divisors
             }
         )
-        run = partial(shares.run, Known(table, dict.fromkeys(table.columns, 1), {}), {"x": None})
+        run = partial(shares.run, Inputs(table, dict.fromkeys(table.columns, 1), {}), {"x": None})
         assert Fraction(run()["x"][0]) == sum(Fraction(1, divisor) for divisor in table.row(0))
         counts.append(count_calls(run))
 

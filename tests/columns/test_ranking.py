@@ -8,8 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.support.standings import rank
 
-from covenant_rules.columns.ranking import GROUP, HIGH, LOW, RANKED, TIE, ranks
-from covenant_rules.columns.results import folded_column, rounded_range
+from covenant_rules.columns.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, TIE, ranks
+from covenant_rules.columns.results import fraction_column, rounded_range
 from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import RoundingMode
@@ -46,12 +46,12 @@ def table_of(units, ranking):
     """Return what is compared of units."""
     totals = [Interval(*ends) for _, ends, _, _ in units]
     if ranking.decimals is not None:
-        totals = [rounded_range(total, ranking.decimals, RoundingMode.HALF_UP, if_settled=False) for total in totals]
-    ends = [folded_column([total.low for total in totals], None), folded_column([total.high for total in totals], None)]
+        totals = [rounded_range(total, ranking.decimals, RoundingMode.HALF_UP, settled_only=False) for total in totals]
+    ends = [fraction_column([total.low for total in totals], None), fraction_column([total.high for total in totals], None)]
     penalties = [None if unit[3] is None else -unit[3] for unit in units]
-    ties = [folded_column(values, None) for values in ([unit[2] for unit in units], penalties)]
+    ties = [fraction_column(values, None) for values in ([unit[2] for unit in units], penalties)]
     blocs = [bloc for bloc, _, _, _ in units]
-    return pl.DataFrame({GROUP: blocs, RANKED: True, LOW: ends[0], HIGH: ends[1], f"{TIE}0": ties[0], f"{TIE}1": ties[1]})
+    return pl.DataFrame({BLOC_NUMBER: blocs, RANKED: True, LOW: ends[0], HIGH: ends[1], f"{TIE}0": ties[0], f"{TIE}1": ties[1]})
 
 
 @pytest.mark.slow
@@ -71,6 +71,6 @@ def test_ranks_are_those_of_standing(units, method, decimals, listed):
 def test_a_known_order_by_hand():
     """Two blocs mixed: 9, 7, 7, 5 are 1, 2, 2, 3 densely and 1, 2, 2, 4 in competition."""
     totals = pl.Series([7, 1, 9, 2, 7, 5])
-    table = pl.DataFrame({GROUP: [0, 1, 0, 1, 0, 0], RANKED: True, LOW: totals, HIGH: totals})
+    table = pl.DataFrame({BLOC_NUMBER: [0, 1, 0, 1, 0, 0], RANKED: True, LOW: totals, HIGH: totals})
     for method, wanted in ((Method.DENSE, [2, 2, 1, 1, 2, 3]), (Method.COMPETITION, [2, 2, 1, 1, 2, 4])):
         assert ranks(table, Ranking(method, rounded=True))["rank"].to_list() == wanted

@@ -8,7 +8,7 @@ import polars as pl
 import pytest
 
 from covenant_rules.columns import cells
-from covenant_rules.columns.names import Kind, Word
+from covenant_rules.columns.names import ColumnMeaning, Kind
 from covenant_rules.files.reports.builder import READ_LIKE_OTHER_UNITS, borrowed_mark_warning
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Quantity
@@ -23,7 +23,7 @@ TEXTS = ["".join(parts) for parts in product(("", "-"), WHOLES, ("", ",", ",0", 
 @pytest.mark.parametrize("decimals", [0, 1, 3, None])
 def test_every_spelling_has_one_meaning(mark, high, decimals):
     quantity = Quantity("money", low=-high, high=high, decimals=decimals)
-    column = cells.read_cells(pl.DataFrame({"x": TEXTS}), {"x": Word(Kind.MEASURE, "x", quantity)}, lambda: mark)
+    column = cells.read_cells(pl.DataFrame({"x": TEXTS}), {"x": ColumnMeaning(Kind.MEASURE, "x", quantity)}, lambda: mark)
     parse_plain = plain_number_parser(quantity)
     for text, top in zip(TEXTS, column.numbers["x"], strict=True):
         try:
@@ -35,7 +35,7 @@ def test_every_spelling_has_one_meaning(mark, high, decimals):
 
 
 def read_texts(columns, quantities, mark):
-    words = {name: Word(Kind.MEASURE, name, quantity) for name, quantity in quantities.items()}
+    words = {name: ColumnMeaning(Kind.MEASURE, name, quantity) for name, quantity in quantities.items()}
     return cells.read_cells(pl.DataFrame(columns), words, lambda: mark)
 
 
@@ -54,7 +54,7 @@ def test_stacked_and_sampled_columns_are_read_like_single_cells(monkeypatch, mar
     monkeypatch.setattr(cells, "_plain", lambda column, _: pl.Series(dtype=pl.Int64).clear(len(column)))
     ordinary = read_texts(columns, quantities, mark)
 
-    assert (quick.numbers.to_dicts(), quick.scales, quick.wrong) == (ordinary.numbers.to_dicts(), ordinary.scales, ordinary.wrong)
+    assert (quick.numbers.to_dicts(), quick.scales, quick.findings) == (ordinary.numbers.to_dicts(), ordinary.scales, ordinary.findings)
 
 
 @pytest.mark.parametrize("mark", [".", ","])
@@ -64,21 +64,21 @@ def test_a_borrowed_mark_is_named_in_exactly_the_cells_that_a_folder_warns_of(ma
     for text in [*TEXTS, "1234.567"]:
         if re.search(cells.THREE_DIGITS, text):
             expected = borrowed_mark_warning(text, quantity, "", mark)
-            wrong = read_texts({"x": [text]}, {"x": quantity}, mark).wrong
+            wrong = read_texts({"x": [text]}, {"x": quantity}, mark).findings
             found = [problem for _, _, problem in wrong if problem.code == READ_LIKE_OTHER_UNITS]
             assert found == ([expected] if expected else []), text
 
 
 def test_vietnamese_numbers_are_read_as_a_column(monkeypatch):
-    monkeypatch.setattr(cells, "_meaning", None)
-    word = Word(Kind.MEASURE, "x", Quantity("money", decimals=1))
+    monkeypatch.setattr(cells, "_parse_cell", None)
+    word = ColumnMeaning(Kind.MEASURE, "x", Quantity("money", decimals=1))
     column = cells.read_cells(pl.DataFrame({"x": ["95,5", "2.500", None, "1.234.567,8"]}), {"x": word}, lambda: ",")
     assert column.numbers["x"].to_list() == [955, 25_000, None, 12_345_678]
 
 
 @pytest.mark.parametrize("kind", [str, float])
 def test_billions_of_any_precision_are_read_as_a_column(monkeypatch, kind):
-    monkeypatch.setattr(cells, "_meaning", None)
+    monkeypatch.setattr(cells, "_parse_cell", None)
     table = pl.DataFrame({"x": [kind("1007919003"), kind("2500000000.25"), kind("0.000001")]})
-    column = cells.read_cells(table, {"x": Word(Kind.TARGET, "x", Quantity("money", decimals=None))}, lambda: None)
+    column = cells.read_cells(table, {"x": ColumnMeaning(Kind.TARGET, "x", Quantity("money", decimals=None))}, lambda: None)
     assert column.numbers["x"].to_list() == [1007919003_000000, 2500000000_250000, 1]

@@ -228,7 +228,7 @@ def test_a_frame_of_tasks_counts_its_rows_without_the_header(years, tmp_path, mo
     (["12.500000", "1.5"], [12_500_000, 1_500_000]),
 ])  # fmt: skip
 def test_sums_with_all_their_decimals_are_read_like_any_number(cells, numbers):
-    words = {"coefficient": task_tables.WORDS["coefficient"]}
+    words = {"coefficient": task_tables.NUMBER_COLUMNS["coefficient"]}
     assert read_cells(pl.DataFrame({"coefficient": cells}), words, lambda: None).numbers["coefficient"].to_list() == numbers
 
 

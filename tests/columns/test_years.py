@@ -55,7 +55,7 @@ def compare(seed):
 
 @pytest.mark.parametrize("seed", range(40))
 def test_a_table_gets_what_the_folder_gets(seed, monkeypatch):
-    monkeypatch.setattr(plan, "FEW", 0)
+    monkeypatch.setattr(plan, "FEW_ROWS", 0)
     compare(seed)
 
 
@@ -68,7 +68,7 @@ def test_a_table_gets_the_linked_figures_of_the_folder(seed):
 
 
 if __name__ == "__main__":
-    plan.FEW = 0
+    plan.FEW_ROWS = 0
     for seed in range(*map(int, sys.argv[1:])):
         print(seed, end="\r")
         compare(seed)

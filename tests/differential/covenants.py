@@ -12,7 +12,7 @@ from tests.support import trees
 from tests.support.years import plain_bloc
 
 from covenant_rules.columns import plan as columns
-from covenant_rules.columns.known import Known
+from covenant_rules.columns.inputs import Inputs
 from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Group
@@ -35,7 +35,7 @@ class Case:
     seed: int
     kind: str
     made: Plan
-    known: Known
+    known: Inputs
     rows: int
     low: dict  # by result: the exact numbers
     high: dict
@@ -174,7 +174,7 @@ def known_of(ranges, rows, quantities=None):
             every |= {LOW_END_SUFFIX: [one.low for one in found], HIGH_END_SUFFIX: [one.high for one in found]}
         for mark, numbers in every.items():
             table[name + mark] = pl.Series([None if x is None else int(x * scale) for x in numbers], dtype=pl.Int128)
-    return Known(pl.DataFrame(table), scales, same)
+    return Inputs(pl.DataFrame(table), scales, same)
 
 
 def missing(dice, head, pools, rows):
@@ -201,12 +201,12 @@ def missing(dice, head, pools, rows):
 
 def ends_of(results, known):
     """Return the least and greatest values of formulas by name, run as columns, never folded at once."""
-    before = columns.FEW
-    columns.FEW = 0
+    before = columns.FEW_ROWS
+    columns.FEW_ROWS = 0
     try:
         found = Plan(dict(results)).run(known, dict.fromkeys(results))
     finally:
-        columns.FEW = before
+        columns.FEW_ROWS = before
     exact = {name: [None if text is None else Fraction(text) for text in found[name]] for name in found.columns}
     return {name: (exact[name], exact[name + HIGH_END_SUFFIX]) for name in results}
 

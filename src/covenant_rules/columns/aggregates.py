@@ -4,7 +4,7 @@ A rule may compare a unit with its bloc, so these values must be known before an
 
 A rule reads such an *aggregate* as a symbol, such as `bloc:maximum:revenue`. A measure may name a period: `revenue@q1`.
 Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5. While a unit lacks the figure, the aggregate
-is null, and only its low and high *ends* are known. A *part* is some rows of the table, and `GROUP` numbers the blocs.
+is null, and only its low and high *ends* are known. A *group* is some rows of the table.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.bloc_ranks import FIGURE, SIGNS, TAKES_PART, BlocRanks
-from covenant_rules.columns.cells import FINEST
-from covenant_rules.columns.evidence import Evidence
+from covenant_rules.columns.cells import DEFAULT_DECIMALS
 from covenant_rules.columns.integers import MAX_NUMERATOR, times
 from covenant_rules.columns.names import NotPlainError
-from covenant_rules.columns.ranking import GROUP
+from covenant_rules.columns.ranking import BLOC_NUMBER
+from covenant_rules.columns.row_group import RowGroup
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, FACT_LIMITS
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import split_variable_name
@@ -30,7 +30,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.lowering import DENOMINATOR_SUFFIX
 from covenant_rules.formula.tree import Symbol
 
-NOBODY = "#"  # behind the name of an aggregate: whether no unit of the bloc takes part
+NOBODY_SUFFIX = "#"  # behind the name of an aggregate: whether no unit of the bloc takes part
 # A mean is kept as its sum, beside a column with the count.
 _REDUCERS = {
     "maximum": pl.Expr.max,
@@ -41,10 +41,10 @@ _REDUCERS = {
 
 
 class Aggregates:
-    """Symbols such as `bloc:maximum:MEASURE` for all blocs, whose units may lie anywhere in the *parts* of a table.
+    """Symbols such as `bloc:maximum:MEASURE` for all blocs, whose units may lie anywhere in the *groups* of a table.
 
     Attributes:
-        blocs: a row for each bloc, with its aggregates. Ranks differ by unit, so `with_own` adds them.
+        blocs: a row for each bloc, with its aggregates. Ranks differ by unit, so `with_unit_values` adds them.
         scales: their denominators.
 
     Raises:
@@ -52,18 +52,18 @@ class Aggregates:
     """
 
     def __init__(
-        self, wanted: Sequence[Symbol], covenant: Covenant, parts: Iterable[Evidence]
+        self, wanted: Sequence[Symbol], covenant: Covenant, groups: Iterable[RowGroup]
     ) -> None:
-        """Gather the compared figures from all *parts* of the table, and compute the *wanted* aggregates."""
+        """Gather the compared figures from all *groups* of the table, and compute the *wanted* aggregates."""
         # The kind and the measure of each symbol, such as ("maximum", "revenue").
         self._keys = {symbol.name: split_variable_name(symbol.name)[1] for symbol in wanted}
         measures = dict.fromkeys(measure for _, measure in self._keys.values())
         # A computed figure has no column to gather, so such a table is scored unit by unit.
         if any(measure.partition("@")[0] in covenant.computed for measure in measures):
             raise NotPlainError
-        gathered, own_scales = _gather(list(measures), parts)
+        gathered, own_scales = _gather(list(measures), groups)
         any_measure = next(iter(measures))  # each has a row for every unit
-        self.blocs = pl.concat(gathered[any_measure]).select(GROUP).unique()
+        self.blocs = pl.concat(gathered[any_measure]).select(BLOC_NUMBER).unique()
         # Compute each aggregate among the units that take part. A rank differs by unit, so it is kept apart.
         self.scales: dict[str, int] = {}
         self._ranks: dict[str, BlocRanks] = {}
@@ -86,8 +86,6 @@ class Aggregates:
         missing figure is null, and its ends are 80 and 180.
         """
         kind, _ = self._keys[name]
-        low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
-        count_name = name + DENOMINATOR_SUFFIX
         # Bring figures and limits to one denominator, since a limit stands in for each missing figure.
         ends = (limits.low, limits.high)
         scale = lcm(own_scale, *(end.denominator for end in ends if end is not None))
@@ -95,32 +93,31 @@ class Aggregates:
             pl.lit(None if end is None else int(end * scale), pl.Int128) for end in ends
         )
         figure = pl.col(FIGURE) * (scale // own_scale)
-        # For now, the column *name* counts the missing figures.
-        blocs = figures.group_by(GROUP).agg(
-            _end(kind, figure.fill_null(lowest), is_high=False).alias(low_name),
-            _end(kind, figure.fill_null(highest), is_high=True).alias(high_name),
-            pl.len().cast(pl.Int64).alias(count_name),
-            figure.null_count().alias(name),
+        by_bloc = figures.group_by(BLOC_NUMBER).agg(
+            low=_end(kind, figure.fill_null(lowest), is_high=False),
+            high=_end(kind, figure.fill_null(highest), is_high=True),
+            count=pl.len().cast(pl.Int64),
+            missing=figure.null_count(),
         )
-        # With no figure missing, the two ends are equal, and the low one serves as the aggregate.
-        is_complete = pl.col(name) == 0
-        # A median is kept as the sum of the two middle figures.
-        terms = 2 if kind == "median" else 1
-        # Where no unit of a bloc takes part, the ends are the limits themselves.
-        is_nobody = pl.col(count_name).is_null()
-        self.blocs = self.blocs.join(blocs, on=GROUP, how="left").with_columns(
-            pl.when(is_complete).then(low_name).alias(name),
-            pl.when(is_nobody).then(lowest * terms).otherwise(low_name).alias(low_name),
-            pl.when(is_nobody).then(highest * terms).otherwise(high_name).alias(high_name),
-            is_nobody.alias(name + NOBODY),
-            pl.col(count_name).fill_null(1),
-        )
-        if kind != "mean":  # only a mean is divided by the count
-            self.blocs = self.blocs.drop(count_name)
-        self.scales[name] = scale * terms
+        low, high, count = pl.col("low"), pl.col("high"), pl.col("count")
+        # `_end` doubles a median, so its limits and its scale are doubled too.
+        doubling = 2 if kind == "median" else 1
+        # A bloc in which no unit takes part has no row in `by_bloc`, and its ends are the limits themselves.
+        is_nobody = count.is_null()
+        columns = {
+            name: pl.when(pl.col("missing") == 0).then(low),  # both ends are equal then
+            name + LOW_END_SUFFIX: pl.when(is_nobody).then(lowest * doubling).otherwise(low),
+            name + HIGH_END_SUFFIX: pl.when(is_nobody).then(highest * doubling).otherwise(high),
+            name + NOBODY_SUFFIX: is_nobody,
+        }
+        if kind == "mean":  # it is kept as a sum, with a denominator that must not be null
+            columns[name + DENOMINATOR_SUFFIX] = count.fill_null(1)
+        joined = self.blocs.join(by_bloc, on=BLOC_NUMBER, how="left")
+        self.blocs = joined.with_columns(**columns).drop("low", "high", "count", "missing")
+        self.scales[name] = scale * doubling
 
-    def with_own(self, part: Evidence) -> Evidence:
-        """Return *part* with the aggregates that differ from unit to unit, and so are not in `blocs`.
+    def with_unit_values(self, group: RowGroup) -> RowGroup:
+        """Return *group* with the aggregates that differ from unit to unit, and so are not in `blocs`.
 
         These are of two kinds. One is a unit's rank by a measure. The other arises where no unit of a bloc takes part
         in a comparison: each unit is then compared with itself, so its own figure serves as the mean, the maximum and
@@ -129,28 +126,28 @@ class Aggregates:
         columns: list[pl.Expr | pl.Series] = []
         for name, (_, measure) in self._keys.items():
             if name in self._ranks:
-                columns += self._ranks[name].columns(name, _figures(part, measure))
-            elif part.table[name + NOBODY].any():
-                values, scale = part.measure(measure)
-                own = pl.when(name + NOBODY).then(values).cast(pl.Int128)
+                columns += self._ranks[name].columns(name, _figures(group, measure))
+            elif group.table[name + NOBODY_SUFFIX].any():
+                values, scale = group.column(measure)
+                own = pl.when(name + NOBODY_SUFFIX).then(values).cast(pl.Int128)
                 own *= self.scales[name] // scale
                 # `own` is null in other blocs, and where the figure is missing; those rows keep what they have.
                 for end in (name, name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX):
                     columns.append(own.fill_null(pl.col(end)).alias(end))
-        return evolve(part, table=part.table.with_columns(columns)) if columns else part
+        return evolve(group, table=group.table.with_columns(columns)) if columns else group
 
 
 def _gather(
-    measures: Sequence[str], parts: Iterable[Evidence]
+    measures: Sequence[str], groups: Iterable[RowGroup]
 ) -> tuple[dict[str, list[pl.DataFrame]], dict[str, int]]:
-    """Return the figures of each measure from all *parts* of a table, and the denominator that they share."""
-    schema = {GROUP: pl.Int64(), FIGURE: pl.Int128(), TAKES_PART: pl.Boolean()}
+    """Return the figures of each measure from all *groups* of a table, and the denominator that they share."""
+    schema = {BLOC_NUMBER: pl.Int64(), FIGURE: pl.Int128(), TAKES_PART: pl.Boolean()}
     gathered = {measure: [pl.DataFrame(schema=schema)] for measure in measures}
     scales = dict.fromkeys(measures, 1)
-    for part in parts:
+    for group in groups:
         for measure in measures:
-            gathered[measure].append(_figures(part, measure))
-            scales[measure] = _full_scale(part, measure)
+            gathered[measure].append(_figures(group, measure))
+            scales[measure] = _full_scale(group, measure)
     return gathered, scales
 
 
@@ -161,30 +158,31 @@ def _limits_of(measure: str, covenant: Covenant) -> Interval:
     return FACT_LIMITS if declared is None else declared.quantity.range
 
 
-def _figures(part: Evidence, measure: str) -> pl.DataFrame:
+def _figures(group: RowGroup, measure: str) -> pl.DataFrame:
     """Return for each unit its bloc, its figure, and whether that figure takes part in the aggregate."""
-    values, scale = part.measure(measure)
+    values, scale = group.column(measure)
     measure_id = measure.partition("@")[0]
-    is_registered_fact = measure_id in BUILT_IN_MEASURES and measure_id not in part.scales
+    is_registered_fact = measure_id in BUILT_IN_MEASURES and not group.has_column(measure_id)
     if is_registered_fact and values.has_nulls():
         # A fact such as the number of unfilled slots may be known only as a range, which one column cannot hold.
         raise NotPlainError
     return pl.DataFrame(
         {
-            GROUP: part.table[GROUP],
-            FIGURE: times(values, _full_scale(part, measure) // scale).cast(pl.Int128),
-            TAKES_PART: _takes_part(part, measure),
+            BLOC_NUMBER: group.table[BLOC_NUMBER],
+            FIGURE: times(values, _full_scale(group, measure) // scale).cast(pl.Int128),
+            TAKES_PART: _takes_part(group, measure),
         }
     )
 
 
-def _full_scale(part: Evidence, measure: str) -> int:
+def _full_scale(group: RowGroup, measure: str) -> int:
     """Return the denominator that serves all chunks; each may have dropped the decimals that it does not use."""
-    declared = part.covenant.measures.get(measure.partition("@")[0])
+    declared = group.covenant.measures.get(measure.partition("@")[0])
     if declared is None:  # a built-in fact of the registration
-        return part.measure(measure)[1]
+        _, own_scale = group.column(measure)
+        return own_scale
     decimals = declared.quantity.decimals
-    scale: int = 10 ** (FINEST if decimals is None else decimals)
+    scale: int = 10 ** (DEFAULT_DECIMALS if decimals is None else decimals)
     return scale
 
 
@@ -195,7 +193,7 @@ def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int
     limit = float(max(map(abs, ends), default=0) * scale)
     sizes = pl.col(FIGURE).cast(pl.Float64).abs().fill_null(limit)
     if kind in ("sum", "mean"):
-        sizes = sizes.sum().over(GROUP)
+        sizes = sizes.sum().over(BLOC_NUMBER)
     largest: float = max(limit, figures.select(sizes.max()).item() or 0)
     # A limit with more decimals than the figures makes the scale, and so every numerator, larger.
     rescaling = lcm(scale, *(end.denominator for end in ends)) // scale
@@ -203,9 +201,9 @@ def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int
     return 2 * largest * rescaling >= MAX_NUMERATOR
 
 
-def _takes_part(part: Evidence, measure: str) -> pl.Series:
-    answers = part.ask(lambda situation: situation.evidence.counts_in_aggregates(measure))
-    return pl.Series(np.broadcast_to(answers, len(part.table)).copy())
+def _takes_part(group: RowGroup, measure: str) -> pl.Series:
+    answers = group.ask(lambda situation: situation.evidence.counts_in_aggregates(measure))
+    return pl.Series(np.broadcast_to(answers, len(group.table)).copy())
 
 
 def _end(kind: str, ends: pl.Expr, *, is_high: bool) -> pl.Expr:

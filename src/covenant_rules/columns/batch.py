@@ -34,7 +34,6 @@ from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError, has_unli
 from covenant_rules.columns.odd_parts import without_odd_parts
 from covenant_rules.columns.outcome import UNITS_WITHOUT_ROW, Outcome, Request
 from covenant_rules.columns.progress import Watch, as_progress_callback
-from covenant_rules.columns.roll import Roll
 from covenant_rules.columns.scorer import Scorer
 from covenant_rules.columns.sources import (
     MANY_ROWS,
@@ -51,6 +50,7 @@ from covenant_rules.columns.sources import (
 )
 from covenant_rules.columns.tables import Table, has_self_scores, table_of
 from covenant_rules.columns.titles import with_ids
+from covenant_rules.columns.unit_registry import UnitRegistry
 from covenant_rules.compiler.documents.in_memory import Given, Readable
 from covenant_rules.files.disk import Backups, mode_of, set_mode, temporary_folder
 from covenant_rules.files.tabular.cells import STAGE, UNIT
@@ -70,11 +70,11 @@ from covenant_rules.text.language import SPREADSHEET_TRIGGERS, Language, word
 
 MAX_STRICT_ERRORS = 20
 MAX_CELLS_HELD = 2**24  # of scores; further ones wait on the disk
-# Columns know only the ids of present units. Where a folder knows the name, its error is the real one.
-NAMES_IN_FOLDERS = frozenset({"E510", "E804"})
+# Columns know only the ids of present units, and refuse other names with these codes.
+UNKNOWN_UNIT_CODES = frozenset({"E510", "E804"})
 AFTER_FORK = "W774"
 # What is wrong with a figure is as wrong in a folder, so reading it again would save no row.
-WRONG_FIGURES = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159", "E160", "E521")
+FIGURE_ERRORS = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159", "E160", "E521")
 
 
 @frozen(eq=False)
@@ -117,19 +117,30 @@ class ScoredFrame:
 def score_frame(request: Request, frame: object) -> ScoredFrame:
     """Score every row of *frame* and rank the units of each bloc; see `covenant_rules.score`."""
     # An open file or an iterator of rows can be read only once, but the table may be needed twice.
+    table = _read_into_memory(frame)
+    if polars_hangs():  # as in a forked worker of a web server
+        scores = in_new_process(partial(_score_frame, request, _picklable(table)))
+        return evolve(scores, warnings=(*scores.warnings, diagnostic(AFTER_FORK)))
+    return _score_frame(request, table)
+
+
+def _read_into_memory(frame: object) -> object:
+    """Return an open file as its bytes, an iterable of rows as a list, and anything else as it is."""
     is_file_content = isinstance(frame, bytes) or callable(getattr(frame, "read", None))
     if is_file_content:
-        frame = Given("frame", cast("Readable", frame)).data
-    elif holds_rows(frame) and not hasattr(frame, "ndim"):  # polars reads arrays of numpy whole
-        frame = list(named_rows(frame, "frame"))
-    if polars_hangs():  # as in a forked worker of a web server
-        # A stream cannot be pickled. pandas can, and may hold mixed columns that Arrow refuses.
-        is_stream = hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc")
-        scores = in_new_process(
-            partial(_score_frame, request, pa.table(frame) if is_stream else frame)
-        )
-        return evolve(scores, warnings=(*scores.warnings, diagnostic(AFTER_FORK)))
-    return _score_frame(request, frame)
+        return Given("frame", cast("Readable", frame)).data
+    is_numpy_array = hasattr(frame, "ndim")  # which polars reads whole
+    if holds_rows(frame) and not is_numpy_array:
+        return list(named_rows(frame, "frame"))
+    return frame
+
+
+def _picklable(frame: object) -> object:
+    """Return a stream of Arrow, which cannot be pickled, as a table, and anything else as it is."""
+    # A frame of pandas can be pickled, and may hold mixed columns that Arrow refuses.
+    is_pandas = hasattr(frame, "iloc")
+    is_stream = hasattr(frame, "__arrow_c_stream__") and not is_pandas
+    return pa.table(frame) if is_stream else frame
 
 
 def _score_frame(request: Request, frame: object) -> ScoredFrame:
@@ -138,7 +149,7 @@ def _score_frame(request: Request, frame: object) -> ScoredFrame:
         # The content of a file, which only the readers of a folder open.
         outcome = score_by_unit(request, Given("frame", frame))
     else:
-        rows = as_frame(frame, Vocabulary.of(request.roll.bloc))
+        rows = as_frame(frame, Vocabulary.of(request.registry.bloc))
         # If columns cannot score it, a list of rows is read again as the caller gave it.
         original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
         no_progress = as_progress_callback(None)
@@ -155,25 +166,26 @@ def _score(
     the slow way starts afresh. That way understands more layouts and spellings, but only up to a certain size.
     """
     # A table with a row for each task must first be summed into figures.
-    if request.year.tasks and lists_tasks(source):
+    if request.year_covenant.tasks and lists_tasks(source):
         return _score_task_table(request, source, original, watch, folder)
     if _needs_folder_readers(request, source):
         return score_by_unit(request, original)
     try:
         # Drop totals and extra columns, put ids in place of titles, and give each unit one row.
-        plain = with_ids(without_odd_parts(source, request.roll), request.signed)
-        table = table_of(plain, request.roll, request.stage)
+        plain = with_ids(without_odd_parts(source, request.registry), request.bloc)
+        table = table_of(plain, request.registry, request.stage)
         # A column has one way of reading its cells, which fails if units type its targets in different units.
-        if has_unlike_targets(table.words, request.roll.own):
+        if has_unlike_targets(table.meanings, request.registry.known_columns_by_variant):
             return score_by_unit(request, original)
         outcome = _score_columns(request, table, watch, folder)
     except NotPlainError as refusal:
         if refusal.problems and not _slow_way_may_help(source, refusal.problems):
             raise ReportError(refusal.problems) from None
         return score_by_unit(request, original)
-    if not _is_small_enough_to_reread(source, outcome):
-        return outcome
-    return _better_of(request, outcome, table, plain, original)
+    # The slow way may accept cells that columns refused, such as another spelling of a unit's name.
+    if _is_small_enough_to_reread(source, outcome):
+        return _improved_by_rereading(request, outcome, table, plain, original) or outcome
+    return outcome
 
 
 def _score_task_table(
@@ -181,7 +193,8 @@ def _score_task_table(
 ) -> Outcome:
     """Score a table with a row for each task: as columns if possible, and else unit by unit."""
     with suppress(NotPlainError):
-        return _score_tasks(request, partial(joined, [source]), original, watch, folder)
+        read_as_long_table = partial(joined, [source])
+        return _score_tasks(request, read_as_long_table, original, watch, folder)
     if isinstance(original, Path) and original.suffix.lower() != ".csv":
         # A Parquet or Arrow file has been opened already, and its rows are handed on as a frame.
         return score_by_unit(request, Given(source.file, source.rows.lazy().drop(ROW).collect()))
@@ -214,68 +227,71 @@ def _needs_folder_readers(request: Request, source: Source) -> bool:
     figures come from other years. A small table that may hold points in place of figures is left to the slow readers
     too.
     """
-    has_corrections = request.year.corrects and STAGE in source.header
-    if has_corrections or request.signed.links.figures:
+    has_corrections = request.year_covenant.corrects and STAGE in source.header
+    if has_corrections or request.bloc.links.figures:
         return True
-    may_hold_points = mentions_points(source.header, Vocabulary.of(request.signed))
+    may_hold_points = mentions_points(source.header, Vocabulary.of(request.bloc))
     return may_hold_points and source.count <= MAX_EXAMINED_ROWS
 
 
 def _score_tasks(
     request: Request,
-    read: Callable[[Roll], Source],
+    read_as_long_table: Callable[[UnitRegistry], Source],
     original: Path | Given,
     watch: Watch,
     folder: Path | None,
 ) -> Outcome:
-    """Score as columns the long table into which *read* sums lists of tasks.
+    """Score as columns the long table into which *read_as_long_table* sums lists of tasks.
 
     Raises:
         NotPlainError: the *original* must be scored unit by unit.
     """
     # Columns know neither stages that correct each other nor figures that are linked from other years.
-    if request.year.corrects or request.signed.links.figures:
+    if request.year_covenant.corrects or request.bloc.links.figures:
         raise NotPlainError
-    source = read(request.roll)
-    table = table_of(source, request.roll, request.stage)
+    source = read_as_long_table(request.registry)
+    table = table_of(source, request.registry, request.stage)
     outcome = _score_columns(request, table, watch, folder)
-    better = _better_of(request, outcome, table, source, original)
-    # If the outcome of columns was kept, it still holds the very same tuple of refused cells.
-    was_scored_by_unit = better.bad is not outcome.bad
-    if was_scored_by_unit:
-        return better
+    improved = _improved_by_rereading(request, outcome, table, source, original)
+    if improved is not None:
+        return improved
     bad = []
     # The joined table numbers the rows of all files through, but users need the row within its own file.
     for cell in outcome.bad:
-        part = source.part_of(cell.at)
-        bad.append(evolve(cell, row=cell.row - part.start) if part else cell)
-    return evolve(better, bad=tuple(bad))
+        file = source.joined_file_of(cell.at)
+        bad.append(evolve(cell, row=cell.row - file.start) if file else cell)
+    return evolve(outcome, bad=tuple(bad))
 
 
-def _better_of(
+def _improved_by_rereading(
     request: Request, outcome: Outcome, table: Table, plain: Source, original: Path | Given
-) -> Outcome:
-    """Return the *outcome* of columns, or that of scoring the *original* unit by unit if that refuses fewer cells.
+) -> Outcome | None:
+    """Score the *original* again, unit by unit, and return a better result than the *outcome* of columns, or None.
 
-    The second reading is tried only if it may accept a refused cell, or warn of points that units gave themselves.
+    It is better if it refuses fewer cells, or adds the warnings about points that units gave themselves. The second
+    reading is tried only if it may do either.
     """
-    if not (has_self_scores(table) or _may_be_saved(request, plain, outcome.bad)):
-        return outcome
+    if not (has_self_scores(table) or _rereading_may_help(request, plain, outcome.bad)):
+        return None
     try:
         by_unit = score_by_unit(request, original)
     except ReportError as error:
-        column_codes = {cell.found.code for cell in outcome.bad}
-        folder_codes = {problem.code for problem in error.diagnostics}
-        # Columns refused the name of a unit that the folder's readers know, so their error is the real one.
-        if (column_codes & NAMES_IN_FOLDERS) - folder_codes:
+        if _explains_unknown_unit(error, outcome.bad):
             raise
-        return outcome
+        return None
     if not outcome.bad:  # it was read again only for the warnings about self-scores
         return evolve(outcome, warnings=by_unit.warnings)
-    return by_unit if len(by_unit.bad) < len(outcome.bad) else outcome
+    return by_unit if len(by_unit.bad) < len(outcome.bad) else None
 
 
-def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> bool:
+def _explains_unknown_unit(error: ReportError, bad: Sequence[BadCell]) -> bool:
+    """Say whether columns refused a unit's name that the slow readers know, so that their *error* is the real one."""
+    of_columns = {cell.found.code for cell in bad} & UNKNOWN_UNIT_CODES
+    of_readers = {problem.code for problem in error.diagnostics}
+    return not of_columns <= of_readers
+
+
+def _rereading_may_help(request: Request, source: Source, bad: Sequence[BadCell]) -> bool:
     """Say whether a second, slower reading of the table may accept one of the *bad* cells that columns refused.
 
     The readers of a folder understand more, such as other spellings of names. Since they are slow, a table of many
@@ -284,24 +300,29 @@ def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> b
     if source.bad and source.has_stray_quotes:  # a quote inside a cell, which only they can read
         return True
     # A wrong figure, or a row that does not fit its header, is as wrong for them.
-    to_retry = {cell.at for cell in bad if cell.found.code not in WRONG_FIGURES} - source.bad.keys()
-    if not to_retry:
+    doubtful_rows = {cell.at for cell in bad if cell.found.code not in FIGURE_ERRORS}
+    rows_to_retry = doubtful_rows - source.bad.keys()
+    if not rows_to_retry:
         return False
-    # So few rows are simply read again, without a test.
-    if source.count < MANY_ROWS:
+    if source.count < MANY_ROWS:  # so few rows are simply read again
         return True
-    # The test: score all rows of the units that have such a cell, and see whether fewer cells are refused.
-    unit = as_text(UNIT).str.strip_chars()
-    is_affected = pl.col(ROW).is_in(list(to_retry)).any().over(unit)
-    rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_affected).collect()
     try:
-        trial = score_by_unit(evolve(request, all_registered=False), Given("rows", rows.drop(ROW)))
+        refused_again = _refusals_in_trial(request, source, rows_to_retry)
     except ReportError:  # the test proves nothing, so the whole table is read
         return True
-    # The number of refused cells in each row of *source*.
-    refused_again = Counter(rows[ROW][cell.at] for cell in trial.bad)
-    refused_before = Counter(cell.at for cell in bad if cell.at in to_retry)
-    return bool(refused_before - refused_again)
+    refused_before = Counter(cell.at for cell in bad if cell.at in rows_to_retry)
+    return any(refused_again[row] < count for row, count in refused_before.items())
+
+
+def _refusals_in_trial(request: Request, source: Source, row_numbers: set[int]) -> Counter[int]:
+    """Score unit by unit just the units that have one of some rows; count the refused cells by `ROW` of *source*."""
+    unit = as_text(UNIT).str.strip_chars()
+    is_affected = pl.col(ROW).is_in(list(row_numbers)).any().over(unit)
+    rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_affected).collect()
+    without_absent_units = evolve(request, all_registered=False)
+    trial = score_by_unit(without_absent_units, Given("rows", rows.drop(ROW)))
+    row_in_source = rows[ROW]  # the trial counts its own rows from 0
+    return Counter(row_in_source[cell.at] for cell in trial.bad)
 
 
 def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | None) -> Outcome:
@@ -331,21 +352,23 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
     return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, bad, warnings, scorer.exact)
 
 
-def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:
+def _score_path(request: Request, path: Path, watch: Watch, work_folder: Path) -> Outcome:
     """Score a file, or a folder of reports: as columns where that is possible, else unit by unit."""
     # A folder is read as columns only for the sake of long lists of tasks.
-    if path.is_dir() and request.year.tasks:
+    if path.is_dir() and request.year_covenant.tasks:
         with suppress(NotPlainError):
-            return _score_tasks(request, partial(folder_with_tasks, path), path, watch, folder)
+            read_as_long_table = partial(folder_with_tasks, path)
+            return _score_tasks(request, read_as_long_table, path, watch, work_folder)
     try:
-        source = scan(path, Vocabulary.of(request.roll.bloc))
+        source = scan(path, Vocabulary.of(request.registry.bloc))
     except NotPlainError:
         return score_by_unit(request, path)
     original: Path | Given = path
-    # The readers of a folder take a format such as Arrow only as a frame.
-    if path.suffix.lower() not in SUFFIXES and source.cells <= MAX_CELLS:
+    # The slow readers take a format such as Arrow only as a frame. One above their size limit is not worth loading.
+    readers_know_format = path.suffix.lower() in SUFFIXES
+    if not readers_know_format and source.cells <= MAX_CELLS:
         original = Given(str(path), source.rows.lazy().drop(ROW).collect())
-    return _score(request, source, original, watch, folder)
+    return _score(request, source, original, watch, work_folder)
 
 
 @frozen
@@ -396,7 +419,7 @@ def _score_file(
     with _reading(source):
         _check_paths(source, target, side)
         state = _file_state(source)
-    with _work_folder(target) as folder:
+    with _folder_beside(target) as folder:
         with _reading(source):
             outcome = _score_path(request, source, watch, folder)
         if request.strict and outcome.bad:
@@ -483,7 +506,7 @@ def _reading(path: Path) -> Iterator[None]:
 
 
 @contextmanager
-def _work_folder(target: Path) -> Iterator[Path]:
+def _folder_beside(target: Path) -> Iterator[Path]:
     """Yield a temporary folder beside *target*, and turn a failure to write into a `FileError` that names it."""
     try:
         with temporary_folder(target) as folder:

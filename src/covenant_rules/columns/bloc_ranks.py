@@ -1,6 +1,6 @@
 """The rank of each unit in its bloc by one measure, as `scoring.evidence` gives it to single units.
 
-`GROUP` numbers the blocs, and figures are numerators over a *scale*. While a figure is missing, ranks are ranges.
+Figures are numerators over a *scale*. While a figure is missing, ranks are ranges.
 With the figures 90, 70 and a missing one, highest first, the first unit has rank 1 to 2, and the second 2 to 3.
 """
 
@@ -9,7 +9,7 @@ from __future__ import annotations
 import polars as pl
 from attrs import frozen
 
-from covenant_rules.columns.ranking import GROUP
+from covenant_rules.columns.ranking import BLOC_NUMBER
 from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
 from covenant_rules.formula.interval import End, Interval
 
@@ -23,7 +23,9 @@ class BlocRanks:
     """How many units of each bloc stand above each figure.
 
     Attributes:
-        blocs: how many units take part in each, lack the figure, and have the worst that there can be.
+        above: for each bloc and figure, how many units have a better one.
+        blocs: how many units take part in each (`count`), lack the figure (`missing`), and have the worst figure that
+            there can be (`at_worst`).
         best: the best figure that the measure allows, if it has such a limit.
     """
 
@@ -33,7 +35,7 @@ class BlocRanks:
 
     @classmethod
     def of(cls, kind: str, figures: pl.DataFrame, limits: Interval, scale: int) -> BlocRanks:
-        """Return the ranks among *figures*: the `GROUP` and `FIGURE` of each unit that takes part."""
+        """Return the ranks among *figures*: the `BLOC_NUMBER` and `FIGURE` of each unit that takes part."""
         best = _scaled(limits.high, scale)
         worst = _scaled(limits.low, scale)
         is_highest_first = SIGNS[kind] > 0
@@ -41,10 +43,10 @@ class BlocRanks:
             best, worst = worst, best
         figure = pl.col(FIGURE)
         # Equal figures share a place: 90, 90 and 70, highest first, have 0, 0 and 2 units above them.
-        place = figure.rank("min", descending=is_highest_first).over(GROUP).cast(pl.Int64)
-        above = figures.drop_nulls().with_columns(above=place - 1).unique([GROUP, FIGURE])
+        place = figure.rank("min", descending=is_highest_first).over(BLOC_NUMBER).cast(pl.Int64)
+        above = figures.drop_nulls().with_columns(above=place - 1).unique([BLOC_NUMBER, FIGURE])
         # These counts bound the ranks while figures are missing.
-        blocs = figures.group_by(GROUP).agg(
+        blocs = figures.group_by(BLOC_NUMBER).agg(
             count=pl.len(),
             missing=figure.null_count(),
             at_worst=(figure == pl.lit(worst, pl.Int128)).sum(),
@@ -54,28 +56,31 @@ class BlocRanks:
     def columns(self, name: str, units: pl.DataFrame) -> list[pl.Series]:
         """Return three columns for *units*: the best rank that each may get, the worst, and the rank itself.
 
-        The rank is null while the first two differ. *units* have `GROUP`, `FIGURE` and `TAKES_PART`.
+        The rank is null while the first two differ. *units* have `BLOC_NUMBER`, `FIGURE` and `TAKES_PART`.
         """
-        units = units.join(self.above, on=[GROUP, FIGURE], how="left", maintain_order="left")
-        units = units.join(self.blocs, on=GROUP, how="left", maintain_order="left")
+        units = units.join(self.above, on=[BLOC_NUMBER, FIGURE], how="left", maintain_order="left")
+        units = units.join(self.blocs, on=BLOC_NUMBER, how="left", maintain_order="left")
         figure = pl.col(FIGURE)
         # A bloc in which no unit takes part has no count; a unit there is compared with itself alone.
         count = pl.col("count").fill_null(1)
-        # A missing figure may turn out above any other, except the best that there can be.
-        may_pass = pl.when(figure == pl.lit(self.best, pl.Int128)).then(0).otherwise("missing")
-        # Each end has three cases. A unit that takes no part comes after all others. One without its figure
-        # may be first, or last in a tie with those at the worst. Any other comes after those above it.
-        outside = pl.when(~pl.col(TAKES_PART)).then(count + 1)
-        low = outside.when(figure.is_null()).then(1).otherwise(pl.col("above") + 1)
-        high = outside.when(figure.is_null()).then(count - pl.col("at_worst"))
+        # A unit with its figure comes after those above it. Each missing figure may pass it too, unless it has the
+        # best that there can be.
+        has_best = figure == pl.lit(self.best, pl.Int128)
+        may_pass = pl.when(has_best).then(0).otherwise(pl.col("missing"))
+        place = pl.col("above") + 1
+        # A unit without its figure may be first. At worst it is last, in a tie with those that have the worst figure.
+        last_place = count - pl.col("at_worst")
+        best = pl.when(figure.is_null()).then(1).otherwise(place)
+        worst = pl.when(figure.is_null()).then(last_place).otherwise(place + may_pass)
+        # A unit that takes no part comes after all others.
+        stays_out = ~pl.col(TAKES_PART)
+        low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
         ends = units.select(
-            low.alias(name + LOW_END_SUFFIX),
-            high.otherwise(pl.col("above") + 1 + may_pass).alias(name + HIGH_END_SUFFIX),
+            pl.when(stays_out).then(count + 1).otherwise(best).alias(low_name),
+            pl.when(stays_out).then(count + 1).otherwise(worst).alias(high_name),
         )
-        settled = pl.when(pl.col(name + LOW_END_SUFFIX) == pl.col(name + HIGH_END_SUFFIX)).then(
-            name + LOW_END_SUFFIX
-        )
-        return ends.with_columns(settled.alias(name)).get_columns()
+        rank = pl.when(pl.col(low_name) == pl.col(high_name)).then(pl.col(low_name))
+        return ends.with_columns(rank.alias(name)).get_columns()
 
 
 def _scaled(end: End, scale: int) -> int | None:

@@ -3,9 +3,9 @@
 This is the slow way, for tables that cannot be scored as columns; its result has the same shape.
 As in columns, a wrong cell costs only its own unit the score.
 
-*signed* is the bloc without reports, and a *member* is a unit's registration. A *signing* cell stands under `ranked`
-or `target:…`, and so says what a registration would. A *form* is the covenant with one choice of indicators in its
-slots; the *roll* knows each unit's form. A *span* is a place in a file.
+The *registration columns* are `ranked` and `target:…`, which say what a registration would. `ids_by_name` has for each
+name in the table the ids of the units that it stands for: mostly one, but the successors of a merged unit.
+A *variant* is the covenant with one choice of indicators in its slots. A *span* is a place in a file.
 """
 
 from __future__ import annotations
@@ -13,22 +13,24 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from pathlib import Path
+from typing import NamedTuple
 
 import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.cells import BadCell
-from covenant_rules.columns.checks import replaced_target
-from covenant_rules.columns.layout import EXACT, TOTAL, VETOES, Layout, layout_of
-from covenant_rules.columns.names import MARKS, OF_A_NAME, Kind, Word
+from covenant_rules.columns.checks import replaced_target_warning
+from covenant_rules.columns.layout import EXACT_TOTAL, TOTAL, VETOES, Layout, layout_of
+from covenant_rules.columns.names import MARK_KINDS, NAME_ERRORS, ColumnMeaning, Kind
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
 from covenant_rules.columns.plausibility import percent_targets
-from covenant_rules.columns.ranking import GROUP, RANKED, BlocNumbers
-from covenant_rules.columns.results import folded_column, rounded_range
-from covenant_rules.columns.roll import FORM, ID, SIGNED, Roll
+from covenant_rules.columns.ranking import BLOC_NUMBER, RANKED, BlocNumbers
+from covenant_rules.columns.results import fraction_column, rounded_range
 from covenant_rules.columns.situations import NO_REASON
 from covenant_rules.columns.tables import pick_stage
+from covenant_rules.columns.unit_registry import COMPETES, UNIT_ID, VARIANT, UnitRegistry
 from covenant_rules.compiled.bloc import Bloc, Registration
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.one_target import settings_by_line
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.documents.in_memory import Given
@@ -59,7 +61,8 @@ from covenant_rules.text.language import Text
 from covenant_rules.text.names import clean_name, name_key
 from covenant_rules.text.stages import corrected_stages, find_stage, stage_key
 
-OF_THE_BLOC = (CANNOT_BE_SCORED, NO_BLOC)
+BLOC_ERRORS = (CANNOT_BE_SCORED, NO_BLOC)
+IdsByName = Mapping[str, tuple[str, ...]]
 
 
 def score_by_unit(request: Request, source: Path | Given) -> Outcome:
@@ -71,71 +74,88 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     Raises:
         ReportError: with the errors that are of the whole file, or of one of its columns.
     """
-    # Read all cells, and find out which units they are about.
-    problems: list[Diagnostic] = []
-    bloc_without_reports = request.signed
-    cells = list(row_by_row(read_reports(source, bloc_without_reports, problems, {})))
-    ids_by_name = _units_named(bloc_without_reports, cells)
-    registrations = _members(bloc_without_reports, ids_by_name)
-    registration_columns = _signing_columns(request.roll)
+    table = _read_and_check(request, source)
+    registrations = table.registrations
+    listed = tuple(registrations[unit] for unit in table.listed_units if unit in registrations)
+    # The reports were checked against the whole year, but the request may score only one period.
+    bloc = evolve(table.bloc, covenant=request.registry.bloc.covenant, registrations=listed)
+    stage = find_stage(table.stage, bloc.stages) or table.stage
+    layout, scores = _score_accepted(request, bloc, stage, table.refused_units)
+    rows = _with_scores(_unit_columns(bloc, stage, table.listed_units, registrations), scores)
 
+    absent = [unit for unit in registrations if unit not in table.listed_units]
+    absent_units = pl.Series(absent, dtype=pl.String)
+    warnings = (*table.warnings, *warn_of_absent_units(request.registry, absent_units, str(source)))
+    has_blocs = rows[BLOC].count() > 0
+    return Outcome(rows.lazy(), layout, has_blocs, table.bad, warnings)
+
+
+class _CheckedTable(NamedTuple):
+    """A table that was read like the reports of a folder."""
+
+    bloc: Bloc  # with its reports
+    stage: str  # the one to score
+    registrations: Mapping[str, Registration]  # by unit, amended by the table
+    listed_units: Mapping[str, str | None]  # those that get a row, with the names of their blocs
+    refused_units: set[str]
+    bad: tuple[BadCell, ...]
+    warnings: list[Diagnostic]
+
+
+def _read_and_check(request: Request, source: Path | Given) -> _CheckedTable:
+    """Read all cells of *source*. Those such as targets amend the registrations, and the others become reports."""
+    problems: list[Diagnostic] = []
+    cells = list(row_by_row(read_reports(source, request.bloc, problems, {})))
+    ids_by_name = _ids_by_name(request.bloc, cells)
+    registration_columns = _registration_columns(request.registry)
     stage, counting_stages = _stages_to_score(request, cells)
     at_stage = [cell for key in counting_stages for cell in cells if stage_key(cell.stage) == key]
 
-    # Cells such as targets amend the units' registrations, and all others are checked as reports. Only errors at the
-    # stages that count cost a score.
-    registration_cells = (
+    amendments = (
         cell for cell in at_stage if cell.measure in registration_columns and cell_text(cell.value)
     )
-    registrations |= _signed_members(
-        registrations, registration_cells, ids_by_name, request.roll, problems
-    )
-    reporting = _reporting_bloc(request, registrations, ids_by_name)
-    bloc = attach_reports(reporting, _as_reported(cells, registration_columns), problems)
+    registrations = _amended_registrations(request, amendments, ids_by_name, problems)
+    without_reports = _reporting_bloc(request, registrations, ids_by_name)
+    bloc = attach_reports(without_reports, _as_reported(cells, registration_columns), problems)
+    # Only an error at a stage that counts costs a unit its score.
     errors = [
         (cell, error)
         for cell, error in cells_at_fault(problems, cells)
         if stage_key(cell.stage) in counting_stages
     ]
-
-    # Score the units that have no error.
-    bloc_by_unit = _blocs_of_listed_units(request, at_stage, ids_by_name)
-    present = tuple(registrations[unit] for unit in bloc_by_unit if unit in registrations)
-    bloc = evolve(bloc, covenant=request.roll.bloc.covenant, registrations=present)
-    stage = find_stage(stage, bloc.stages) or stage
-    refused = {unit for cell, _ in errors for unit in ids_by_name[cell.unit]}
-    layout, scores = _score_accepted(request, bloc, stage, refused)
-    rows = _with_scores(_heads(bloc, stage, bloc_by_unit, registrations), scores)
-
-    # Gather what the caller is told beside the scores.
-    warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
-    absent = pl.Series(
-        [unit for unit in registrations if unit not in bloc_by_unit], dtype=pl.String
+    return _CheckedTable(
+        bloc,
+        stage,
+        registrations,
+        listed_units=_blocs_of_listed_units(request, at_stage, ids_by_name),
+        refused_units={unit for cell, _ in errors for unit in ids_by_name[cell.unit]},
+        bad=tuple(bad_cell(cell, error, ids_by_name[cell.unit][0]) for cell, error in errors),
+        warnings=[problem for problem in problems if problem.severity is Severity.WARNING],
     )
-    warnings += warn_of_absent_units(request.roll, absent, str(source))
-    bad = tuple(bad_cell(cell, error, ids_by_name[cell.unit][0]) for cell, error in errors)
-    has_blocs = rows[BLOC].count() > 0
-    return Outcome(rows.lazy(), layout, has_blocs, bad, tuple(warnings))
 
 
-def _signing_columns(roll: Roll) -> dict[str, Word]:
-    words = roll.known.words
-    return {name: word for name, word in words.items() if word.kind in (Kind.RANKED, Kind.TARGET)}
+def _registration_columns(registry: UnitRegistry) -> dict[str, ColumnMeaning]:
+    meanings = registry.known_columns.meanings
+    return {
+        name: meaning
+        for name, meaning in meanings.items()
+        if meaning.kind in (Kind.RANKED, Kind.TARGET)
+    }
 
 
 def _reporting_bloc(
-    request: Request, members: Mapping[str, Registration], units: Mapping[str, tuple[str, ...]]
+    request: Request, registrations: Mapping[str, Registration], ids_by_name: IdsByName
 ) -> Bloc:
-    """Return the bloc of those *members* that the table names, or of all if units need no row.
+    """Return the bloc of those *registrations* that the table names, or of all if units need no row.
 
     Unlike a folder, a table is ranked among the units that it has.
     """
-    reporting = {unit for ids in units.values() for unit in ids}
+    reporting = {unit for ids in ids_by_name.values() for unit in ids}
     if request.scores_absent_units:
-        reporting.update(members)
-    kept = tuple(member for unit, member in members.items() if unit in reporting)
+        reporting.update(registrations)
+    kept = tuple(registration for unit, registration in registrations.items() if unit in reporting)
     # Without any registration, every name in the table would pass for a unit, so then all are kept.
-    return evolve(request.signed, registrations=kept or request.signed.registrations)
+    return evolve(request.bloc, registrations=kept or request.bloc.registrations)
 
 
 def _score_accepted(
@@ -147,8 +167,8 @@ def _score_accepted(
     # Stated points may be any fraction, such as 25/3, so the results must then be written as text.
     has_stated_points = any(report.stated for report in bloc.at(stage).values())
     layout = layout_of(
-        request.roll,
-        words={},
+        request.registry,
+        meanings={},
         lines=request.lines,
         fractions=request.fractions or has_stated_points,
         decimals=request.decimals,
@@ -157,68 +177,67 @@ def _score_accepted(
     return _scores(layout, cards)
 
 
-def _signed_members(
-    members: Mapping[str, Registration],
-    signing_cells: Iterable[Cell],
-    units: Mapping[str, tuple[str, ...]],
-    roll: Roll,
-    problems: list[Diagnostic],
+def _amended_registrations(
+    request: Request, amendments: Iterable[Cell], ids_by_name: IdsByName, problems: list[Diagnostic]
 ) -> dict[str, Registration]:
-    """Return the registrations of the units for which the table gives targets or `ranked`, amended by those cells."""
+    """Return the registrations by unit, with the *amendments*, the cells that give targets or `ranked`."""
+    registrations = _registrations_by_unit(request.bloc, ids_by_name)
     cells_by_unit: dict[str, list[Cell]] = {}
-    for cell in signing_cells:
-        for unit in members.keys() & units[cell.unit]:
+    for cell in amendments:
+        for unit in registrations.keys() & ids_by_name[cell.unit]:
             cells_by_unit.setdefault(unit, []).append(cell)
-    # Units that chose different indicators have different targets. Without registrations, all have form 0.
-    forms = dict(roll.table.select(ID, FORM).iter_rows())
-    return {
-        unit: _sign(members[unit], cells, roll, forms.get(unit, 0), problems)
-        for unit, cells in cells_by_unit.items()
-    }
+    # Units that chose different indicators have different targets. Without registrations, all have variant 0.
+    variant_by_unit = dict(request.registry.table.select(UNIT_ID, VARIANT).iter_rows())
+    for unit, cells in cells_by_unit.items():
+        variant = variant_by_unit.get(unit, 0)
+        registrations[unit] = _amended(
+            registrations[unit], cells, request.registry, variant, problems
+        )
+    return registrations
 
 
 def _blocs_of_listed_units(
-    request: Request, cells: Iterable[Cell], units: Mapping[str, tuple[str, ...]]
+    request: Request, cells: Iterable[Cell], ids_by_name: IdsByName
 ) -> dict[str, str | None]:
     """Return the units that get a row of scores, in order, each with the bloc that its first cell names."""
     blocs: dict[str, str | None] = {}
     for cell in cells:
-        for unit in units[cell.unit]:
+        for unit in ids_by_name[cell.unit]:
             blocs.setdefault(unit, cell.bloc)
     if request.scores_absent_units:
-        for member in request.signed.registrations:
-            blocs.setdefault(member.unit, None)
+        for registration in request.bloc.registrations:
+            blocs.setdefault(registration.unit, None)
     return blocs
 
 
-def _units_named(signed: Bloc, cells: Iterable[Cell]) -> dict[str, tuple[str, ...]]:
+def _ids_by_name(bloc: Bloc, cells: Iterable[Cell]) -> dict[str, tuple[str, ...]]:
     """Return for each name in the column of units the ids of the units whose score it bears on.
 
     That is mostly one id. A unit that was merged into others stands for these successors.
     """
-    vocabulary = Vocabulary.of(signed)
-    roster = roster_of(signed)
+    vocabulary = Vocabulary.of(bloc)
+    roster = roster_of(bloc)
     unregistered: dict[str, str] = {}  # the first spelling of each unknown name serves as its id
-    units = {}
+    ids_by_name = {}
     for name in dict.fromkeys(cell.unit for cell in cells):
         unit = vocabulary.unit(name) or unregistered.setdefault(name_key(name), clean_name(name))
         successors = roster.successors.get(unit, ())
         # A unit that handed on only a part of itself is still registered, and is scored beside its successors.
         is_only_former = successors and unit not in roster.registrations
-        units[name] = successors if is_only_former else (unit, *successors)
-    return units
+        ids_by_name[name] = successors if is_only_former else (unit, *successors)
+    return ids_by_name
 
 
-def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Registration]:
+def _registrations_by_unit(bloc: Bloc, ids_by_name: IdsByName) -> dict[str, Registration]:
     """Return the registrations by unit; if nobody registered, a bare one for each unit of the table."""
-    if signed.registrations:
-        return dict(roster_of(signed).registrations)
-    return {unit: Registration(unit, Text.same(unit)) for (unit,) in units.values() if unit}
+    if bloc.registrations:
+        return dict(roster_of(bloc).registrations)
+    return {unit: Registration(unit, Text.same(unit)) for (unit,) in ids_by_name.values() if unit}
 
 
 def _stages_to_score(request: Request, cells: Sequence[Cell]) -> tuple[str, list[str]]:
     """Return the stage to score, and the keys of all stages whose cells count: any that it corrects, then its own."""
-    corrects = request.year.corrects
+    corrects = request.year_covenant.corrects
     reported_stages = list(dict.fromkeys(cell.stage for cell in cells))
     stage = pick_stage(reported_stages, request.stage, corrects)
     return stage, [*reversed(corrected_stages(stage, corrects)), stage_key(stage)]
@@ -228,70 +247,81 @@ def _with_scores(units: pl.DataFrame, scores: pl.DataFrame) -> pl.DataFrame:
     """Return the rows of *units* beside their *scores*, which are null for a refused unit."""
     rows = units.join(scores, on=UNIT, how="left", maintain_order="left")
     # Without scores, the registration says whether a unit is ranked.
-    return rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
+    return rows.with_columns(pl.coalesce(RANKED, COMPETES)).drop(COMPETES)
 
 
 def _with_table_targets(
-    member: Registration,
+    registration: Registration,
     table_targets: Mapping[tuple[str, str], tuple[Cell, Fraction]],
     problems: list[Diagnostic],
 ) -> Registration:
-    """Return *member* with a table's targets in place of its own, and add warnings about that to *problems*."""
-    targets = dict(member.targets)
+    """Return *registration* with a table's targets in place of its own, and add warnings about that to *problems*."""
+    targets = dict(registration.targets)
     warning_by_column = {}  # a column may serve several lines, but is warned of once
     for key, (cell, value) in table_targets.items():
-        for warning in replaced_target(targets.get(key), value):
+        if warning := replaced_target_warning(targets.get(key), value):
             warning_by_column[cell.measure] = evolve(warning, span=cell.value_span)
         targets[key] = value
     problems += warning_by_column.values()
-    return evolve(member, targets=targets)
+    return evolve(registration, targets=targets)
 
 
-def _sign(
-    member: Registration, cells: Iterable[Cell], roll: Roll, form: int, problems: list[Diagnostic]
+def _amended(
+    registration: Registration,
+    cells: Iterable[Cell],
+    registry: UnitRegistry,
+    variant: int,
+    problems: list[Diagnostic],
 ) -> Registration:
-    """Return the registration *member*, amended by the unit's *cells* under `ranked` and `target:…`.
+    """Return *registration*, amended by the unit's *cells* under `ranked` and `target:…`.
 
-    A table may give these in place of a file of registrations. *form* numbers the unit's choice of indicators, which
+    A table may give these in place of a file of registrations. *variant* numbers the unit's choice of indicators, which
     decides what targets it has. Errors and warnings are added to *problems*.
     """
+    covenant = registry.variants[variant]
     table_targets = {}
     for cell in cells:
-        word = roll.own[form].read(cell.measure)
-        if isinstance(word, Diagnostic):  # the column means nothing in this unit's form
-            problems.append(evolve(word, span=cell.value_span))
+        meaning = registry.known_columns_by_variant[variant].meaning_of(cell.measure)
+        if isinstance(meaning, Diagnostic):  # the column means nothing in this unit's variant
+            problems.append(evolve(meaning, span=cell.value_span))
             continue
         try:
-            value = word.number(cell.value)
+            value = meaning.parse(cell.value)
         except NumberError as error:
             problems += [evolve(problem, span=cell.value_span) for problem in error.diagnostics]
             continue
         # A table can take a unit out of the ranking, but cannot put it back in.
-        if word.kind is Kind.RANKED:
-            member = evolve(member, ranked=member.ranked and bool(value))
+        if meaning.kind is Kind.RANKED:
+            registration = evolve(registration, ranked=registration.ranked and bool(value))
         else:
-            table_targets[word.target] = (cell, value)
-        # A target in per cent that is typed without its sign may have been meant in another scale.
-        percent_target = percent_targets(roll.forms[form]).get(cell.measure)
-        if percent_target and value > 0 and not has_percent_sign(cell_text(cell.value)):
-            checker, criterion = percent_target
-            sign_warning = missing_percent_sign_warning(
-                checker, criterion, value, member.unit, None
-            )
-            if sign_warning is not None:
-                problems.append(evolve(sign_warning, span=cell.value_span))
-    return _with_table_targets(member, settings_by_line(roll.forms[form], table_targets), problems)
+            table_targets[meaning.id_and_setting] = (cell, value)
+        if warning := _percent_sign_warning(covenant, cell, value, registration.unit):
+            problems.append(evolve(warning, span=cell.value_span))
+    return _with_table_targets(registration, settings_by_line(covenant, table_targets), problems)
 
 
-def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator[Cell]:
+def _percent_sign_warning(
+    covenant: Covenant, cell: Cell, value: Fraction, unit: str
+) -> Diagnostic | None:
+    """Return a warning if a target in per cent was typed without its sign, and may be meant in another scale."""
+    percent_target = percent_targets(covenant).get(cell.measure)
+    if percent_target is None or value <= 0 or has_percent_sign(cell_text(cell.value)):
+        return None
+    checker, criterion = percent_target
+    return missing_percent_sign_warning(checker, criterion, value, unit, None)
+
+
+def _as_reported(
+    cells: Iterable[Cell], registration_columns: Mapping[str, ColumnMeaning]
+) -> Iterator[Cell]:
     """Yield *cells* so that the checks of a folder's reports accept what only a table allows.
 
-    A report has no targets and no `ranked`, so the cells of those columns, *signing*, are emptied. And it must give a
+    A report has no targets and no `ranked`, so the cells of the *registration_columns* are emptied. And it must give a
     reason for each waiver, exemption or rejection, which a table need not, so a dash stands in.
     """
-    marks = tuple(f"{mark}:" for mark in MARKS)
+    marks = tuple(f"{mark}:" for mark in MARK_KINDS)
     for cell in cells:
-        if cell.measure in signing:
+        if cell.measure in registration_columns:
             yield cell._replace(value=None)
         elif not cell.note and cell.measure.startswith(marks) and cell_text(cell.value):
             yield cell._replace(note=NO_REASON)
@@ -330,10 +360,12 @@ def cells_at_fault(
 
     def is_general(error: Diagnostic) -> bool:
         cell = by_span.get(error.span)
-        if cell is None or error.code in OF_THE_BLOC:
+        if cell is None or error.code in BLOC_ERRORS:
             return True
-        # A wrong name in a wide table is of the whole column, though a frame's header shares its first row's span.
-        return error.code in OF_A_NAME and not cell.origin.measure_column
+        # In a wide table, a wrong name of a measure heads a whole column. Such an error is matched with a cell only
+        # because a frame's header has the same place as its first row.
+        is_wide_table = not cell.origin.measure_column
+        return is_wide_table and error.code in NAME_ERRORS
 
     if any(map(is_general, errors)):
         raise ReportError(list(dict.fromkeys(errors))[:MAX_PROBLEMS])
@@ -363,21 +395,24 @@ def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     return BadCell(row, cell.measure, value, error, unit or None)
 
 
-def _heads(
+def _unit_columns(
     bloc: Bloc,
     stage: str,
     named_blocs: Mapping[str, str | None],
-    members: Mapping[str, Registration],
+    registrations: Mapping[str, Registration],
 ) -> pl.DataFrame:
-    """Return the columns that stand before the scores: each unit, its bloc, and whether it would be ranked."""
+    """Return what stands before the scores: each unit, its bloc's name, whether it competes, and its bloc's number."""
     evidence = evidence_of(bloc, stage)
     rows = []
     for unit, bloc_name in named_blocs.items():
         # An unknown unit is refused, but still gets its row, in the bloc that the table names.
-        member = members.get(unit) or Registration(unit, Text.same(unit), bloc=bloc_name)
+        member = registrations.get(unit) or Registration(unit, Text.same(unit), bloc=bloc_name)
         rows.append((unit, evidence.bloc_of(member), member.ranked))
-    heads = pl.DataFrame(rows, {UNIT: pl.String, BLOC: pl.String, SIGNED: pl.Boolean}, orient="row")
-    return heads.with_columns(pl.Series(GROUP, BlocNumbers(heads[BLOC]).of(heads[BLOC])))
+    units = pl.DataFrame(
+        rows, {UNIT: pl.String, BLOC: pl.String, COMPETES: pl.Boolean}, orient="row"
+    )
+    numbering = BlocNumbers(units[BLOC])
+    return units.with_columns(pl.Series(BLOC_NUMBER, numbering.of(units[BLOC])))
 
 
 def _fit_decimals(ranges: Iterable[Interval], decimals: int) -> bool:
@@ -397,15 +432,20 @@ def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.Data
     for name, decimals in layout.places.items():
         ranges = [_result(card, name) for card in cards]
         if name in layout.roundings:
-            # A range is rounded only for the total that ranks compare. Other results stay unknown until they are one
-            # number.
+            # The ranking needs the range of the total. Any other result stays unknown until it is one number.
+            is_ranked_total = name == EXACT_TOTAL
             rounding = layout.roundings[name]
-            ranges = [rounded_range(limit, *rounding, if_settled=name != EXACT) for limit in ranges]
+            ranges = [
+                rounded_range(limit, *rounding, settled_only=not is_ranked_total)
+                for limit in ranges
+            ]
         if decimals is not None and not _fit_decimals(ranges, decimals):
             places[name] = None  # which stands for text
         # A result is a range while a figure is missing, so it has a column for each end.
-        ends[name] = folded_column([limit.low for limit in ranges], places[name])
-        ends[name + HIGH_END_SUFFIX] = folded_column([limit.high for limit in ranges], places[name])
+        ends[name] = fraction_column([limit.low for limit in ranges], places[name])
+        ends[name + HIGH_END_SUFFIX] = fraction_column(
+            [limit.high for limit in ranges], places[name]
+        )
     layout = evolve(layout, places=places)
     statuses = pl.Series([card.status.value for card in cards], dtype=pl.String)
     rows = layout.rows(
@@ -428,7 +468,7 @@ def _result(card: Scorecard, name: str) -> Interval:
             return card.ties[int(key)]
     overall = {
         TOTAL: card.total,
-        EXACT: card.unrounded,
+        EXACT_TOTAL: card.unrounded,
         "bonus": card.bonus,
         "penalty": card.penalty,
     }

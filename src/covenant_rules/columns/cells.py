@@ -3,8 +3,8 @@
 Points must be exact, and parsing millions of cells one by one would be too slow.
 
 A number is held as its *numerator* over the *scale* of its column: with the scale 100, `92.5` is 9250.
-A `Word` is the meaning of a column: its kind, such as a figure or a target, and the quantity that limits its cells.
-`MARKS` are the kinds that hold yes or no: waivers, exemptions and rejections.
+A column that allows any decimals is held with `DEFAULT_DECIMALS`, which are 6.
+`MARK_KINDS` are the kinds of column that hold yes or no: waivers, exemptions and rejections.
 
 What one cell means is decided in one place, `parse_value`. Here only *plain* cells are converted at once, in ways
 that surely agree with it: a float, for instance, where the nearest decimal of the declared precision is the very
@@ -18,6 +18,8 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Hashable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
+from functools import cache
+from itertools import islice
 from math import ceil, floor
 
 import numpy as np
@@ -33,7 +35,7 @@ from covenant_rules.columns.integers import (
     times,
     within,
 )
-from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
+from covenant_rules.columns.names import MARK_KINDS, ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.results import only
 from covenant_rules.files.reports.builder import VALUE_TOO_LONG, borrowed_mark_warning
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
@@ -50,10 +52,10 @@ from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text
 
 SURE_FLOAT = 10**15  # every decimal number of at most 15 digits is a float of its own
-FINEST = 6  # decimals of a number that may have any
+DEFAULT_DECIMALS = 6  # decimals of a number that may have any
 TOO_FINE = "E773"
-MEANS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
-DIGITS = 18  # of a text that surely fits 64 bits
+COMMON_DIVISORS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
+INT64_DIGITS = 18  # of a text that surely fits 64 bits
 # Such as `95,5` and `1.234.567`.
 VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
 THREE_DIGITS = r"^[^.,]*[.,][0-9]{3}([^.,0-9][^.,]*)?$"  # after its only mark
@@ -64,8 +66,8 @@ FEW_SPELLINGS = 1024
 # Cells of short columns that are converted as one: each step of polars costs as much as thousands.
 STACK = 2**17
 EPOCH = date(1970, 1, 1).toordinal()
-Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
-IN_WORDS = (Unit.YES_NO, Unit.DATE)
+Finding = tuple[int, str, Diagnostic]  # a cell's row and column, and its error or warning
+NON_NUMERIC_UNITS = (Unit.YES_NO, Unit.DATE)
 
 
 @frozen
@@ -97,78 +99,85 @@ class Cells:
     Attributes:
         numbers: for each column how many parts of one over its scale; null where a cell is empty or wrong.
         scales: the denominator of each column, which may differ between the chunks of a table.
-        wrong: the errors and warnings of cells.
+        findings: the errors and warnings of cells.
     """
 
     numbers: pl.DataFrame
     scales: Mapping[str, int]
-    wrong: list[Wrong]
+    findings: list[Finding]
 
 
 def read_cells(
-    table: pl.DataFrame, words: Mapping[str, Word], decimal_mark: Callable[[], str | None]
+    table: pl.DataFrame,
+    meanings: Mapping[str, ColumnMeaning],
+    decimal_mark: Callable[[], str | None],
 ) -> Cells:
-    """Return the cells of *table* as exact numbers; *words* say what each column holds, and within which limits.
+    """Return the cells of *table* as exact numbers; *meanings* say what each column holds, and within which limits.
 
     Most cells, such as `92.5`, are converted a whole column at a time. The rest of each column, such as `95%` or a
     wrong cell, is then parsed more slowly. An empty cell or blank text is missing. *decimal_mark* gives that of the
     whole table; it is costly, and called only where a cell depends on it.
     """
-    columns = {name: _with_usual_type(table.get_column(name)) for name in words}
-    typed = {name: _with_decimals_of(word, columns[name].dtype) for name, word in words.items()}
+    columns = {name: _with_usual_type(table.get_column(name)) for name in meanings}
+    typed = {
+        name: _with_decimals_of(meaning, columns[name].dtype) for name, meaning in meanings.items()
+    }
     plain = _plain_columns(columns, typed)
     # A cell that the quick way could not convert has become null, so its column has more nulls than before.
-    not_plain = {name for name in words if plain[name].null_count() > columns[name].null_count()}
+    not_plain = {name for name in meanings if plain[name].null_count() > columns[name].null_count()}
     numbers = {}
     scales = {}
-    findings: list[Wrong] = []
-    for name, word in typed.items():
+    findings: list[Finding] = []
+    for name, meaning in typed.items():
         numbers[name], scales[name], problems = _complete_column(
-            plain[name], columns[name], word, decimal_mark
+            plain[name], columns[name], meaning, decimal_mark
         )
         findings += [(row, name, problem) for row, problem in problems]
     # Only such a column can hold an ambiguous number like `2.500`, which deserves a warning.
     if not_plain:
-        findings += _borrowed_marks(table, words, not_plain, decimal_mark)
+        findings += _borrowed_marks(table, meanings, not_plain, decimal_mark)
     return Cells(pl.DataFrame(numbers), scales, findings)
 
 
 def _complete_column(
-    numbers: pl.Series, cells: pl.Series, word: Word, decimal_mark: Callable[[], str | None]
+    numbers: pl.Series,
+    cells: pl.Series,
+    meaning: ColumnMeaning,
+    decimal_mark: Callable[[], str | None],
 ) -> tuple[pl.Series, int, list[tuple[int, Diagnostic]]]:
     """Read the *cells* that are still null in *numbers*: Vietnamese spellings at once, and the rest singly.
 
     Return the numerators, their scale, and the errors and warnings by row.
     """
-    decimals = word.quantity.decimals
-    scale: int = 10 ** (FINEST if decimals is None else decimals)
-    if word.kind is Kind.STATED and decimals is None:
+    decimals = meaning.quantity.decimals
+    scale: int = 10 ** (DEFAULT_DECIMALS if decimals is None else decimals)
+    if meaning.kind is Kind.STATED and decimals is None:
         # Stated points may be a mean such as 25/3, so their scale must divide by 3, 7 and the like.
-        numbers = times(numbers, MEANS)
-        scale *= MEANS
+        numbers = times(numbers, COMMON_DIVISORS)
+        scale *= COMMON_DIVISORS
     # Each unread cell is an extra null in *numbers*. First try spellings such as `95,5`, for the whole column.
-    is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
-    is_text_figure &= word.quantity.unit not in (*IN_WORDS, Unit.LEVEL)
+    is_text_figure = cells.dtype == pl.String and meaning.kind is Kind.MEASURE
+    is_text_figure &= meaning.quantity.unit not in (*NON_NUMERIC_UNITS, Unit.LEVEL)
     if is_text_figure and numbers.null_count() > cells.null_count():
-        numbers = numbers.fill_null(_plain(_respelt(cells, decimal_mark), word))
+        numbers = numbers.fill_null(_plain(_respelt(cells, decimal_mark), meaning))
     # What is still unread goes to the parser of single cells, which also words the errors.
     problems = []
     if numbers.null_count() > cells.null_count():
         is_unread = numbers.is_null() & cells.is_not_null()
         rows = is_unread.arg_true()
-        parsed, by_position = _parse_singly(cells.gather(rows), word, scale, decimal_mark)
+        parsed, by_position = _parse_singly(cells.gather(rows), meaning, scale, decimal_mark)
         numbers = filled_at(numbers, is_unread, parsed)
-        problems = [(rows[at], problem) for at, problem in by_position]
+        problems = [(rows[position], problem) for position, problem in by_position]
     numbers = compact(numbers)
     # Divisors such as targets, and figures beyond 64 bits, are costly, so their numerators are kept small.
-    is_wide_figure = word.kind is Kind.MEASURE and numbers.dtype == pl.Int128
-    if word.kind is Kind.TARGET or is_wide_figure:
+    is_wide_figure = meaning.kind is Kind.MEASURE and numbers.dtype == pl.Int128
+    if meaning.kind is Kind.TARGET or is_wide_figure:
         numbers, scale = _without_unused_decimals(numbers, scale)
     return numbers, scale, problems
 
 
 def _plain_columns(
-    columns: Mapping[str, pl.Series], words: Mapping[str, Word]
+    columns: Mapping[str, pl.Series], meanings: Mapping[str, ColumnMeaning]
 ) -> dict[str, pl.Series]:
     """Return the numerators of the plain cells of each column.
 
@@ -176,8 +185,8 @@ def _plain_columns(
     measure, are stacked to about `STACK` cells, converted at once, and cut apart again.
     """
     alike: dict[Hashable, list[str]] = {}
-    for name, word in words.items():
-        alike.setdefault((word.kind, word.quantity, columns[name].dtype), []).append(name)
+    for name, meaning in meanings.items():
+        alike.setdefault((meaning.kind, meaning.quantity, columns[name].dtype), []).append(name)
     numbers = {}
     for names in alike.values():
         row_count = len(columns[names[0]])
@@ -185,26 +194,26 @@ def _plain_columns(
         for start in range(0, len(names), columns_per_stack):
             stacked = names[start : start + columns_per_stack]
             cells = pl.concat([columns[name] for name in stacked], rechunk=False)
-            plain = _plain(cells, words[names[0]])
+            plain = _plain(cells, meanings[names[0]])
             for place, name in enumerate(stacked):
                 numbers[name] = plain.slice(place * row_count, row_count)
     return numbers
 
 
-def _allows_both_readings(word: Word) -> bool:
+def _allows_both_readings(meaning: ColumnMeaning) -> bool:
     """Say whether a measure allows both decimals and values in the thousands, so that `2.500` could be either."""
-    limits = word.quantity.range
+    limits = meaning.quantity.range
     thousand = Fraction(10**DIGITS_PER_GROUP)
     allows_thousands = limits.contains(thousand) or limits.contains(-thousand)
-    return word.quantity.decimals != 0 and allows_thousands
+    return meaning.quantity.decimals != 0 and allows_thousands
 
 
 def _borrowed_marks(
     table: pl.DataFrame,
-    words: Mapping[str, Word],
+    meanings: Mapping[str, ColumnMeaning],
     not_plain: Container[str],
     decimal_mark: Callable[[], str | None],
-) -> Iterator[Wrong]:
+) -> Iterator[Finding]:
     """Warn of numbers such as `2.500` that were read by the decimal mark of other rows; once for each measure.
 
     That cell is two and a half in English, and 2,500 in Vietnamese. If its own row has a cell like `95,5`, the unit
@@ -212,40 +221,50 @@ def _borrowed_marks(
     columns that are *not_plain* can have such a cell.
     """
     schema = table.schema
-    figures = {
-        name: word
-        for name, word in words.items()
-        if word.kind is Kind.MEASURE
-        and word.quantity.unit not in IN_WORDS
+    text_figures = {
+        name: meaning
+        for name, meaning in meanings.items()
+        if meaning.kind is Kind.MEASURE
+        and meaning.quantity.unit not in NON_NUMERIC_UNITS
         and schema[name] in (pl.String, pl.Categorical, pl.Enum)
     }
-    # A cell shows its decimal mark unless exactly three digits follow it, as they would in thousands.
-    texts = pl.col(list(figures)).cast(pl.String)
+    # This takes a pass over all columns, so it is done at most once, and only if needed.
+    rows_with_own_mark = cache(lambda: _rows_showing_a_mark(table, list(text_figures)))
+    for name, meaning in text_figures.items():
+        if name not in not_plain or not _allows_both_readings(meaning):
+            continue
+        is_ambiguous = table.get_column(name).cast(pl.String).str.contains(THREE_DIGITS)
+        if not is_ambiguous.any():
+            continue
+        borrowing_rows = (is_ambiguous & ~rows_with_own_mark()).arg_true()
+        mark = decimal_mark() if len(borrowing_rows) else None
+        if mark is not None:
+            warnings = _borrowing_warnings(table.get_column(name), borrowing_rows, meaning, mark)
+            yield from islice(warnings, 1)
+
+
+def _rows_showing_a_mark(table: pl.DataFrame, names: list[str]) -> pl.Series:
+    """Return the rows in which one of the columns *names* has a dot or comma that cannot part thousands."""
+    texts = pl.col(names).cast(pl.String)
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
-    has_own_mark = None  # of each row; found at most once, since it takes a pass over all columns
-    for name, word in figures.items():
-        if name not in not_plain or not _allows_both_readings(word):
-            continue
-        cells = table.get_column(name).cast(pl.String)
-        has_three_digits = cells.str.contains(THREE_DIGITS)
-        if not has_three_digits.any():
-            continue
-        if has_own_mark is None:
-            has_own_mark = table.select(shows_mark.fill_null(value=False)).to_series()
-        borrowers = (has_three_digits & ~has_own_mark).arg_true()
-        for row in borrowers.filter(cells.gather(borrowers).is_first_distinct()):
-            mark = decimal_mark()
-            if mark is None:  # the table has no mark to lend
-                return
-            if warning := borrowed_mark_warning(table[row, name], word.quantity, word.title, mark):
-                yield row, name, warning
-                break
+    return table.select(shows_mark.fill_null(value=False)).to_series()
+
+
+def _borrowing_warnings(
+    cells: pl.Series, rows: pl.Series, meaning: ColumnMeaning, mark: str
+) -> Iterator[Finding]:
+    """Yield the warnings about reading some *rows* of *cells* by the table's *mark*, once for each distinct text."""
+    is_new_text = cells.gather(rows).cast(pl.String).is_first_distinct()
+    for row in rows.filter(is_new_text):
+        if warning := borrowed_mark_warning(cells[row], meaning.quantity, meaning.title, mark):
+            yield row, cells.name, warning
 
 
 def _without_unused_decimals(numbers: pl.Series, scale: int) -> tuple[pl.Series, int]:
     """Return numerators and their scale without the decimals that none of them uses.
 
-    A divisor's would widen every sum above it, and a large amount mostly fits 64 bits without them.
+    Smaller numerators are faster. Rules divide by a target, so its digits go into the denominator of every total.
+    And a large amount mostly fits 64 bits only without its unused decimals.
 
     >>> numbers, scale = _without_unused_decimals(pl.Series([2500, 4000]), 1000)
     >>> numbers.to_list(), scale
@@ -253,9 +272,10 @@ def _without_unused_decimals(numbers: pl.Series, scale: int) -> tuple[pl.Series,
     """
     if scale == 1:
         return numbers, scale
-    # Find the greatest power of ten that divides the scale and every numerator.
-    tails = integer_array(numbers.drop_nulls() % integer_column([scale]))
-    common = int(np.gcd.reduce(tails, initial=scale))
+    # Find the greatest power of ten that divides the scale and every numerator. Only the decimals decide that,
+    # and unlike whole numerators they are small.
+    decimal_parts = integer_array(numbers.drop_nulls() % integer_column([scale]))
+    common = int(np.gcd.reduce(decimal_parts, initial=scale))
     unused = 1
     while common % (10 * unused) == 0:
         unused *= 10
@@ -275,7 +295,7 @@ def _respelt(cells: pl.Series, decimal_mark: Callable[[], str | None]) -> pl.Ser
 
 
 def _parse_singly(
-    cells: pl.Series, word: Word, scale: int, decimal_mark: Callable[[], str | None]
+    cells: pl.Series, meaning: ColumnMeaning, scale: int, decimal_mark: Callable[[], str | None]
 ) -> tuple[pl.Series, list[tuple[int, Diagnostic]]]:
     """Parse the *cells* that no quick way could read, each distinct one only once, since parsing is slow.
 
@@ -293,17 +313,20 @@ def _parse_singly(
         # The table's mark is costly to find, and matters only for a cell like `2.500`.
         mark = decimal_mark() if may_be_thousands(cell) else "."
         try:
-            value = _meaning(cell, word, mark)
+            value = _parse_cell(cell, meaning, mark)
             numerators.append(None if value is None else _numerator(value, scale))
         except NumberError as error:
             numerators.append(None)
             errors[index] = error.diagnostics[0]
             continue
-        if value is not None and not problems and (warning := _warning(cell, value, word, mark)):
+        if value is not None and not problems and (warning := _warning(cell, value, meaning, mark)):
             first_position = (index_of == index).arg_true()[0]
             problems.append((first_position, warning))
     if errors:
-        problems += [(at, errors[index_of[at]]) for at in index_of.is_in(list(errors)).arg_true()]
+        problems += [
+            (position, errors[index_of[position]])
+            for position in index_of.is_in(list(errors)).arg_true()
+        ]
     return integer_column(numerators).gather(index_of), problems
 
 
@@ -320,8 +343,8 @@ def _with_usual_type(column: pl.Series) -> pl.Series:
     return column.cast(pl.String) if column.dtype in (pl.Categorical, pl.Enum) else column
 
 
-def _with_decimals_of(word: Word, dtype: pl.DataType) -> Word:
-    """Return *word*, the meaning of a column, limited to the decimals that a column of *dtype* can hold.
+def _with_decimals_of(meaning: ColumnMeaning, dtype: pl.DataType) -> ColumnMeaning:
+    """Return the *meaning* of a column, limited to the decimals that a column of *dtype* can hold.
 
     A measure that allows any decimals is held with six. A column of integers needs none of them, and its numerators
     then stay small. Decimals that the covenant declares are left as they are.
@@ -331,75 +354,84 @@ def _with_decimals_of(word: Word, dtype: pl.DataType) -> Word:
     elif dtype.is_integer():
         decimals = 0
     else:
-        decimals = FINEST
-    if word.quantity.decimals is not None or decimals >= FINEST:
-        return word
-    return evolve(word, quantity=evolve(word.quantity, decimals=decimals))
+        decimals = DEFAULT_DECIMALS
+    if meaning.quantity.decimals is not None or decimals >= DEFAULT_DECIMALS:
+        return meaning
+    return evolve(meaning, quantity=evolve(meaning.quantity, decimals=decimals))
 
 
-def _meaning(cell: object, word: Word, decimal_mark: str | None) -> Fraction | None:
+def _parse_cell(cell: object, meaning: ColumnMeaning, decimal_mark: str | None) -> Fraction | None:
     """Return the number in a cell, or None where it is blank."""
     if not cell_text(cell):
         return None
     if isinstance(cell, str) and len(cell) > LARGEST_CELL:
         raise NumberError(diagnostic(VALUE_TOO_LONG, value=cell[:40] + "…"))
-    if word.kind in MARKS:
-        return Fraction(parse_mark(word.kind, cell))
-    if word.kind is Kind.STATED:
+    if meaning.kind in MARK_KINDS:
+        return Fraction(parse_mark(meaning.kind, cell))
+    if meaning.kind is Kind.STATED:
         if withdraws_points(cell):
             raise NotPlainError  # the readers of a folder know whether its stage corrects another
-        return parse_points(cell, word.standard, decimal_mark)
-    return word.number(cell, decimal_mark)
+        return parse_points(cell, meaning.standard, decimal_mark)
+    return meaning.parse(cell, decimal_mark)
 
 
 def _numerator(value: Fraction, scale: int) -> int:
     if scale % value.denominator:
-        raise NumberError(diagnostic(TOO_FINE, value=exact_text(value), decimals=FINEST))
+        raise NumberError(diagnostic(TOO_FINE, value=exact_text(value), decimals=DEFAULT_DECIMALS))
     return value.numerator * (scale // value.denominator)
 
 
 def _warning(
-    cell: object, value: Fraction, word: Word, decimal_mark: str | None
+    cell: object, value: Fraction, meaning: ColumnMeaning, decimal_mark: str | None
 ) -> Diagnostic | None:
     """Return the warning about a cell that could have been meant otherwise."""
-    if word.kind in MARKS and not is_clear_answer(word.kind, cell):
+    if meaning.kind in MARK_KINDS and not is_clear_answer(meaning.kind, cell):
         answer = language.word("ledger.yes" if value else "ledger.no")
-        return diagnostic(UNCLEAR_ANSWER, value=cell, measure=word.name, answer=answer)
+        return diagnostic(UNCLEAR_ANSWER, value=cell, measure=meaning.name, answer=answer)
     if decimal_mark:  # with a known mark, `2.500` has one reading
         return None
-    return thousands_warning(cell, value, word.quantity)
+    return thousands_warning(cell, value, meaning.quantity)
 
 
-def _plain(cells: pl.Series, word: Word) -> pl.Series:
+def _plain(cells: pl.Series, meaning: ColumnMeaning) -> pl.Series:
     """Convert the simply written cells of a column at once, and return their numerators; null for all others.
 
     With two decimals, `92.5` gives 9250. Null is no verdict: the caller parses those cells singly. So a cell is also
     left null if it breaks the limits or the step of its measure, and that parser words the error.
     """
-    quantity = word.quantity
-    decimals = FINEST if quantity.decimals is None else quantity.decimals
-    if quantity.unit is Unit.LEVEL and cells.dtype == pl.String and not decimals:
-        # A level such as "good" counts as its position among the quantity's names.
-        levels = pl.Enum(quantity.names)
-        return cells.cast(levels, strict=False).to_physical().cast(pl.Int64)
-    is_named_answer = word.kind in MARKS or quantity.unit is Unit.LEVEL  # even `1` is a name there
-    numbers = None if is_named_answer else _numbers(cells, quantity.unit, decimals)
-    step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals
+    quantity = meaning.quantity
+    decimals = DEFAULT_DECIMALS if quantity.decimals is None else quantity.decimals
+    scale = 10**decimals
+    is_level = quantity.unit is Unit.LEVEL
+    if is_level and cells.dtype == pl.String and scale == 1:
+        # A level such as "good" counts as its position among the names, which over the scale 1 is its numerator too.
+        return cells.cast(pl.Enum(quantity.names), strict=False).to_physical().cast(pl.Int64)
+    holds_names = is_level or meaning.kind in MARK_KINDS  # even `1` is a name there
+    numbers = None if holds_names else _numbers(cells, quantity.unit, decimals)
+    # The step as a numerator: with two decimals, a step of 0.5 is 50.
+    step = Fraction(1) if quantity.step is None else quantity.step * scale
     # Nothing is plain if the column's type has no quick way, or the step is finer than a numerator can show.
     if numbers is None or step.denominator != 1:
         return pl.Series(dtype=pl.Int64).clear(len(cells))  # all null
+    numbers = _with_computed_floats(numbers, cells, meaning, decimals)
+    return _on_step(_within_limits(numbers, meaning, scale), int(step))
+
+
+def _with_computed_floats(
+    numbers: pl.Series, cells: pl.Series, meaning: ColumnMeaning, decimals: int
+) -> pl.Series:
+    """Fill in those unread *numbers* whose *cells* are floats that a program computed, such as 0.30000000000000004."""
     if numbers.null_count() > cells.null_count():
-        # Some of the rest may be floats that a program computed, such as 0.30000000000000004.
         is_unread = numbers.is_null() & cells.is_not_null()
-        floats = _as_floats(cells.filter(is_unread), word)
+        floats = _as_floats(cells.filter(is_unread), meaning)
         if floats.count():
-            numbers = filled_at(numbers, is_unread, computed_figures(floats, decimals))
-    return _on_step(_within_limits(numbers, word, 10**decimals), step.numerator)
+            return filled_at(numbers, is_unread, computed_figures(floats, decimals))
+    return numbers
 
 
-def _within_limits(numerators: pl.Series, word: Word, scale: int) -> pl.Series:
+def _within_limits(numerators: pl.Series, meaning: ColumnMeaning, scale: int) -> pl.Series:
     """Return *numerators* over *scale*, with null for those beyond the limits of the column's quantity."""
-    limits = word.quantity.range
+    limits = meaning.quantity.range
     low = None if limits.low is None else ceil(limits.low * scale)
     high = None if limits.high is None else floor(limits.high * scale)
     return within(numerators, low, high)
@@ -412,14 +444,14 @@ def _on_step(numerators: pl.Series, step: int) -> pl.Series:
     return only(numerators, numerators % integer_column([step]) == 0)
 
 
-def _as_floats(cells: pl.Series, word: Word) -> pl.Series:
+def _as_floats(cells: pl.Series, meaning: ColumnMeaning) -> pl.Series:
     """Return the cells that may be floats which a program computed, and null for all others.
 
     In a CSV file such a float is a long text like `0.30000000000000004`. Only texts of numeric figures are taken so.
     """
     if cells.dtype.is_float():
         return cells
-    if word.kind is not Kind.MEASURE or word.quantity.unit in IN_WORDS:
+    if meaning.kind is not Kind.MEASURE or meaning.quantity.unit in NON_NUMERIC_UNITS:
         return pl.Series(dtype=pl.Float64).clear(len(cells))
     texts = cells.cast(pl.String)
     return only(texts, texts.str.contains(f"^{LONG_NUMBER.pattern}$")).cast(pl.Float64)
@@ -431,7 +463,7 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
     Each type of column has its own way. The result is None for a type that has none, such as dates written as text.
     """
     kind = cells.dtype
-    if kind == pl.String and unit not in IN_WORDS:
+    if kind == pl.String and unit not in NON_NUMERIC_UNITS:
         return _from_text(cells, decimals)
     if kind.is_integer():
         return times(cells.cast(pl.Int64, strict=False), 10**decimals)
@@ -482,18 +514,21 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
 
     Only texts that surely have one meaning are taken. The caller parses the others singly.
     """
-    if decimals == FINEST:  # mostly whole numbers, of a column that may have any
+    # A column that allows any decimals mostly has none, and then a cast reads all its cells.
+    if decimals == DEFAULT_DECIMALS:
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
             return times(whole, 10**decimals)
-    typed = min(decimals, TYPED_DECIMALS)
-    is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{typed}}})?$")
-    # Floats are parsed twice as fast, and have room for one or two decimals.
+    # A number with over nine decimals counts as computed, and is not plain.
+    most_decimals = min(decimals, TYPED_DECIMALS)
+    is_plain = cells.str.contains(rf"^-?[0-9]{{1,{INT64_DIGITS}}}(\.[0-9]{{1,{most_decimals}}})?$")
+    # One or two decimals are parsed as floats, which is twice as fast.
     if decimals < DIGITS_PER_GROUP:
         return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
     # With three decimals or more, `1.234` may be a decimal or a Vietnamese thousand, so it is left out.
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
-    if decimals > PLAIN_DECIMALS:  # A longer text may be a printed float.
+    # With over six, a text of more than 15 digits and a point may be a printed float, so it is left out too.
+    if decimals > PLAIN_DECIMALS:
         is_plain &= cells.str.len_bytes() <= RELIABLE_FLOAT_DIGITS + 1
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return compact(exact.to_physical())

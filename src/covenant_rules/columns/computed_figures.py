@@ -1,10 +1,10 @@
 """Floats that a program computed, read a column at a time by the rule of `formula/computed_numbers.py`.
 
-Only 15 digits of a float are *sure*. A number with at most 9 decimals counts as *typed*, and one with more as
+Only 15 digits of a float are *reliable*. A number with at most 9 decimals counts as *typed*, and one with more as
 *computed*. A computed one *means* a simple fraction, such as 1/3, if it lies within the *noise* of 10**-12 of it.
 
 A number is held as its whole part and its *tail*: the first 15 decimals, as an integer. Both fit 64 bits.
-So 2.25 is 2 and 250_000_000_000_000.
+So 2.25 is 2 and 250_000_000_000_000, and `TAIL_SCALE` is 10**15. A *magnitude* is a float without its sign.
 """
 
 from __future__ import annotations
@@ -26,11 +26,11 @@ from covenant_rules.formula.computed_numbers import (
     round_to_float_precision,
 )
 
-ONE = 10**RELIABLE_FLOAT_DIGITS  # as a tail
-TYPED_STEP = ONE // 10**TYPED_DECIMALS
-MAX_NOISE = ONE // NOISE_DIVISOR
-# Below this size a float has sure digits beyond its tail.
-SMALL = 0.1
+TAIL_SCALE = 10**RELIABLE_FLOAT_DIGITS
+TYPED_STEP = TAIL_SCALE // 10**TYPED_DECIMALS  # the last typed decimal, as a tail
+MAX_NOISE = TAIL_SCALE // NOISE_DIVISOR
+# Below this magnitude a float has reliable digits beyond its tail.
+ONE_TENTH = 0.1
 
 
 def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
@@ -44,9 +44,9 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     """
     floats = cells.to_numpy()
     is_read = _is_readable(np.abs(floats), decimals)
-    sizes = np.where(is_read, np.abs(floats), 0)
-    wholes = sizes.astype(np.int64)
-    tails = _sure_tails(sizes, wholes)
+    magnitudes = np.where(is_read, np.abs(floats), 0)
+    wholes = magnitudes.astype(np.int64)
+    tails = _reliable_tails(magnitudes, wholes)
     # More than nine decimals were not typed by a person, and may stand for a fraction such as 1/3.
     is_computed = tails % TYPED_STEP != 0
     if decimals >= RELIABLE_FLOAT_DIGITS:
@@ -59,15 +59,15 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     return compact(only(numerators, pl.Series(is_read)))
 
 
-def _is_readable(sizes: Floats, decimals: int) -> Mask:
+def _is_readable(magnitudes: Floats, decimals: int) -> Mask:
     """Say for each float, without its sign, whether its whole part and first 15 decimals tell what it means.
 
     They do not if it has over 15 whole digits, or is so small that its reliable digits reach beyond those decimals.
     Such further digits do not matter if the measure has exactly 15 *decimals*.
     """
-    is_readable: Mask = sizes < ONE
+    is_readable: Mask = magnitudes < TAIL_SCALE
     if decimals != RELIABLE_FLOAT_DIGITS:
-        is_readable &= sizes >= SMALL
+        is_readable &= magnitudes >= ONE_TENTH
     return is_readable
 
 
@@ -81,26 +81,34 @@ def _joined_parts(wholes: Ints, tails: Ints, decimals: int) -> pl.Series:
     return whole_parts + times(pl.Series(tails), 10**appended_zeros)
 
 
-def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
-    """Return the tails of floats that are rounded to their sure digits; `ONE` where one rounds up to a whole number.
+def _reliable_tails(magnitudes: Floats, wholes: Ints) -> Ints:
+    """Return the tails of floats that are rounded to 15 digits; `TAIL_SCALE` where one rounds up to a whole number.
 
-    Of 100/3, two sure digits are whole, so its tail has 13: 333_333_333_333_300.
+    Of 100/3, two of the digits are whole, so its tail has 13: 333_333_333_333_300.
     """
-    powers = 10 ** np.arange(RELIABLE_FLOAT_DIGITS + 1, dtype=np.int64)
-    # What the last sure digit is worth in a tail: 1 for 0.x, 10 for 3.x, 100 for 33.x.
-    last_digit = powers[np.searchsorted(powers, wholes, side="right")]
-    # The reliable decimals become the whole part of `digits`, which is then rounded. The float's own whole part is
-    # left out, so that the product keeps enough bits to tell on which side of a half it lies.
-    digits = (sizes - wholes) * (ONE // last_digit)
-    tails: Ints = np.rint(digits).astype(np.int64) * last_digit
-    # A small float is rounded twice, so the digit behind its tail may make a half too.
-    margin = np.where(sizes < SMALL, 1 / 16, 0)
-    is_at_half = np.abs(digits % 1 - 1 / 2) <= margin
-    for row in np.flatnonzero(is_at_half):  # only exact fractions can round these
-        tails[row] = (
-            round(round_to_float_precision(Fraction(sizes[row])) * ONE) - int(wholes[row]) * ONE
-        )
+    powers_of_ten = 10 ** np.arange(RELIABLE_FLOAT_DIGITS + 1, dtype=np.int64)
+    whole_digit_count = np.searchsorted(powers_of_ten, wholes, side="right")
+    # What the last reliable digit is worth in a tail: 1 for 0.x, 10 for 3.x, 100 for 33.x.
+    last_digit = powers_of_ten[whole_digit_count]
+    # Shift the reliable decimals before the point, and round. The whole part is left out, so that the product keeps
+    # enough bits to tell on which side of a half it lies.
+    shifted = (magnitudes - wholes) * (TAIL_SCALE // last_digit)
+    tails: Ints = np.rint(shifted).astype(np.int64) * last_digit
+    for row in np.flatnonzero(_may_be_at_half(shifted, magnitudes)):  # these are rounded exactly
+        reliable = round_to_float_precision(Fraction(magnitudes[row]))
+        tails[row] = round(reliable * TAIL_SCALE) - int(wholes[row]) * TAIL_SCALE
     return tails
+
+
+def _may_be_at_half(shifted: Floats, magnitudes: Floats) -> Mask:
+    """Return the rows whose *shifted* decimals may end in a half, where floats cannot tell which way to round.
+
+    A number below 0.1 is rounded twice: to its 15 reliable digits, and then to the 15 decimals of a tail. The first
+    rounding may turn anything from .45 to .55 into a half, and a margin of 1/16 covers that.
+    """
+    margin = np.where(magnitudes < ONE_TENTH, 1 / 16, 0)
+    is_at_half: Mask = np.abs(shifted % 1 - 1 / 2) <= margin
+    return is_at_half
 
 
 def _meant_tails(wholes: Ints, tails: Ints) -> Ints:
@@ -109,15 +117,17 @@ def _meant_tails(wholes: Ints, tails: Ints) -> Ints:
     So 0.333333333333330 gets the tail of 1/3, which is 333_333_333_333_333.
     """
     numerators, denominators = _simple_fractions(tails)
-    is_simple = denominators != 0
+    is_simple = denominators != 0  # the others are near no simple fraction
     wholes = wholes[is_simple]
     denominators = denominators[is_simple]
-    quotients = (wholes * denominators + numerators[is_simple]) / denominators
+    # The fraction is rounded to 15 digits like any float. Its whole part counts among those, so it is added back.
+    as_floats = (wholes * denominators + numerators[is_simple]) / denominators
     meant = tails.copy()
-    meant[is_simple] = _sure_tails(quotients, wholes)
-    # No number moves past its two neighbours with nine decimals.
+    meant[is_simple] = _reliable_tails(as_floats, wholes)
+    # No number moves past its two neighbours with nine decimals, or it could overtake a typed number.
     typed_below = tails - tails % TYPED_STEP
-    return np.clip(meant, typed_below, typed_below + TYPED_STEP)
+    typed_above = typed_below + TYPED_STEP
+    return np.clip(meant, typed_below, typed_above)
 
 
 class _Convergents(NamedTuple):
@@ -156,7 +166,7 @@ def _simple_fractions(tails: Ints) -> tuple[Ints, Ints]:
     open_rows = np.arange(len(tails))
     # The algorithm starts from the fractions 1/0 and 0/1.
     zeros, ones = np.zeros_like(tails), np.ones_like(tails)
-    earlier = _Convergents(numerators=ones, denominators=zeros, remainders=ones * ONE)
+    earlier = _Convergents(numerators=ones, denominators=zeros, remainders=ones * TAIL_SCALE)
     latest = _Convergents(numerators=zeros, denominators=ones, remainders=tails)
     while len(open_rows):
         is_simple = latest.denominators <= MAX_DIVISOR

@@ -13,7 +13,7 @@ import polars as pl
 
 from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.names import NotPlainError
-from covenant_rules.columns.results import LARGEST, only
+from covenant_rules.columns.results import MAX_INT64, only
 
 MAX_NUMERATOR = 2**127 - 1
 
@@ -26,7 +26,7 @@ def integer_type(size: int) -> type[pl.DataType]:
     """
     if size > MAX_NUMERATOR:
         raise NotPlainError
-    return pl.Int64 if size <= LARGEST else pl.Int128
+    return pl.Int64 if size <= MAX_INT64 else pl.Int128
 
 
 def integer_column(numbers: Sequence[int | None]) -> pl.Series:
@@ -61,10 +61,14 @@ def times(column: pl.Series, factor: int) -> pl.Series:
 def within(column: pl.Series, low: int | None, high: int | None) -> pl.Series:
     """Return *column* with null in place of the numbers beyond two limits; None is no limit."""
     least, most = _ends(column)
+    # A limit is compared as a column of one row, which gets the 64 or 128 bits that it needs. One that cuts off some
+    # number can pass 128 bits only on the far side, where it cuts off all, and so is clamped there.
     if low is not None and least < low:
-        column = only(column, column >= integer_column([min(low, MAX_NUMERATOR)]))
+        lowest = integer_column([min(low, MAX_NUMERATOR)])
+        column = only(column, column >= lowest)
     if high is not None and most > high:
-        column = only(column, column <= integer_column([max(high, -MAX_NUMERATOR)]))
+        highest = integer_column([max(high, -MAX_NUMERATOR)])
+        column = only(column, column <= highest)
     return column
 
 

@@ -13,12 +13,20 @@ from pathlib import Path
 import polars as pl
 from attrs import evolve
 
-from covenant_rules.columns.names import HEADS, NotPlainError
+from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
 from covenant_rules.columns.odd_parts import without_odd_parts
-from covenant_rules.columns.roll import Roll
-from covenant_rules.columns.sources import ROW, SKIPPED, UNREADABLE, Part, Source, as_text, scan
+from covenant_rules.columns.sources import (
+    ROW,
+    SKIPPED,
+    UNREADABLE,
+    JoinedFile,
+    Source,
+    as_text,
+    scan,
+)
 from covenant_rules.columns.task_sums import task_sums
 from covenant_rules.columns.task_tables import TaskTable
+from covenant_rules.columns.unit_registry import UnitRegistry
 from covenant_rules.files.reports.readers import report_files_in
 from covenant_rules.files.tabular.cells import (
     BLOC,
@@ -42,7 +50,7 @@ def lists_tasks(source: Source) -> bool:
     return TASK in map(column_role, source.header)
 
 
-def folder_with_tasks(folder: Path, roll: Roll) -> Source:
+def folder_with_tasks(folder: Path, registry: UnitRegistry) -> Source:
     """Return the reports in a folder as one long table.
 
     Raises:
@@ -51,14 +59,14 @@ def folder_with_tasks(folder: Path, roll: Roll) -> Source:
     warnings: list[Diagnostic] = []
     try:
         paths = [Path(str(path)) for path in report_files_in(folder, warnings)]
-        sources = [scan(path, Vocabulary.of(roll.bloc)) for path in paths]
-        whole = joined(sources, roll)
+        sources = [scan(path, Vocabulary.of(registry.bloc)) for path in paths]
+        whole = joined(sources, registry)
     except (*UNREADABLE, OSError) as error:  # those readers name the file
         raise NotPlainError from error
     return evolve(whole, file=str(folder), warnings=(*warnings, *whole.warnings))
 
 
-def joined(sources: Sequence[Source], roll: Roll) -> Source:
+def joined(sources: Sequence[Source], registry: UnitRegistry) -> Source:
     """Return the files *sources* as one long table, with a row for each unit and measure.
 
     A file of figures is taken as it is. A file of tasks is replaced by the sums of each unit's list, which are
@@ -70,60 +78,61 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
     # Few tasks are scored sooner unit by unit.
     if sum(source.count for source in sources if lists_tasks(source)) < MANY_TASKS:
         raise NotPlainError
-    vocabulary = Vocabulary.of(roll.bloc)
-    parts, task_tables, figures = _sort_files(sources, vocabulary)
+    vocabulary = Vocabulary.of(registry.bloc)
+    files, tasks_by_start, figures_by_start = _sort_files(sources, vocabulary)
     # Only figures in long form can stand in one table with the sums.
-    if any(not set(LONG_TABLE_COLUMNS) <= set(source.header) for source in figures.values()):
+    headers = (set(source.header) for source in figures_by_start.values())
+    if not all(header.issuperset(LONG_TABLE_COLUMNS) for header in headers):
         raise NotPlainError
     # Put the files together in their order. A column of stages or blocs is kept if any file has one.
-    sums = task_sums(task_tables, vocabulary)
-    all_heads = {head for part in parts for head in part.heads}
+    sums = task_sums(tasks_by_start, vocabulary)
+    all_columns = {name for file in files for name in file.header}
+    unused_columns = {STAGE, BLOC} - all_columns  # the sums always have both
     tables = []
     warnings: list[Diagnostic] = []
-    for part in parts:
-        if part.start in figures:
-            source = _long_table(figures[part.start], roll)
-            rows = source.rows.lazy().with_columns(pl.col(ROW) + part.start)
+    for file in files:
+        if file.start in figures_by_start:
+            source = _long_table(figures_by_start[file.start], registry)
+            rows = source.rows.lazy().with_columns(pl.col(ROW) + file.start)
             warnings += source.warnings
         else:  # a file of tasks, of which only the sums are kept
-            row_count = task_tables[part.start].source.count
-            rows = _rows_from(sums.rows.lazy(), part.start, row_count)
-            rows = rows.drop({STAGE, BLOC} - all_heads)
-        if STAGE in all_heads and STAGE not in part.heads:
+            row_count = tasks_by_start[file.start].source.count
+            rows = _rows_from(sums.rows.lazy(), file.start, row_count).drop(unused_columns)
+        if STAGE in all_columns and STAGE not in file.header:
             rows = rows.with_columns(pl.lit(DEFAULT_STAGE).alias(STAGE))
         tables.append(rows.collect())
-    whole = _with_one_bloc(pl.concat(tables, how="diagonal"))
+    whole = _with_bloc_in_every_row(pl.concat(tables, how="diagonal"))
     return Source(
         whole,
         len(whole),
         sources[0].file,
         bad=sums.bad,
         warnings=(*warnings, *sums.warnings),
-        parts=tuple(parts),
+        joined_files=tuple(files),
     )
 
 
 def _sort_files(
     sources: Sequence[Source], vocabulary: Vocabulary
-) -> tuple[list[Part], dict[int, TaskTable], dict[int, Source]]:
+) -> tuple[list[JoinedFile], dict[int, TaskTable], dict[int, Source]]:
     """Return where each file will stand in the joined table, then the files of tasks, and those of figures.
 
     The rows of all files are numbered through, and each file is kept under the number of its first row.
     """
-    parts = []
-    task_tables = {}
-    figures = {}
+    files = []
+    tasks_by_start = {}
+    figures_by_start = {}
     start = 0
     for source in sources:
         if lists_tasks(source):
-            task_tables[start] = TaskTable(source, vocabulary)
-            heads = _long_header(task_tables[start])
+            tasks_by_start[start] = TaskTable(source, vocabulary)
+            header = _long_header(tasks_by_start[start])
         else:
-            figures[start] = source
-            heads = source.header
-        parts.append(Part(start, source.file, source.above, tuple(heads)))
+            figures_by_start[start] = source
+            header = source.header
+        files.append(JoinedFile(start, source.file, source.header_line, tuple(header)))
         start += source.count
-    return parts, task_tables, figures
+    return files, tasks_by_start, figures_by_start
 
 
 def _rows_from(rows: pl.LazyFrame, start: int, count: int) -> pl.LazyFrame:
@@ -138,7 +147,7 @@ def _long_header(tasks: TaskTable) -> list[str]:
     return [roles.get(name, name) for name in tasks.source.header]
 
 
-def _long_table(source: Source, roll: Roll) -> Source:
+def _long_table(source: Source, registry: UnitRegistry) -> Source:
     """Return a file of figures in long form with all cells as text, so that it can be joined with sums of tasks.
 
     Rows and columns that a folder would skip, such as a total, are left out.
@@ -146,20 +155,20 @@ def _long_table(source: Source, roll: Roll) -> Source:
     Raises:
         NotPlainError: it has a refused row, a further column, or floats of 32 bits.
     """
-    source = without_odd_parts(evolve(source, rows=source.rows.lazy().collect()), roll)
+    source = without_odd_parts(evolve(source, rows=source.rows.lazy().collect()), registry)
     # Floats of 32 bits get warnings about lost digits, for which the joined table would no longer have their type.
     rows = source.rows.drop(pl.selectors.starts_with(SKIPPED))
     schema = rows.collect_schema()
     if (
         source.bad
-        or not schema.keys() <= {ROW, *HEADS, MEASURE, VALUE}
+        or not schema.keys() <= {ROW, *LABEL_COLUMNS, MEASURE, VALUE}
         or pl.Float32 in schema.values()
     ):
         raise NotPlainError
     return evolve(source, rows=rows.with_columns(pl.exclude(ROW).cast(pl.String)))
 
 
-def _with_one_bloc(rows: pl.DataFrame) -> pl.DataFrame:
+def _with_bloc_in_every_row(rows: pl.DataFrame) -> pl.DataFrame:
     """Return *rows* with each unit's bloc in all its rows, since one file may name it for the others."""
     if BLOC not in rows:
         return rows

@@ -6,7 +6,7 @@ The *results* are `total`, `exact` (the total before rounding), `bonus`, `penalt
 `veto:LINE` and `tie:N`, a tie-breaker. `settled` is `exact` again, but null while that is a range.
 A result is a column of decimals with so many *places*, or of text if it may be a fraction. Its *ends* are its least
 value, under its name, and its greatest. A *wide* fraction needs over 64 bits, and may be *estimated* by rounding it.
-A *form* is the covenant with one choice of indicators in its slots.
+A *variant* is the covenant with one choice of indicators in its slots.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from functools import cached_property
 import polars as pl
 from attrs import frozen
 
-from covenant_rules.columns.cells import FINEST
+from covenant_rules.columns.cells import DEFAULT_DECIMALS
 from covenant_rules.columns.denominators import denominators_of
-from covenant_rules.columns.names import Kind, Word
-from covenant_rules.columns.plan import Roundings, places_of, plan
+from covenant_rules.columns.names import ColumnMeaning, Kind
+from covenant_rules.columns.plan import NO_STATED_POINTS, Roundings, places_of, plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE
-from covenant_rules.columns.results import DIGITS, LARGEST, only, settled
-from covenant_rules.columns.roll import PEER, Roll
+from covenant_rules.columns.results import DECIMAL_PRECISION, MAX_INT64, only, settled
+from covenant_rules.columns.unit_registry import PEER, UnitRegistry
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, PERIODS_WORKED
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.one_target import settings_by_line
@@ -35,13 +35,13 @@ from covenant_rules.model.terms import rounds_total
 from covenant_rules.scoring.scorecard import Status
 
 TOTAL = "total"
-EXACT = "exact"
-SETTLED = "settled"
+EXACT_TOTAL = "exact"
+SETTLED_TOTAL = "settled"
 STATUS = "status"
 VETOES = "vetoes"
 VETO = "veto:"
 IS_OPEN = "#open"  # whether the two ends of an estimated total differ
-SHOWN = ("bonus", "penalty", "points:", "line:")  # the results that decide nothing
+DISPLAY_ONLY_PREFIXES = ("bonus", "penalty", "points:", "line:")  # the results that decide nothing
 # Half up, since a usual total such as 100 is then far from the edges, where floats cannot decide.
 ESTIMATE = (8, RoundingMode.HALF_UP)
 
@@ -66,7 +66,7 @@ class Layout:
     def schema(self) -> dict[str, pl.DataType]:
         """The columns of scores before they are ranked, in order. The last ones, named `#…`, only serve the ranking."""
         types = {
-            name: pl.String() if places is None else pl.Decimal(DIGITS, places)
+            name: pl.String() if places is None else pl.Decimal(DECIMAL_PRECISION, places)
             for name, places in self.places.items()
         }
         schema: dict[str, pl.DataType] = {STATUS: pl.String()}
@@ -79,11 +79,11 @@ class Layout:
         schema |= {name: types[name] for name in types if name.startswith("line:")}
         # What only the ranking reads: whether the total is still a range, the tie-breakers, and both ends of the
         # compared total, which is the unrounded one if the covenant ranks by that.
-        if SETTLED in types:
+        if SETTLED_TOTAL in types:
             schema[IS_OPEN] = pl.Boolean()
         for number in range(len(self.covenant.ranking.tie_breakers)):
             schema[f"{TIE}{number}"] = types[f"tie:{number}"]
-        compared = types.get(EXACT, types[TOTAL])
+        compared = types.get(EXACT_TOTAL, types[TOTAL])
         return schema | {LOW: compared, HIGH: compared, RANKED: pl.Boolean()}
 
     @property
@@ -109,7 +109,7 @@ class Layout:
         columns |= self._ranking_columns(ends, columns)
         if self.has_vetoes:
             columns[VETOES] = ends[VETOES] if VETOES in ends else _list_vetoes(ends)
-        # What these units lack, such as a line of another form, is null.
+        # What these units lack, such as a line of another variant, is null.
         for name in self.schema.keys() - columns.keys():
             columns[name] = pl.Series(dtype=self.schema[name]).clear(len(ends))
         return pl.DataFrame({name: columns[name] for name in self.schema})
@@ -119,10 +119,10 @@ class Layout:
     ) -> dict[str, pl.Series]:
         """Return the hidden columns by which units are ranked: the two ends of the total, and the tie-breakers."""
         ranking = self.covenant.ranking
-        compared = TOTAL if ranking.rounded else EXACT
+        compared = TOTAL if ranking.rounded else EXACT_TOTAL
         columns = {LOW: ends[compared], HIGH: ends[compared + HIGH_END_SUFFIX]}
-        if SETTLED in results:  # the ends are estimates, so only this shows whether they differ
-            columns[IS_OPEN] = results[SETTLED].is_null()
+        if SETTLED_TOTAL in results:  # the ends are estimates, which do not show if they differ
+            columns[IS_OPEN] = results[SETTLED_TOTAL].is_null()
         for number in range(len(ranking.tie_breakers)):
             columns[f"{TIE}{number}"] = results[f"tie:{number}"]
         return columns
@@ -153,44 +153,44 @@ def _list_vetoes(ends: pl.DataFrame) -> pl.Series:
 
 
 def layout_of(
-    roll: Roll,
-    words: Mapping[str, Word],
+    registry: UnitRegistry,
+    meanings: Mapping[str, ColumnMeaning],
     *,
     lines: bool,
     fractions: bool,
     decimals: int | None,
     estimates: bool,
 ) -> Layout:
-    """Return the layout for a table with the columns *words*.
+    """Return the layout of the scores of a table.
 
     Args:
-        roll: who signed what.
-        words: the columns of the table.
+        registry: the covenant and the registrations.
+        meanings: the columns of the table.
         lines: whether the points of every line are wanted.
-        fractions: whether any number may stand in place of a rounded one, as stated points do.
-        decimals: to how many places the results that decide nothing are rounded, if at all.
+        fractions: whether results may be any fraction, even where the rules give only decimals.
+        decimals: to how many places the results that decide no rank are rounded, if at all.
         estimates: whether wide fractions that decide ranks may be estimated.
     """
-    covenant = roll.bloc.covenant
-
-    # Units with different indicators have different lines, so all forms are asked for their results.
-    plans = [plan(form, frozenset()) for form in roll.forms]
-    results = dict.fromkeys(name for own in plans for name in own.results)
-    names = _wanted_results(covenant, list(results), with_lines=lines)
-    # Find how many decimals each needs; None means that it is written as text, such as `25/3`.
-    places, wide = _needed_places(roll, words, names)
-    if fractions or any(word.kind is Kind.STATED for word in words.values()):
+    covenant = registry.bloc.covenant
+    # Units with different indicators have different lines, so all variants are asked for their results.
+    plans = [plan(variant, NO_STATED_POINTS) for variant in registry.variants]
+    available = dict.fromkeys(name for of_variant in plans for name in of_variant.results)
+    names = _wanted_results(covenant, list(available), with_lines=lines)
+    exact_places, wide = _needed_places(registry, meanings, names)
+    if fractions or any(meaning.kind is Kind.STATED for meaning in meanings.values()):
         # Stated points may be any fraction, so all becomes text but a total that the covenant rounds.
         is_rounded = rounds_total(covenant.rounding)
-        places |= {name: None for name in names if name != TOTAL or not is_rounded}
+        exact_places |= {name: None for name in names if name != TOTAL or not is_rounded}
+
     roundings = _roundings(covenant, names, decimals)
     estimated = _worth_estimating(names, wide, roundings) if estimates else ()
     roundings |= dict.fromkeys(estimated, ESTIMATE)
-    if EXACT in estimated:  # equal estimates of its two ends do not show whether it is settled
-        roundings[SETTLED] = ESTIMATE
-    places |= {name: rounded_places for name, (rounded_places, _) in roundings.items()}
-    has_vetoes = any(name.startswith(VETO) for name in results)
-    return Layout(covenant, places, has_vetoes, roundings, estimated)
+    if EXACT_TOTAL in estimated:
+        # The two ends of a range may get the same estimate, so a further result tells whether they really meet.
+        roundings[SETTLED_TOTAL] = ESTIMATE
+    rounded_places = {name: places for name, (places, _) in roundings.items()}
+    has_vetoes = any(name.startswith(VETO) for name in available)
+    return Layout(covenant, exact_places | rounded_places, has_vetoes, roundings, estimated)
 
 
 def _wanted_results(covenant: Covenant, available: Sequence[str], *, with_lines: bool) -> list[str]:
@@ -199,7 +199,7 @@ def _wanted_results(covenant: Covenant, available: Sequence[str], *, with_lines:
     prefixes = ("line:", "tie:") if with_lines else ("tie:",)
     names += [name for name in available if name.startswith(prefixes)]
     if not covenant.ranking.rounded:  # ranks compare the total before rounding
-        names.append(EXACT)
+        names.append(EXACT_TOTAL)
     return names
 
 
@@ -211,15 +211,21 @@ def _worth_estimating(
     Such fractions are slow. So they are rounded to an estimate, and only units with equal estimates are later
     compared exactly.
     """
-    deciding_ranks = [name for name in names if name == EXACT or name.startswith("tie:")]
+    deciding_ranks = [name for name in names if name == EXACT_TOTAL or name.startswith("tie:")]
     return tuple(name for name in deciding_ranks if name in wide and name not in roundings)
 
 
-def _target_scales(roll: Roll, words: Mapping[str, Word]) -> dict[str, int]:
+def _target_scales(registry: UnitRegistry, meanings: Mapping[str, ColumnMeaning]) -> dict[str, int]:
     """Return the denominator of each target that has a column in the table, by its name in formulas."""
-    target_columns = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
-    targets = [key for form in roll.forms for key in settings_by_line(form, target_columns)]
-    return {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
+    target_columns = {
+        meaning.id_and_setting: meaning
+        for meaning in meanings.values()
+        if meaning.kind is Kind.TARGET
+    }
+    targets = [
+        key for variant in registry.variants for key in settings_by_line(variant, target_columns)
+    ]
+    return {switch_symbol(Role.TARGET, *key).name: 10**DEFAULT_DECIMALS for key in targets}
 
 
 def _more_places(first: int | None, second: int | None) -> int | None:
@@ -230,28 +236,29 @@ def _more_places(first: int | None, second: int | None) -> int | None:
 
 
 def _needed_places(
-    roll: Roll, words: Mapping[str, Word], names: Sequence[str]
+    registry: UnitRegistry, meanings: Mapping[str, ColumnMeaning], names: Sequence[str]
 ) -> tuple[dict[str, int | None], set[str]]:
     """Return how many decimals each of the results *names* needs, and which of them may outgrow 64 bits.
 
     None in place of a number means that the result may be a fraction such as 25/3. Units with different indicators
     share one table of scores, so a result gets the most that any of them needs.
     """
-    # A target with a column in the table may differ in each row, whatever the units registered.
-    target_scales = _target_scales(roll, words)
+    target_scales = _target_scales(registry, meanings)
     # A value that all units share is a constant of the formula. Dividing by the constant 4 gives decimals, while
-    # dividing by a column may give any fraction.
+    # dividing by a column may give any fraction. A target or a fact that has a column in the table is no constant,
+    # whatever the units registered.
     constants = {
         name: value
-        for name, value in _signed_alike(roll).items()
-        if name not in target_scales and name not in words
+        for name, value in _shared_values(registry).items()
+        if name not in target_scales and name not in meanings
     }
     places: dict[str, int | None] = dict.fromkeys(names, 0)
     wide = set()
-    for of_form in denominators_of(roll, names, constants, {**roll.scales, **target_scales}):
-        for name, denominators in of_form.items():
-            places[name] = _more_places(places[name], places_of(denominators))
-            if max(denominators) > LARGEST:
+    scales = {**registry.target_scales, **target_scales}
+    for of_variant in denominators_of(registry, names, constants, scales):
+        for name, denominator_range in of_variant.items():
+            places[name] = _more_places(places[name], places_of(denominator_range))
+            if max(denominator_range) > MAX_INT64:
                 wide.add(name)
     return places, wide
 
@@ -259,29 +266,35 @@ def _needed_places(
 def _roundings(
     covenant: Covenant, names: Sequence[str], decimals: int | None
 ) -> dict[str, tuple[int, RoundingMode]]:
-    """Return the roundings that the caller and the covenant's ranking ask for."""
+    """Return the decimals and the mode of each result that is to be rounded.
+
+    The caller's *decimals* round bonus, penalty, contents and lines. The covenant may round the total for ranking.
+    """
     mode = covenant.rounding.mode
     roundings = {}
     if decimals is not None:
-        roundings = {name: (decimals, mode) for name in names if name.startswith(SHOWN)}
-    if EXACT in names and covenant.ranking.decimals is not None:
-        roundings[EXACT] = (covenant.ranking.decimals, mode)
+        roundings = {
+            name: (decimals, mode) for name in names if name.startswith(DISPLAY_ONLY_PREFIXES)
+        }
+    if EXACT_TOTAL in names and covenant.ranking.decimals is not None:
+        roundings[EXACT_TOTAL] = (covenant.ranking.decimals, mode)
     return roundings
 
 
-def _signed_alike(roll: Roll) -> dict[str, Fraction]:
+def _shared_values(registry: UnitRegistry) -> dict[str, Fraction]:
     """Return the values that all registrations share, by symbol: targets, built-in facts, and what is in force.
 
     Formulas can treat these as constants, which often shows that a result is a decimal.
     """
     answers: dict[str, set[Fraction | bool | None]] = {}
     # A peer stands for all registrations that differ from it only in name and targets.
-    for peer in roll.table[PEER].unique(maintain_order=True):
-        situation = roll.situation(peer)
+    for peer in registry.table[PEER].unique(maintain_order=True):
+        situation = registry.situation(peer)
         for name, holds in situation.evidence.participation.in_force_by_name.items():
             answers.setdefault(f"{Role.IN_FORCE}:{name}", set()).add(holds)
         for name in BUILT_IN_MEASURES:
             if name != PERIODS_WORKED:  # which depends on the report
                 answers.setdefault(name, set()).add(situation.fact(name).exact)
     alike = {name: values.pop() for name, values in answers.items() if len(values) == 1}
-    return {**roll.same, **{n: Fraction(value) for n, value in alike.items() if value is not None}}
+    known = {name: Fraction(value) for name, value in alike.items() if value is not None}
+    return {**registry.shared_targets, **known}

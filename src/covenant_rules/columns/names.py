@@ -4,8 +4,7 @@ A measure has its id (`measure@period` where the covenant has periods). What a r
 says beside measures has the same words as there: `points:ID`, `waiver:LINE`, `not_applicable:ID`,
 `invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
 
-A `Word` is the meaning of one such name. A *mark* is a special row that holds yes or no, and a *node* is a content or
-a criterion. A *form* is the covenant with one choice of indicators in its slots.
+A *node* is a content or a criterion. A *variant* is the covenant with one choice of indicators in its slots.
 A *wide* table has a column for each name; a *long* one has the names under `measure` and the figures under `value`.
 """
 
@@ -19,7 +18,7 @@ from fractions import Fraction
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc
-from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.one_target import setting_names
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS, Setting, SettingUnit, setting_unit
 from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
@@ -50,10 +49,22 @@ from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.diagnostics import MAX_PROBLEMS, Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.memo import once_per_value
 
-HEADS = (UNIT, BLOC, STAGE, NOTE)
+LABEL_COLUMNS = (UNIT, BLOC, STAGE, NOTE)  # they hold no figures
 UNKNOWN_TARGET = "E802"
 # Errors in the name of a measure or mark, which in a wide table is that of a whole column.
-OF_A_NAME = ("E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E525", "E617", "E618")
+NAME_ERRORS = (
+    "E502",
+    "E512",
+    "E513",
+    "E514",
+    "E515",
+    "E516",
+    "E518",
+    "E520",
+    "E525",
+    "E617",
+    "E618",
+)
 
 
 class NotPlainError(Exception):
@@ -80,16 +91,16 @@ class Kind(StrEnum):
     INVALID = INVALID
 
 
-MARKS = (Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)
-PREFIXES = (Kind.TARGET, Kind.STATED, *MARKS)
+MARK_KINDS = (Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)  # special rows that hold yes or no
+PREFIXES = (Kind.TARGET, Kind.STATED, *MARK_KINDS)
 
 
 @frozen
-class Word:
+class ColumnMeaning:
     """The meaning of a column's name: its kind, whose it is, and what its cells may be.
 
     The *title* of a measure may say in which unit it is counted; *standard* is what a node is worth.
-    A target is typed in its *unit*.
+    Only a target has a *target_unit*, the unit of measure in which it is typed.
     """
 
     kind: Kind
@@ -98,25 +109,25 @@ class Word:
     title: str = ""
     standard: Fraction = Fraction(0)
     is_agreed: bool = False
-    unit: SettingUnit | None = None
+    target_unit: SettingUnit | None = None
 
-    def number(self, cell: object, decimal_mark: str | None = None) -> Fraction:
+    def parse(self, cell: object, decimal_mark: str | None = None) -> Fraction:
         """Return the figure or the target in a cell that is not blank, or raise NumberError."""
-        if self.unit is None:  # it is no target
+        if self.target_unit is None:  # it is no target
             return parse_value(cell, self.quantity, title=self.title, decimal_mark=decimal_mark)
-        # A target in text may name its unit of measure, as in a registration.
         if isinstance(cell, str):
-            target = self.unit.read(cell, decimal_mark)
+            # Text may name its unit of measure, as in "4,5 tỷ" (billion), and is read as in a registration.
+            target = self.target_unit.read(cell, decimal_mark)
         else:
-            # A target may be finer than its figure, but where that is rounded, both are rounded alike.
-            quantity = evolve(self.quantity, decimals=self.unit.decimals)
-            target = parse_value(cell, quantity, title=self.title, decimal_mark=decimal_mark)
-            target = fit_to_quantity(target, self.unit.rounding_quantity)
+            # A program's number, such as 200/3, is rounded like the figure, so that an equal figure meets it.
+            quantity = evolve(self.quantity, decimals=self.target_unit.decimals)
+            number = parse_value(cell, quantity, title=self.title, decimal_mark=decimal_mark)
+            target = fit_to_quantity(number, self.target_unit.rounding_quantity)
         self.quantity.check(target)
         return target
 
     @property
-    def target(self) -> tuple[str, str]:
+    def id_and_setting(self) -> tuple[str, str]:
         """The line or criterion of a target, and its setting."""
         name, _, setting = self.key.rpartition(".")
         return name, setting
@@ -133,125 +144,146 @@ class Word:
 
 
 @frozen
-class Vocabulary:
-    """Every name that a table may use, with its meaning; *covenant* is one form that it is for."""
+class KnownColumns:
+    """Every name that a table may use, with its meaning; *covenant* is one variant that it is for."""
 
-    words: Mapping[str, Word]
+    meanings: Mapping[str, ColumnMeaning]
     covenant: Covenant
 
-    def read(self, name: str) -> Word | Diagnostic:
+    def meaning_of(self, name: str) -> ColumnMeaning | Diagnostic:
         """Return what *name* stands for, or why it stands for nothing."""
-        if name in self.words:
-            return self.words[name]
-        mark, _, key = name.partition(":")
-        if mark != Kind.TARGET:
-            return _refusal(self.covenant, name)
-        targets = [word.key for word in self.words.values() if word.kind is Kind.TARGET]
+        if name in self.meanings:
+            return self.meanings[name]
+        prefix, _, key = name.partition(":")
+        if prefix != Kind.TARGET:
+            return _unknown_name_error(self.covenant, name)
+        targets = [meaning.key for meaning in self.meanings.values() if meaning.kind is Kind.TARGET]
         listed = ", ".join(targets)[:400] or "—"
         near = did_you_mean(key, targets)
         return diagnostic(UNKNOWN_TARGET, target=key[:80], targets=listed, suggestion=near)
 
 
 @once_per_value
-def _refusal(covenant: Covenant, name: str) -> Diagnostic:
-    """Return the error for an unknown *name*, by reading a made-up cell under it as a folder's report.
+def _unknown_name_error(covenant: Covenant, name: str) -> Diagnostic:
+    """Return the error for an unknown *name*, by reading a made-up unit's cell under it as a folder's report.
 
     So a table gets the very message that a folder would, and the many kinds of wrong name are told apart in one
     place.
     """
-    cell = Cell("-", DEFAULT_STAGE, name, "1", "-", Origin(Grid("", {})), 1, 1)
+    origin = Origin(Grid("", {}))  # in no file
+    cell = Cell("-", DEFAULT_STAGE, name, value="1", note="-", origin=origin, row=1, column=1)
     problems: list[Diagnostic] = []
-    attach_reports(Bloc(covenant, ()), [cell], problems)
+    attach_reports(Bloc(covenant, registrations=()), [cell], problems)
     for problem in problems:
-        if problem.code in OF_A_NAME:
+        if problem.code in NAME_ERRORS:
             return evolve(problem, span=None)
-    return diagnostic(UNKNOWN_MEASURE, measure=name[:80], suggestion=None)  # only folders know it
+    # A folder would accept this name, but a table has no such column.
+    return diagnostic(UNKNOWN_MEASURE, measure=name[:80], suggestion=None)
 
 
-def vocabulary(covenants: Sequence[Covenant], *, registered: bool) -> Vocabulary:
-    """Return the names that a table may use of some forms of a covenant, their slots filled.
-
-    Args:
-        covenants: the forms.
-        registered: whether registrations are given; if not, the table may say what they would.
-    """
-    known = {word.name: word for covenant in covenants for word in _words(covenant)}
-    if not registered:
-        known |= {
-            name: Word(Kind.FACT, name, fact.quantity) for name, fact in BUILT_IN_MEASURES.items()
+def known_columns_of(variants: Sequence[Covenant], *, has_registrations: bool) -> KnownColumns:
+    """Return the columns that a table may have under any of some *variants* of a covenant."""
+    meanings = {
+        meaning.name: meaning for variant in variants for meaning in _column_meanings(variant)
+    }
+    if not has_registrations:  # the table may then say what they would
+        meanings |= {
+            name: ColumnMeaning(Kind.FACT, name, fact.quantity)
+            for name, fact in BUILT_IN_MEASURES.items()
         }
-    return Vocabulary(known, covenants[0])
+    return KnownColumns(meanings, variants[0])
 
 
-def has_unlike_targets(words: Mapping[str, Word], own: Sequence[Vocabulary]) -> bool:
-    """Say whether a column holds targets in several units or scales, as that of a slot may."""
-    for name, word in words.items():
-        if word.kind is Kind.TARGET:
-            meanings = (known.words[name] for known in own if name in known.words)
-            if len(set(map(_way_of_reading, meanings))) > 1:
+def has_unlike_targets(
+    table_columns: Mapping[str, ColumnMeaning], columns_by_variant: Sequence[KnownColumns]
+) -> bool:
+    """Say whether a column of targets must be read in different ways for different units.
+
+    The target of a slot, say, is a rate for the units that chose one indicator, and an amount for the others.
+    """
+    for name, meaning in table_columns.items():
+        if meaning.kind is Kind.TARGET:
+            ways_of_reading = {
+                _way_of_reading(of_variant.meanings[name])
+                for of_variant in columns_by_variant
+                if name in of_variant.meanings
+            }
+            if len(ways_of_reading) > 1:
                 return True
     return False
 
 
-def _way_of_reading(target: Word) -> tuple[Quantity, int, int | None]:
-    assert target.unit is not None
-    return target.quantity, title_scale(target.title), target.unit.decimals
+def _way_of_reading(target: ColumnMeaning) -> tuple[Quantity, int, int | None]:
+    assert target.target_unit is not None
+    return target.quantity, title_scale(target.title), target.target_unit.decimals
 
 
-def _words(covenant: Covenant) -> Iterator[Word]:
+def _column_meanings(covenant: Covenant) -> Iterator[ColumnMeaning]:
     """Yield every column that a table may have for this covenant: `ranked`, figures, special rows and targets."""
-    yield Word(Kind.RANKED, Kind.RANKED, SWITCH)
+    yield ColumnMeaning(Kind.RANKED, Kind.RANKED, SWITCH)
     # A figure can be rejected only if all its lines say what happens then.
     not_rejectable = {
         name for line in covenant.lines if line.when_invalid is None for name in line.measures
     }
     for period in covenant.period_ids:
         for name, measure in covenant.measures.items():
-            yield Word(Kind.MEASURE, id_at_period(name, period), measure.quantity, measure.title.vi)
+            yield ColumnMeaning(
+                Kind.MEASURE, id_at_period(name, period), measure.quantity, measure.title.vi
+            )
             if name not in not_rejectable:
-                yield Word(Kind.INVALID, id_at_period(name, period), SWITCH)
+                yield ColumnMeaning(Kind.INVALID, id_at_period(name, period), SWITCH)
     # A unit can be exempt from a whole period.
     for part_of_year in covenant.periods:
         if part_of_year.valid != ALWAYS:  # it has dates
-            yield Word(Kind.NOT_APPLICABLE, part_of_year.mark, SWITCH)
+            yield ColumnMeaning(Kind.NOT_APPLICABLE, part_of_year.mark, SWITCH)
     for period in dict.fromkeys([None, *covenant.period_ids]):  # None is the whole year
-        yield from _marks(covenant, period)
-    yield from _targets(covenant)
+        yield from _special_columns(covenant, period)
+    yield from _target_columns(covenant)
 
 
-def _targets(covenant: Covenant) -> Iterator[Word]:
-    """Yield a word for each name under which a table may give a setting that the covenant leaves to the units."""
+def _target_columns(covenant: Covenant) -> Iterator[ColumnMeaning]:
+    """Yield each column in which a table may give a setting that the covenant leaves to the units."""
     for line in covenant.lines:
         for symbol in symbols(line.formula):
             role, key = split_variable_name(symbol.name)
             if role is Role.TARGET:
                 setting_name = key[1]  # the symbol is `target:LINE:SETTING`
-                # A target may be finer than the figure that it is compared with.
-                quantity = evolve(symbol.quantity, decimals=None, step=None)
-                setting = Setting(line.rule, setting_name, line.bound)
-                unit = setting_unit(setting, symbol.quantity, line.sources, covenant)
-                # The title of an amount may say that it is counted in millions.
-                title = (unit.title or "") if unit.quantity.unit in AMOUNT_UNITS else ""
-                # One target may go by several names, such as that of its line and that of its criterion.
-                for name in setting_names(covenant)[line.id, setting_name]:
-                    yield Word(Kind.TARGET, ".".join(name), quantity, title, unit=unit)
+                yield from _columns_of_target(covenant, line, setting_name, symbol.quantity)
 
 
-def _marks(covenant: Covenant, period: str | None) -> Iterator[Word]:
+def _columns_of_target(
+    covenant: Covenant, line: Line, setting_name: str, quantity: Quantity
+) -> Iterator[ColumnMeaning]:
+    """Yield the columns that may give one target: that under the id of its *line*, and any under another id."""
+    # A target may be finer than the figure that it is compared with.
+    with_any_decimals = evolve(quantity, decimals=None, step=None)
+    setting = Setting(line.rule, setting_name, line.bound)
+    target_unit = setting_unit(setting, quantity, line.sources, covenant)
+    # The title of an amount may say that it is counted in millions.
+    is_amount = target_unit.quantity.unit in AMOUNT_UNITS
+    title = (target_unit.title or "") if is_amount else ""
+    for line_or_criterion, name in setting_names(covenant)[line.id, setting_name]:
+        key = f"{line_or_criterion}.{name}"
+        yield ColumnMeaning(Kind.TARGET, key, with_any_decimals, title, target_unit=target_unit)
+
+
+def _special_columns(covenant: Covenant, period: str | None) -> Iterator[ColumnMeaning]:
     """Yield the columns for special rows, for one period or for the year: stated points, exemptions and waivers."""
     for name, node in covenant.nodes.items():
-        yield Word(Kind.STATED, id_at_period(name, period), STATED_POINTS, standard=node.points)
+        yield ColumnMeaning(
+            Kind.STATED, id_at_period(name, period), STATED_POINTS, standard=node.points
+        )
         if node.not_applicable is not None:
-            yield Word(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
+            yield ColumnMeaning(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     # A juror who was absent is marked as not applicable.
     for name in covenant.jurors:
-        yield Word(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
+        yield ColumnMeaning(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     for line in covenant.lines:
         if line.effect in (Effect.PENALTY, Effect.VETO):
-            yield Word(Kind.WAIVER, id_at_period(line.id, period), SWITCH)
+            yield ColumnMeaning(Kind.WAIVER, id_at_period(line.id, period), SWITCH)
 
 
-def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
+def read_header(names: Sequence[str], known_columns: KnownColumns) -> dict[str, ColumnMeaning]:
     """Return what the columns called *names* mean; `unit`, `bloc`, `stage` and `note` are left out.
 
     Raises:
@@ -262,25 +294,27 @@ def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
     if UNIT not in counts:
         near = did_you_mean(UNIT, counts)
         problems.append(diagnostic("E501", column=UNIT, suggestion=near))
-    words: dict[str, Word] = {}
-    # A long table names its measures in the rows, under `measure` and `value`, so its header gives no words.
+    meanings: dict[str, ColumnMeaning] = {}
+    # A long table names its measures in the rows, under `measure` and `value`, so its header names none.
     is_long = MEASURE in counts or VALUE in counts
-    heads = (*HEADS, MEASURE, VALUE) if is_long else HEADS
+    fixed_columns = (*LABEL_COLUMNS, MEASURE, VALUE) if is_long else LABEL_COLUMNS
     if is_long:
-        problems += [diagnostic("E501", column=k) for k in (MEASURE, VALUE) if k not in counts]
+        problems += [
+            diagnostic("E501", column=name) for name in (MEASURE, VALUE) if name not in counts
+        ]
     for name, count in counts.items():
         if count > 1:
             problems.append(diagnostic("E502", column=name))
-        if name in heads:
+        if name in fixed_columns:
             continue
         if is_long:  # such a table has no further columns
-            problems.append(diagnostic("E503", column=name, columns=", ".join(heads)))
+            problems.append(diagnostic("E503", column=name, columns=", ".join(fixed_columns)))
             continue
-        word = known.read(name)
-        if isinstance(word, Diagnostic):
-            problems.append(word)
+        meaning = known_columns.meaning_of(name)
+        if isinstance(meaning, Diagnostic):
+            problems.append(meaning)
         else:
-            words[name] = word
+            meanings[name] = meaning
     if problems:
         raise NotPlainError(problems[:MAX_PROBLEMS])
-    return words
+    return meanings

@@ -2,8 +2,8 @@
 
 An *estimate* is a result that was rounded because its exact fraction is costly. Rounding never reverses an order, so
 units whose estimates differ stand as their exact results do. Only those that share one in their bloc are computed
-exactly. The results are the unrounded total, `EXACT`, whose two *ends* stand under `LOW` and `HIGH`, and the
-tie-breakers `tie:N`. A total is *open* while its ends differ. `GROUP` numbers the blocs.
+exactly. The results are the unrounded total, `EXACT_TOTAL`, whose two *ends* stand under `LOW` and `HIGH`, and the
+tie-breakers `tie:N`. A total is *open* while its ends differ.
 """
 
 from __future__ import annotations
@@ -14,8 +14,8 @@ import numpy as np
 import polars as pl
 
 from covenant_rules.columns.arrays import Mask
-from covenant_rules.columns.layout import EXACT, IS_OPEN
-from covenant_rules.columns.ranking import GROUP, HIGH, LOW, RANKED, TIE
+from covenant_rules.columns.layout import EXACT_TOTAL, IS_OPEN
+from covenant_rules.columns.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, TIE
 from covenant_rules.columns.results import comparable
 from covenant_rules.formula.ends import HIGH_END_SUFFIX
 
@@ -30,15 +30,15 @@ def in_exact_order(table: pl.DataFrame, estimated: Sequence[str], exact: Exact) 
     tie. So the rows with equal estimates are computed again by *exact*, and set apart in their true order.
     """
     # The column of each estimated tie-breaker, such as `#tie0` for `tie:0`.
-    breakers = {name: TIE + name.removeprefix("tie:") for name in estimated if name != EXACT}
-    is_close = _close_rows(table, breakers.values(), is_total_estimated=EXACT in estimated)
+    breakers = {name: TIE + name.removeprefix("tie:") for name in estimated if name != EXACT_TOTAL}
+    is_close = _close_rows(table, breakers.values(), is_total_estimated=EXACT_TOTAL in estimated)
     if not is_close.any():
         return table
     results = exact(is_close)
     for name, column in breakers.items():
         table = _refined(table, is_close, {column: results[name]})
-    if EXACT in estimated:
-        ends = {LOW: results[EXACT], HIGH: results[EXACT + HIGH_END_SUFFIX]}
+    if EXACT_TOTAL in estimated:
+        ends = {LOW: results[EXACT_TOTAL], HIGH: results[EXACT_TOTAL + HIGH_END_SUFFIX]}
         table = _refined(table, is_close, ends)
     return table
 
@@ -47,8 +47,11 @@ def _close_rows(table: pl.DataFrame, breakers: Iterable[str], *, is_total_estima
     """Return the ranked rows that estimates cannot order: by the total, or by one of the columns *breakers*."""
     is_close = np.zeros(len(table), bool)
     if is_total_estimated:
-        is_close |= _shares_an_end(table, table[IS_OPEN].fill_null(value=False).to_numpy())
+        # Both ends of an open total are compared even if their estimates are equal, since its exact ends are not.
+        is_open = table[IS_OPEN].fill_null(value=False).to_numpy()
+        is_close |= _shares_an_end(table, is_open)
     for column in breakers:  # a tie-breaker counts only between equal totals
+        # `IS_OPEN` exists only for an estimated total, so here the two columns of its ends tell.
         has_two_ends = table[LOW].ne_missing(table[HIGH]).to_numpy()
         is_close |= _shares_an_end(table, has_two_ends, column) & _is_known(table[column])
     # A unit that does not compete needs no order.
@@ -57,28 +60,30 @@ def _close_rows(table: pl.DataFrame, breakers: Iterable[str], *, is_total_estima
 
 
 def _refined(table: pl.DataFrame, is_close: Mask, exact: Mapping[str, pl.Series]) -> pl.DataFrame:
-    """Return *table* with whole numbers in the columns of *exact*, which has their exact values in the close rows.
+    """Replace some columns of estimates by whole numbers that sort like the exact results.
 
-    An estimate's digits are multiplied to make room, and the value's place in the exact order is added.
-    With two close rows the factor is 4, so the estimates 7, 7 and 8 may become 29, 28 and 32.
+    *exact* has the exact values of the close rows, by column. The estimates are multiplied to make room between them,
+    and each value's place in the exact order is added. With two close rows, 7, 7 and 8 may become 29, 28 and 32.
     """
     places_by_column = comparable(list(exact.values()))
     for column, places in zip(exact, places_by_column, strict=True):
+        # Each close row has at most two exact values, its ends, so every place is below this.
+        room = 2 * len(places)
         added = np.zeros(len(table), np.int64)
         added[is_close] = places.fill_null(0).to_numpy()
-        # A close row has at most two values, its ends, so no place reaches the next estimate.
-        spread = pl.col(column).to_physical() * (2 * len(places))
-        table = table.with_columns(spread + pl.Series(added))
+        digits = pl.col(column).to_physical()  # the decimal 9.50 has the digits 950
+        table = table.with_columns(digits * room + pl.Series(added))
     return table
 
 
 def _shares_an_end(table: pl.DataFrame, is_open: Mask, *alike: str) -> Mask:
     """Return the rows in which an end of the total has the estimate of another end in the bloc.
 
-    The two rows must also agree in the columns *alike*.
+    Every row has a low end, and only those that *is_open* marks have a high one. The two rows must also agree in the
+    columns *alike*.
     """
-    lows = table.select(GROUP, LOW, *alike)
-    highs = table.filter(is_open).select(GROUP, pl.col(HIGH).alias(LOW), *alike)
+    lows = table.select(BLOC_NUMBER, LOW, *alike)
+    highs = table.filter(is_open).select(BLOC_NUMBER, pl.col(HIGH).alias(LOW), *alike)
     ends = pl.concat([lows, highs])  # the low end of every row, then the high ends of the open ones
     is_shared = _is_repeated(ends) & _is_known(ends[LOW])
     rows = is_shared[: len(table)]

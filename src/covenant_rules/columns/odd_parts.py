@@ -2,7 +2,7 @@
 
 Columns pick the suspect rows. The *readers of a folder*, the slower code by which `load` reads reports, get only a
 *sample* of the header and those rows. What they skip is left out with their warnings, so that the rest of the table
-stays in columns, whatever its size. `ROW` numbers the rows from 0, and the *roll* holds the registrations.
+stays in columns, whatever its size. `ROW` numbers the rows from 0.
 """
 
 from __future__ import annotations
@@ -13,10 +13,10 @@ from collections.abc import Sequence
 import polars as pl
 from attrs import evolve
 
-from covenant_rules.columns.names import HEADS, NotPlainError
-from covenant_rules.columns.roll import ID, Roll
+from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
 from covenant_rules.columns.sources import PARTED_NUMBER, ROW, SKIPPED, Source, as_text
 from covenant_rules.columns.spellings import bare_names
+from covenant_rules.columns.unit_registry import UNIT_ID, UnitRegistry
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT, VALUE, row_by_row
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import (
@@ -40,7 +40,7 @@ MAX_ODD_ROWS = 100_000  # more are no exceptions, and too many to hold as cells
 OF_ALL_ROWS = (BLANK_STAGE, NO_ROWS)  # `table_of` finds these warnings in the whole table
 
 
-def without_odd_parts(source: Source, roll: Roll) -> Source:
+def without_odd_parts(source: Source, registry: UnitRegistry) -> Source:
     """Return *source* without what a folder would skip, and with the ids of registered units.
 
     Real tables have rows of totals, headings, signatures and extra columns. Only the slow readers of a folder can
@@ -50,20 +50,20 @@ def without_odd_parts(source: Source, roll: Roll) -> Source:
         NotPlainError: the readers of a folder must see the whole table.
     """
     # The columns that are no figure, target or special row of this covenant.
-    others = [name for name in source.header if name not in roll.known.words]
+    others = [name for name in source.header if name not in registry.known_columns.meanings]
     unit_columns = [name for name in others if column_role(name) in (UNIT, PERSON)]
     # Without units or rows there is nothing to judge; later steps report that.
     if not unit_columns or not source.count:
         return source
     # A row is suspect if its name is not registered, or, without registrations, if it does not look like a unit.
     unit_column = UNIT if UNIT in others else unit_columns[0]
-    if roll.bloc.registrations:
-        source, odd_row_tests = _unknown_units(source, unit_column, roll)
+    if registry.bloc.registrations:
+        source, odd_row_tests = _unknown_units(source, unit_column, registry)
     else:
-        odd_row_tests = _doubtful_units(source, unit_column, Vocabulary.of(roll.bloc))
+        odd_row_tests = _doubtful_units(source, unit_column, Vocabulary.of(registry.bloc))
     if source.bad:  # rows that do not fit the header
         odd_row_tests.append(pl.col(ROW).is_in(list(source.bad)))
-    extra_columns = [name for name in others if name not in (*HEADS, MEASURE, VALUE)]
+    extra_columns = [name for name in others if name not in (*LABEL_COLUMNS, MEASURE, VALUE)]
     if not odd_row_tests and not extra_columns:
         return source
     # The sample has the rows that show what each column holds, the suspect rows, and the row after each of those.
@@ -72,33 +72,36 @@ def without_odd_parts(source: Source, roll: Roll) -> Source:
         is_in_sample |= is_odd | is_odd.shift(1, fill_value=False)
     sample = source.rows.lazy().filter(is_in_sample).head(MAX_ODD_ROWS).collect()
     if len(sample) < MAX_ODD_ROWS:
-        return _as_read(source, sample, unit_column, Vocabulary.of(roll.bloc))
+        return _as_read(source, sample, unit_column, Vocabulary.of(registry.bloc))
     # There are too many odd rows for a sample.
-    if roll.bloc.registrations:
+    if registry.bloc.registrations:
         return source  # each unknown name is refused
     raise NotPlainError
 
 
-def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source, list[pl.Expr]]:
+def _unknown_units(
+    source: Source, unit_column: str, registry: UnitRegistry
+) -> tuple[Source, list[pl.Expr]]:
     """Replace the titles of registered units by their ids, and find the rows whose name is still unknown.
 
     Return the changed *source*, and a list with the condition that picks those rows; it is empty if there are none.
     """
     unit = as_text(unit_column)
     names = source.column(unit)
-    if roll.rows_by_id(names) is not None:  # all are ids already
+    if registry.rows_by_id(names) is not None:  # all are ids already
         return source, []
-    unknown = names.filter(~names.is_in(roll.table[ID].implode())).unique().to_frame("name")
+    registered_ids = registry.table[UNIT_ID].implode()
+    unknown = names.filter(~names.is_in(registered_ids)).unique().to_frame("name")
     # An id that passed through a float has gained a decimal: `12.0` is the unit `12`.
     code = pl.col("name").str.extract(FLOAT_CODE)
-    unknown = unknown.join(roll.titles, on="name", how="left").with_columns(
-        pl.col(ID).fill_null(pl.when(code.is_in(roll.table[ID].implode())).then(code))
+    unknown = unknown.join(registry.titles, on="name", how="left").with_columns(
+        pl.col(UNIT_ID).fill_null(pl.when(code.is_in(registered_ids)).then(code))
     )
-    recognised = unknown.drop_nulls(ID)
+    recognised = unknown.drop_nulls(UNIT_ID)
     if len(recognised):
-        ids = pl.col(unit_column).cast(pl.String).replace(recognised["name"], recognised[ID])
+        ids = pl.col(unit_column).cast(pl.String).replace(recognised["name"], recognised[UNIT_ID])
         source = evolve(source, rows=source.rows.with_columns(ids))
-    still_unknown = unknown.filter(pl.col(ID).is_null())["name"]
+    still_unknown = unknown.filter(pl.col(UNIT_ID).is_null())["name"]
     return source, [unit.is_in(still_unknown.implode())] if len(still_unknown) else []
 
 
@@ -187,7 +190,7 @@ def _rows_with_split_numbers(source: Source) -> set[int]:
 
 def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> set[int]:
     """Return the rows that were refused for a split number, where the readers' *problems* name none."""
-    first_line = source.above + 1  # the line of the file on which row 0 stands
+    first_line = source.header_line + 1  # the line of the file on which row 0 stands
     confirmed = {
         error.span.line - first_line
         for error in problems
@@ -198,12 +201,11 @@ def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> s
 
 def _as_sheet(source: Source, sample: pl.DataFrame) -> Grid:
     """Return the header and the rows of *sample* on the lines that they have in the file, where messages must point."""
-    header_line = source.above
     rows = sample.select(ROW, *source.header).rows()
-    cells_by_line = {header_line + 1 + row: cells for row, *cells in rows}
+    cells_by_line = {source.header_line + 1 + row: cells for row, *cells in rows}
     return Grid(
         source.file,
-        {header_line: source.header, **cells_by_line},
+        {source.header_line: source.header, **cells_by_line},
         delimiter="," if _rows_with_split_numbers(source) else "",
         is_excerpt=len(sample) < source.count,
     )
@@ -213,8 +215,7 @@ def _has_assumed_layout(table: Table, source: Source, unit_column: str) -> bool:
     """Say whether the readers of a folder found the units and the header of *table* where columns assumed them."""
     layout = table.layout
     unit_column_number = source.header.index(unit_column) + 1
-    header_line = source.above
-    has_header_on_top = list(layout.header.rows) == [header_line]
+    has_header_on_top = list(layout.header.rows) == [source.header_line]
     return layout.roles.get(UNIT) == unit_column_number and has_header_on_top
 
 
@@ -234,7 +235,7 @@ def _as_read(
     The rows that they skip are dropped, the names that they know become ids, and the columns that they do not read
     are marked as `SKIPPED`.
     """
-    first_line = source.above + 1  # the line of the file on which row 0 stands
+    first_line = source.header_line + 1  # the line of the file on which row 0 stands
     grid = _as_sheet(source, sample)
     tables = find_tables(grid, vocabulary)
     if not tables or tables[0].layout.unknown or tables[0].layout.repeated:
@@ -246,12 +247,12 @@ def _as_read(
     # Read the sample. The readers add their warnings and errors to `problems`.
     problems: list[Diagnostic] = []
     cells = row_by_row(file_cells([grid], grid.file, vocabulary, problems))
-    names = {cell.unit for cell in cells}
+    reporting_names = {cell.unit for cell in cells}
     kept = {line - first_line for table in tables for line in table.rows}
     skipped = set(sample[ROW]) - kept
     # Apply their verdict to all rows.
     rows = source.rows.filter(~pl.col(ROW).is_in(list(skipped))) if skipped else source.rows
-    if ids := _ids_by_spelling(sample[unit_column], names, vocabulary):
+    if ids := _ids_by_spelling(sample[unit_column], reporting_names, vocabulary):
         rows = rows.with_columns(pl.col(unit_column).cast(pl.String).replace(ids))
     rows = rows.rename(_names_for_unread_columns(first, source.header))
     no_longer_bad = skipped | _wrongly_suspected_rows(source, problems)
@@ -269,14 +270,20 @@ def _as_read(
 
 
 def _ids_by_spelling(
-    units: pl.Series, read_names: set[str], vocabulary: Vocabulary
-) -> dict[str, str | None]:
-    """Return the id for each other spelling of a registered unit, if the readers took it for a unit's name."""
+    units: pl.Series, reporting_names: set[str], vocabulary: Vocabulary
+) -> dict[str, str]:
+    """Return the id for each cell of *units* that names a registered unit in another way, as by its title.
+
+    Only the *reporting_names* count, under which the readers of a folder found reports in the sample.
+    """
     ids = {}
     for written in units.cast(pl.String).drop_nulls().unique():
         name = clean_text(written)
-        if name in read_names and vocabulary.unit(name) not in (None, written):
-            ids[written] = vocabulary.unit(name)
+        if name not in reporting_names:
+            continue
+        unit_id = vocabulary.unit(name)  # None for an unknown unit
+        if unit_id is not None and unit_id != written:
+            ids[written] = unit_id
     return ids
 
 

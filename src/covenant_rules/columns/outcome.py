@@ -13,7 +13,7 @@ from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.layout import STATUS, Layout
 from covenant_rules.columns.near_ties import Exact, in_exact_order
 from covenant_rules.columns.ranking import ranks
-from covenant_rules.columns.roll import Roll, roll_of
+from covenant_rules.columns.unit_registry import UnitRegistry, registry_of
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.tabular.cells import BLOC, UNIT
@@ -43,12 +43,12 @@ class Request:
     """What to score.
 
     Attributes:
-        signed: the covenant, registrations and links, without reports.
+        bloc: the covenant, registrations and links, without reports.
         period: the part of the year that is scored alone.
         lines: whether the points of every line are wanted.
         all_registered: whether registered units without a row are scored and ranked too.
         fractions: whether results are text even where the covenant gives only decimals.
-        names_elsewhere: what other parts of a long table report, so that all parts get the same types.
+        names_in_other_partitions: what these report on Spark, so that all partitions get the same types.
         strict: whether one refused cell ends the run.
         decimals: to how many places contents, lines, bonus and penalty are rounded, if at all.
 
@@ -56,31 +56,32 @@ class Request:
         CovenantError: *decimals* is no number of places.
     """
 
-    signed: Bloc
+    bloc: Bloc
     stage: str | None = None
     period: str | None = None
     lines: bool = False
     all_registered: bool = False
     fractions: bool = False
-    names_elsewhere: frozenset[str] = frozenset()
+    names_in_other_partitions: frozenset[str] = frozenset()
     strict: bool = False
     decimals: int | None = field(default=None, converter=_checked_decimals)
 
     @property
-    def year(self) -> Covenant:
-        """The covenant that reports are held against; that of `roll` may score a part of the year."""
-        return self.signed.covenant
+    def year_covenant(self) -> Covenant:
+        """The covenant that reports are held against; that of `registry` may score a part of the year."""
+        return self.bloc.covenant
 
     @cached_property
-    def roll(self) -> Roll:
-        """Who signed what."""
-        scored = self.year if self.period is None else covenant_for_period(self.year, self.period)
-        return roll_of(scored, self.signed.registrations)
+    def registry(self) -> UnitRegistry:
+        """The registrations, with the covenant that scores the year or the wanted *period*."""
+        year = self.year_covenant
+        scored = year if self.period is None else covenant_for_period(year, self.period)
+        return registry_of(scored, self.bloc.registrations)
 
     @property
     def scores_absent_units(self) -> bool:
         """Whether a unit needs no row; one with linked figures may have nothing left to report."""
-        return self.all_registered or bool(self.signed.links.figures)
+        return self.all_registered or bool(self.bloc.links.figures)
 
 
 def minimal_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]) -> Bloc:
@@ -129,9 +130,11 @@ class Outcome:
         return rows.select(*((UNIT, BLOC) if self.has_blocs else (UNIT,)), *self.layout.written)
 
 
-def warn_of_absent_units(roll: Roll, absent: pl.Series, file: str) -> Iterator[Diagnostic]:
+def warn_of_absent_units(
+    registry: UnitRegistry, absent: pl.Series, file: str
+) -> Iterator[Diagnostic]:
     """Name the units that signed or have a row of another stage: a folder would wait for them, a table does not."""
     if len(absent):
-        code = UNITS_WITHOUT_ROW if roll.bloc.registrations else UNITS_OF_OTHER_STAGES
+        code = UNITS_WITHOUT_ROW if registry.bloc.registrations else UNITS_OF_OTHER_STAGES
         units = ", ".join(absent.head(MAX_UNITS_NAMED))
         yield diagnostic(code, Span(file, 1, 1), count=len(absent), units=units)

@@ -2,12 +2,12 @@
 
 Scoring a million units one by one would be too slow, so a covenant's formulas are computed a whole column at a time.
 
-There are two ways to compute. A *program* is the formulas as steps over whole numbers, which numpy runs over columns.
-The *fold* evaluates them for one row with exact fractions. It is slow, and takes what programs leave *undecided*.
+A *program* is the formulas as steps over whole numbers, which numpy runs over columns. The rows that it leaves
+*undecided* are computed row by row with exact fractions, which is slow.
 
-`Known` holds the inputs: a column for each symbol, and under `same` the values that all rows share. A null is a *gap*.
+`Inputs` has a column for each symbol, and as `constants` the values that all rows share. A null is a *gap*.
 With a gap a result is a range, and a program computes its low and high *ends*; it is *settled* where they meet.
-Where the fold would narrow a range by *trying* every value of a missing figure, these are tried as columns too.
+Of a result in `settled_only` nobody needs the range: it is null wherever it is not settled.
 A *switch* is a symbol that is 1 or 0, such as whether a criterion applies. `places` names the wanted results,
 each with its number of decimals, or with None if it is written as text.
 """
@@ -26,13 +26,13 @@ import polars as pl
 from attrs import define, evolve, field
 
 from covenant_rules.columns.arrays import Ints, Mask
-from covenant_rules.columns.cells import FINEST
-from covenant_rules.columns.known import Known, shape
+from covenant_rules.columns.cells import DEFAULT_DECIMALS
+from covenant_rules.columns.inputs import Inputs, shape
 from covenant_rules.columns.program import ColumnProgram
 from covenant_rules.columns.results import (
     PLACES,
     exact_column,
-    folded_column,
+    fraction_column,
     only,
     rounded_range,
     settled,
@@ -69,22 +69,23 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
 from covenant_rules.text.memo import once_per_value
 
-FEW = 16  # rows that are folded sooner than a program is made of the formulas; measured
+FEW_ROWS = 16  # computed row by row sooner than a program is made of the formulas; measured
 WORTH_A_PROGRAM = 2**13  # complete rows that are run apart from those with gaps; measured
-ROWS_FOR_A_TRIAL = 4  # that are folded in the time of one more pass; measured
-MAX_KEPT = 256  # programs and proofs of one plan
+ROWS_FOR_A_TRIAL = 4  # computed row by row in the time of one more pass; measured
+MAX_CACHED = 256  # programs and proofs of one plan
 ROW = "#row"
 # After the name of a rounded result: its exact value, and whether the two ends of that differ.
-UNROUNDED = "#unrounded"
-APART = "#apart"
+UNROUNDED_SUFFIX = "#unrounded"
+ENDS_DIFFER_SUFFIX = "#apart"
 # The roles of symbols that may have gaps; a figure has the role None.
 MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
 # The switches that decide which parts of a formula count.
-SHAPING = (Role.APPLIES, Role.IN_FORCE, Role.PRESENT)
+BRANCHING_SWITCHES = (Role.APPLIES, Role.IN_FORCE, Role.PRESENT)
 Cached = TypeVar("Cached")
 Places = Mapping[str, int | None]  # how many decimals write a result; None: it may be a fraction
 Roundings = Mapping[str, tuple[int, RoundingMode]]  # the results that are wanted rounded
 NO_ROUNDINGS: Roundings = FrozenDict()
+NO_STATED_POINTS: frozenset[str] = frozenset()
 
 
 @define(eq=False)
@@ -106,7 +107,7 @@ class Plan:
         """Return the cached value for *key*; the first call builds it."""
         value: Cached | None = self._cache.get(key)
         if value is None:
-            if len(self._cache) >= MAX_KEPT:
+            if len(self._cache) >= MAX_CACHED:
                 self._cache.clear()
             value = self._cache.setdefault(key, build())
         return value
@@ -114,32 +115,32 @@ class Plan:
     def denominators(
         self,
         names: Collection[str],
-        same: Mapping[str, Shape | Fraction],
+        constants: Mapping[str, Shape | Fraction],
         scales: Mapping[str, int],
     ) -> dict[str, tuple[int, int]]:
         """Return the least and the greatest denominator that each of some results is computed with."""
-        key = ("denominators", tuple(names), tuple(same.items()), tuple(scales.items()))
-        return self._once(key, lambda: self._denominators(names, same, scales))
+        key = ("denominators", tuple(names), tuple(constants.items()), tuple(scales.items()))
+        return self._once(key, lambda: self._denominators(names, constants, scales))
 
     def _denominators(
         self,
         names: Collection[str],
-        same: Mapping[str, Shape | Fraction],
+        constants: Mapping[str, Shape | Fraction],
         scales: Mapping[str, int],
     ) -> dict[str, tuple[int, int]]:
         """Return the least and the greatest denominator of each result, whatever figures will be reported.
 
         They show whether a result is always a decimal. To find them, the formulas are turned into integer arithmetic
-        for the full range of each variable, without running it. *same* has the variables that are known more closely,
-        and *scales* the denominators of columns.
+        for the full range of each variable, without running it. *constants* has the variables that are known more
+        closely, and *scales* the denominators of columns.
         """
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):
             name, quantity = symbol.name, symbol.quantity
-            decimals = FINEST if quantity.decimals is None else quantity.decimals
+            decimals = DEFAULT_DECIMALS if quantity.decimals is None else quantity.decimals
             ends = [end.denominator for end in (quantity.low, quantity.high) if end is not None]
             scale = lcm(scales.get(name, 1), 10**decimals, *ends)
-            shapes[name] = same[name] if name in same else shape(quantity, scale)
+            shapes[name] = constants[name] if name in constants else shape(quantity, scale)
             role, key = split_variable_name(name)
             if role is Role.BLOC and key[0] == "mean":  # it is divided by any number of units
                 shapes[name + DENOMINATOR_SUFFIX] = Shape((1, UNBOUNDED_LIMIT))
@@ -148,16 +149,16 @@ class Plan:
 
     def run(
         self,
-        known: Known,
+        inputs: Inputs,
         places: Places,
-        if_settled: Collection[str] = (),
+        settled_only: Collection[str] = (),
         roundings: Roundings = NO_ROUNDINGS,
     ) -> pl.DataFrame:
-        """Compute the results that *places* names, for all rows of *known*.
+        """Compute the results that *places* names, for all rows of *inputs*.
 
         A result is a range while a figure is missing. So it gets two columns: its least value under its name, and its
-        greatest under the name with `>`; null is no limit. Of the results *if_settled* nobody needs a range: each is
-        one column, null where its ends differ. That is decided before any of the *roundings*.
+        greatest under the name with `>`; null is no limit. A result in *settled_only* gets one column, which is null
+        where its ends differ before any of the *roundings*.
 
         Rows are computed as whole columns where possible, and the rest one by one with exact fractions.
 
@@ -165,61 +166,65 @@ class Plan:
             KeyError: there is no such result.
             ColumnNotFoundError: a symbol of these results has no column.
         """
-        has_gaps = bool(known.gaps(self.symbols(places)))
-        self._rows_seen += len(known.table)
+        has_gaps = bool(inputs.gaps(self.symbols(places)))
+        self._rows_seen += len(inputs.table)
         # Preparing the formulas for columns costs more than computing a few rows one by one.
-        if self._rows_seen <= FEW or known.table.is_empty():
-            return self._folded(known, places, if_settled, roundings)
+        if self._rows_seen <= FEW_ROWS or inputs.table.is_empty():
+            return self._run_row_by_row(inputs, places, settled_only, roundings)
         # Rounding inside the formulas lets floats decide most rows, which saves fractions of over 64 bits.
-        key = ("rounded", frozenset(if_settled), *roundings.items())
-        rounding_plan = self._once(key, lambda: self._rounded(roundings, if_settled))
-        waiting = np.ones(len(known.table), bool)
+        key = ("rounded", frozenset(settled_only), *roundings.items())
+        rounding_plan = self._once(key, lambda: self._rounded(roundings, settled_only))
+        waiting = np.ones(len(inputs.table), bool)
         parts = []
         # Each pass over the columns decides some of the waiting rows. If columns cannot compute the formulas at all,
         # the rows just stay waiting.
         with suppress(UnsupportedFormulaError):
             if has_gaps:
                 # A missing figure that cannot affect any result gets some value, so that it makes no range.
-                known = evolve(known, same={**known.same, **self._stand_ins(places, known.same)})
-            for rows, numbers, undecided in rounding_plan.passes(places, known, waiting):
-                columns = _columns(places, numbers, undecided, if_settled)
+                stand_ins = self._stand_ins(places, inputs.constants)
+                inputs = evolve(inputs, constants={**inputs.constants, **stand_ins})
+            for rows, numbers, undecided in rounding_plan.passes(places, inputs, waiting):
+                columns = _columns(places, numbers, undecided, settled_only)
                 parts.append((rows[~undecided], columns))
                 waiting[rows[~undecided]] = False
         # What is left is computed row by row.
         if waiting.any():
-            rows = np.flatnonzero(waiting)
-            parts.append((rows, self._folded(known.filter(waiting), places, if_settled, roundings)))
+            columns = self._run_row_by_row(inputs.filter(waiting), places, settled_only, roundings)
+            parts.append((np.flatnonzero(waiting), columns))
         return _in_row_order(parts, len(waiting))
 
     def passes(
-        self, names: Collection[str], known: Known, waiting: Mask
+        self, names: Collection[str], inputs: Inputs, waiting: Mask
     ) -> Iterator[tuple[Ints, Results, Mask]]:
         """Compute the results *names* in several passes over the columns, the cheapest first.
 
-        Each pass yields the numbers of its rows, their results, and which of them it could not decide. Rows with all
-        figures come first. Then rows with missing figures get the two ends of their ranges. Last, where that is not
-        enough, every value of the missing figures is tried. The caller strikes the decided rows off *waiting* before
-        it asks for the next pass.
+        Each pass yields the numbers of its rows, their results, and which of them it could not decide. After each,
+        the caller clears the decided rows in *waiting*, so the next pass takes only the rest.
         """
-        gaps = known.gaps(self.symbols(names))
+        gaps = inputs.gaps(self.symbols(names))
         if not gaps:
-            yield np.flatnonzero(waiting), *self.values(names, known)
+            yield np.flatnonzero(waiting), *self.values(names, inputs)
             return
-        is_missing = known.table.select(pl.col(name).is_null() for name in gaps)
+        is_missing = inputs.table.select(pl.col(name).is_null() for name in gaps)
         is_complete = ~is_missing.select(pl.any_horizontal(pl.all())).to_series().to_numpy()
-        # Many complete rows get a pass of their own; a few just join the next one. Ranges may outgrow 64 bits, and
-        # the complete rows would then be computed with Python's integers too, five times slower.
+        # First pass: the complete rows, if there are many. As ranges they might outgrow 64 bits, and take five times
+        # as long.
         if np.count_nonzero(is_complete) >= WORTH_A_PROGRAM:
-            yield np.flatnonzero(is_complete), *self.values(names, known.filter(is_complete))
-        # Only its unrounded ends tell whether a rounded result is settled.
-        names = [*names, *(name + UNROUNDED for name in names if name + UNROUNDED in self.results)]
-        yield np.flatnonzero(waiting), *self._ranges(names, known.filter(waiting))
-        # A few remaining rows are computed sooner one by one, which the caller does.
-        if np.count_nonzero(waiting) > FEW:
-            yield from self._trials(names, known, is_missing, waiting)
+            yield np.flatnonzero(is_complete), *self.values(names, inputs.filter(is_complete))
+        # Second pass: the two ends of each result, for all other rows.
+        with_unrounded = self._with_unrounded(names)
+        yield np.flatnonzero(waiting), *self._ranges(with_unrounded, inputs.filter(waiting))
+        # Last passes: try every value of the missing figures. A few rows are left to the caller instead.
+        if np.count_nonzero(waiting) > FEW_ROWS:
+            yield from self._trials(with_unrounded, inputs, is_missing, waiting)
+
+    def _with_unrounded(self, names: Collection[str]) -> list[str]:
+        """Return *names*, and those of the unrounded results that tell whether a rounded one is settled."""
+        unrounded = (name + UNROUNDED_SUFFIX for name in names)
+        return [*names, *(name for name in unrounded if name in self.results)]
 
     def _trials(
-        self, names: Collection[str], known: Known, is_missing: pl.DataFrame, waiting: Mask
+        self, names: Collection[str], inputs: Inputs, is_missing: pl.DataFrame, waiting: Mask
     ) -> Iterator[tuple[Ints, Results, Mask]]:
         """Find ranges by trying every value of the missing figures, such as each level of a grade.
 
@@ -232,153 +237,150 @@ class Plan:
         undecided = is_missing.with_row_index(ROW).filter(waiting)
         for pattern, group in undecided.partition_by(gaps, as_dict=True).items():
             missing = [symbols[name] for name in compress(gaps, pattern)]
-            count = count_of_trials(missing, known)
+            count = count_of_trials(missing, inputs)
             if missing and count is not None and count * ROWS_FOR_A_TRIAL <= len(group):
-                of_group = evolve(known, table=known.table[group[ROW]])
+                of_group = evolve(inputs, table=inputs.table[group[ROW]])
                 runs = (self.values(names, tried) for tried in filled(missing, of_group))
                 yield group[ROW].to_numpy(), *ends_of(runs)
 
-    def _rounded(self, roundings: Roundings, if_settled: Collection[str]) -> Plan:
+    def _rounded(self, roundings: Roundings, settled_only: Collection[str]) -> Plan:
         """Return a plan whose formulas do the *roundings* themselves."""
         if not roundings:
             return self
         results = dict(self.results)
         for name in roundings.keys() & self.results.keys():
             results[name] = tree.rounded(self.results[name], *roundings[name])
-            if name in if_settled:  # rounded ends may meet where the exact ones do not
-                results[name + UNROUNDED] = self.results[name]
+            if name in settled_only:  # rounded ends may meet where the exact ones do not
+                results[name + UNROUNDED_SUFFIX] = self.results[name]
         return Plan(results)
 
     def _stand_ins(
-        self, names: Collection[str], same: Mapping[str, Fraction]
+        self, names: Collection[str], constants: Mapping[str, Fraction]
     ) -> dict[str, Fraction]:
         """Return any value for each symbol that cannot count, such as a leader's figure where no row is a leader's."""
         roots = [self.results[name] for name in names]
-        return self._once(("idle", *names, *same.items()), lambda: _unused_symbols(roots, same))
+        return self._once(
+            ("idle", *names, *constants.items()), lambda: _unused_symbols(roots, constants)
+        )
 
-    def values(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
-        """Return results where everything is known, and which rows only the fold can decide.
+    def values(self, names: Collection[str], inputs: Inputs) -> tuple[Results, Mask]:
+        """Return results where everything is known, and which rows must be computed one by one.
 
         Raises:
-            UnsupportedFormulaError: the fold must decide all rows.
+            UnsupportedFormulaError: all rows must be computed one by one.
         """
-        shapes = known.shapes(self.symbols(names))
+        shapes = inputs.shapes(self.symbols(names))
         key = ("program", *names, *shapes.values())
         roots = {name: self.results[name] for name in names}
         runner = self._once(key, lambda: ColumnProgram(lower_to_program(roots, shapes)))
-        if runner.program.needs_fractions:  # it has a function that only the fold can compute
+        if runner.program.needs_fractions:  # it has a function that whole numbers cannot compute
             raise UnsupportedFormulaError
-        return runner.run(known.arrays(runner.program.inputs), len(known.table))
+        return runner.run(inputs.arrays(runner.program.inputs), len(inputs.table))
 
-    def _ranges(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
+    def _ranges(self, names: Collection[str], inputs: Inputs) -> tuple[Results, Mask]:
         """Return the least and the greatest value of each result, for rows in which figures may be missing.
 
         Each end has a formula of its own, in the ends of the inputs. Also return the rows for which those formulas
         cannot give the true range, and which need a slower way.
         """
-        varying = [symbol for symbol in self.symbols(names) if symbol.name not in known.same]
+        varying = [symbol for symbol in self.symbols(names) if symbol.name not in inputs.constants]
         # Whatever could be missing is treated as a range, so that one program serves all chunks of a file.
         may_be_missing = [symbol for symbol in varying if _role_of(symbol) in MAY_BE_MISSING]
-        key = ("ends", *names, *known.same.items())
-        plan_of_ends = self._once(key, lambda: self._ends(names, known.same, may_be_missing))
+        key = ("ends", *names, *inputs.constants.items())
+        plan_of_ends = self._once(
+            key, lambda: self._plan_of_ends(names, inputs.constants, may_be_missing)
+        )
         numbers, undecided = plan_of_ends.values(
-            plan_of_ends.results, known.with_ends(may_be_missing)
+            plan_of_ends.results, inputs.with_ends(may_be_missing)
         )
         undecided |= holds(numbers[UNDECIDED])
-        switches = [symbol.name for symbol in varying if _role_of(symbol) in SHAPING]
+        switches = [symbol.name for symbol in varying if _role_of(symbol) in BRANCHING_SWITCHES]
         # Where a result both rises and falls with a missing figure, trying its values may give a narrower range.
-        undecided |= self._rows_to_try(names, known, switches)
+        undecided |= self._rows_to_try(names, inputs, switches)
         return numbers, undecided
 
-    def _ends(
-        self, names: Collection[str], same: Mapping[str, Fraction], opened: Sequence[Symbol]
+    def _plan_of_ends(
+        self,
+        names: Collection[str],
+        constants: Mapping[str, Fraction],
+        may_be_missing: Sequence[Symbol],
     ) -> Plan:
         """Return a plan whose formulas give the least and the greatest value of the results *names*.
 
-        Each of the *opened* symbols may be missing, and so enters as a range. *same* has the values that all rows
-        share.
+        Each symbol that *may_be_missing* enters as a range.
         """
         roots = {name: self.results[name] for name in names}
-        limits = _limits([*roots.values()], same)
-        open_names = {symbol.name for symbol in opened}
-        ends = end_formulas(roots, limits, open_names)
+        limits = _limits([*roots.values()], constants)
+        open_names = {symbol.name for symbol in may_be_missing}
+        formulas = end_formulas(roots, limits, open_names)
         for name in names:
-            if name.endswith(UNROUNDED):
-                # The unrounded twin of a rounded result only has to tell whether its ends differ, so they are
-                # replaced by that comparison. Floats decide a comparison quickly unless its sides are equal, as they
-                # are in every complete row. Such a row is therefore asked whether its ends lie over 1 apart, which is
-                # clearly false.
-                margin = tree.when(_has_gap(roots[name], limits, open_names), tree.ZERO, tree.ONE)
-                ends[name + APART] = _pop_ends_differ(ends, name, margin)
-        return Plan(ends)
+            # An unrounded result is here only to tell whether the rounded one is settled, so its ends are not needed.
+            if name.endswith(UNROUNDED_SUFFIX):
+                has_gap = _has_gap(roots[name], limits, open_names)
+                _replace_ends_by_comparison(formulas, name, has_gap)
+        return Plan(formulas)
 
-    def _rows_to_try(self, names: Collection[str], known: Known, switches: Sequence[str]) -> Mask:
+    def _rows_to_try(self, names: Collection[str], inputs: Inputs, switches: Sequence[str]) -> Mask:
         """Return the rows whose range must be found by trying each value of a missing figure.
 
         The scoring of one unit does so where it cannot prove that a result only rises or only falls with the figure,
-        and columns must give the same range. *switches* are the yes-or-no columns, such as whether a criterion
-        applies.
+        and columns must give the same range. More can be proved once the *switches* are constants.
         """
-        roots = [self.results[name] for name in names]
-        # The symbols that have ends of their own, such as the aggregates of a bloc.
-        partly_known = frozenset(
-            column.removesuffix(LOW_END_SUFFIX)
-            for column in known.table.columns
-            if column.endswith(LOW_END_SUFFIX)
-        )
-        key = ("trial", partly_known, *names, *known.same.items())
-        figures_to_try = self._once(
-            key, lambda: needs_trial(roots, _limits(roots, known.same), partly_known)
-        )
-        needs_trying = np.zeros(len(known.table), bool)
-        for name in figures_to_try:
-            needs_trying |= known.table[name].is_null().to_numpy()
+        needs_trying = self._lacks_unproved_figure(names, inputs)
         if not (switches and needs_trying.any()):
             return needs_trying
-        # More can be proved once the switches are constants. So each group of rows that agree in them is asked again,
-        # and may turn out to need no trying.
-        candidates = known.table.with_row_index(ROW).filter(needs_trying)
-        for switch_values, rows in candidates.partition_by(switches, as_dict=True).items():
+        # Repeat the proof for each group of these rows that agree in all switches; a single row is no such group.
+        candidates = inputs.table.with_row_index(ROW).filter(needs_trying)
+        for values, rows in candidates.partition_by(switches, as_dict=True).items():
             if len(rows) > 1:
-                constants = {
-                    **known.same,
-                    **dict(zip(switches, map(Fraction, switch_values), strict=True)),
-                }
-                alike = evolve(known, table=rows, same=constants)
-                needs_trying[rows[ROW].to_numpy()] = self._rows_to_try(names, alike, switches=())
+                fixed_switches = dict(zip(switches, map(Fraction, values), strict=True))
+                group = evolve(inputs, table=rows, constants={**inputs.constants, **fixed_switches})
+                needs_trying[rows[ROW].to_numpy()] = self._lacks_unproved_figure(names, group)
         return needs_trying
 
-    def _folded(
-        self, known: Known, places: Places, if_settled: Collection[str], roundings: Roundings
+    def _lacks_unproved_figure(self, names: Collection[str], inputs: Inputs) -> Mask:
+        """Return the rows that lack a figure with which the results *names* may both rise and fall."""
+        roots = [self.results[name] for name in names]
+        with_own_ends = inputs.names_with_ends()
+        cache_key = ("trial", with_own_ends, *names, *inputs.constants.items())
+        figures = self._once(
+            cache_key, lambda: needs_trial(roots, _limits(roots, inputs.constants), with_own_ends)
+        )
+        lacks_figure = np.zeros(len(inputs.table), bool)
+        for name in figures:
+            lacks_figure |= inputs.table[name].is_null().to_numpy()
+        return lacks_figure
+
+    def _run_row_by_row(
+        self, inputs: Inputs, places: Places, settled_only: Collection[str], roundings: Roundings
     ) -> pl.DataFrame:
         """Compute the results row by row with exact fractions: the slow way, which works for any formula.
 
-        The columns are those that `run` describes: the least and the greatest value of each result.
+        Each result gets a column for each end of its range, or a single one if it is in *settled_only*.
         """
-        folded_rows = self._ranges_by_row(known, places)
-        results = {}
-        # Turn the rows into two columns for each result, rounded where that was asked for.
+        ranges_by_row = self._ranges_by_row(inputs, places)
+        columns = {}
         for index, (name, decimals) in enumerate(places.items()):
-            ends = [row[index] for row in folded_rows]
+            values = [row[index] for row in ranges_by_row]
             if name in roundings:
-                rounding = roundings[name]
-                ends = [
-                    rounded_range(end, *rounding, if_settled=name in if_settled) for end in ends
+                values = [
+                    rounded_range(value, *roundings[name], settled_only=name in settled_only)
+                    for value in values
                 ]
-            results[name] = folded_column([end.low for end in ends], decimals, high=False)
-            results[name + HIGH_END_SUFFIX] = folded_column(
-                [end.high for end in ends], decimals, high=True
-            )
-        return _with_one_end(results, if_settled)
+            lows = [value.low for value in values]
+            highs = [value.high for value in values]
+            columns[name] = fraction_column(lows, decimals, high=False)
+            columns[name + HIGH_END_SUFFIX] = fraction_column(highs, decimals, high=True)
+        return _with_one_end(columns, settled_only)
 
-    def _ranges_by_row(self, known: Known, names: Collection[str]) -> list[Sequence[Interval]]:
+    def _ranges_by_row(self, inputs: Inputs, names: Collection[str]) -> list[Sequence[Interval]]:
         """Return for each row the range of each of the results *names*; rows with equal inputs are computed once."""
         nodes = [self.results[name] for name in names]
         calculation = self._once(("calculation", *names), lambda: Calculation.of(nodes))
-        columns = {symbol.name: known.ranges(symbol) for symbol in self.symbols(names)}
-        rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(known.table)
+        columns = {symbol.name: inputs.ranges(symbol) for symbol in self.symbols(names)}
+        rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(inputs.table)
         by_inputs = {
-            row: _fold(nodes, dict(zip(columns, row, strict=True)), calculation)
+            row: _evaluate_row(nodes, dict(zip(columns, row, strict=True)), calculation)
             for row in dict.fromkeys(rows)
         }
         return [by_inputs[row] for row in rows]
@@ -416,40 +418,48 @@ def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection
     figures = {symbol.name: symbol for symbol in symbols(root) if symbol.name in open_names}
     own_limits: dict[Node, Interval] = {symbol: limits[symbol] for symbol in figures.values()}
     ends = end_formulas(figures, own_limits, open_names)
-    return tree.any_of(*(_pop_ends_differ(ends, name, tree.ZERO) for name in figures))
+    return tree.any_of(*(_ends_differ(ends, name, margin=tree.ZERO) for name in figures))
 
 
-def _pop_ends_differ(ends: dict[str, Node], name: str, margin: Node) -> Node:
-    """Remove the formulas for the ends of *name* from *ends*, and return the condition that they differ.
-
-    They differ if more than *margin* lies between them, or if one of them is unbounded.
-    """
-    differ = tree.apply(
-        Op.MORE, ends.pop(name + HIGH_END_SUFFIX), tree.add(ends.pop(name + LOW_END_SUFFIX), margin)
-    )
-    unbounded = [
-        ends.pop(name + end + UNBOUNDED_SUFFIX, tree.ZERO)
-        for end in (LOW_END_SUFFIX, HIGH_END_SUFFIX)
-    ]
+def _ends_differ(ends: Mapping[str, Node], name: str, margin: Node) -> Node:
+    """Return the condition that the *ends* of *name* lie more than *margin* apart, or that one is unbounded."""
+    low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
+    differ = tree.apply(Op.MORE, ends[high_name], tree.add(ends[low_name], margin))
+    unbounded = [ends.get(end + UNBOUNDED_SUFFIX, tree.ZERO) for end in (low_name, high_name)]
     return tree.any_of(differ, *unbounded)
 
 
-def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, Interval]:
+def _replace_ends_by_comparison(formulas: dict[str, Node], name: str, has_gap: Node) -> None:
+    """Replace the *formulas* for the two ends of *name* by one that says whether they differ.
+
+    That is `high > low`. But floats decide a comparison only if its sides are clearly unequal, and in a row without
+    a gap they are equal. For speed, such a row is asked `high > low + 1` instead, which is just as false.
+    """
+    margin = tree.when(has_gap, tree.ZERO, tree.ONE)
+    formulas[name + ENDS_DIFFER_SUFFIX] = _ends_differ(formulas, name, margin)
+    for end in (name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX):
+        del formulas[end]
+        formulas.pop(end + UNBOUNDED_SUFFIX, None)
+
+
+def _limits(roots: Sequence[Node], constants: Mapping[str, Fraction]) -> dict[Node, Interval]:
     """Return the range of every node of some formulas, arguments first, given the values that all rows share."""
     try:
-        return ranges(roots, {name: Interval.point(value) for name, value in same.items()})
+        return ranges(roots, {name: Interval.point(value) for name, value in constants.items()})
     except RuleError as error:
         raise UnsupportedFormulaError from error
 
 
-def _unused_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
-    """Return some allowed value for each symbol that cannot affect the formulas *roots*, given the values *same*.
+def _unused_symbols(
+    roots: Sequence[Node], constants: Mapping[str, Fraction]
+) -> dict[str, Fraction]:
+    """Return some allowed value for each symbol that cannot affect the formulas *roots*, given the *constants*.
 
     If no row is a leader's, say, then a leader's figure is empty everywhere, but lies in a branch that is never
     taken. Giving it a value spares computing ranges. To find such symbols, the walk marks what is used from the
     results downwards, and stops at constant nodes and at branches never taken.
     """
-    limits = _limits(roots, same)
+    limits = _limits(roots, constants)
     used = set(roots)
     unused = {}
     for node, limit in reversed(list(limits.items())):
@@ -468,11 +478,11 @@ def _unused_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict
     return unused
 
 
-def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) -> pl.DataFrame:
-    """Return *ends* as a frame in which each of the results *if_settled* is one column, null where its ends differ."""
+def _with_one_end(ends: Mapping[str, pl.Series], settled_only: Collection[str]) -> pl.DataFrame:
+    """Return *ends* as a frame in which each result in *settled_only* is one column, null where its ends differ."""
     columns = pl.DataFrame(ends)
     settled_columns = [
-        settled(columns, name) for name in if_settled if name + HIGH_END_SUFFIX in ends
+        settled(columns, name) for name in settled_only if name + HIGH_END_SUFFIX in ends
     ]
     dropped = [column.name + HIGH_END_SUFFIX for column in settled_columns]
     return columns.with_columns(settled_columns).drop(dropped) if dropped else columns
@@ -485,35 +495,37 @@ def _spread_out(values: pl.Series, has_value: Mask) -> pl.Series:
 
 
 def _columns(
-    places: Places, numbers: Results, left_out: Mask, if_settled: Collection[str]
+    places: Places, numbers: Results, undecided: Mask, settled_only: Collection[str]
 ) -> pl.DataFrame:
-    """Turn the exact *numbers* that one pass computed into columns of decimals or text, as `Plan.run` returns them.
+    """Turn the exact *numbers* of one pass into columns of decimals or text, without its *undecided* rows.
 
-    *places* has the decimals of each result, or None for text. The rows *left_out* were not decided, and are dropped.
-    A result normally gets a column for each end of its range. One that is *if_settled* gets a single column, which is
-    null where the ends differ.
+    Each result gets a column for each end of its range, or a single one if it is in *settled_only*.
     """
-    kept = ~left_out if left_out.any() else slice(None)
+    kept = ~undecided if undecided.any() else slice(None)
     columns = {}
     for name, decimals in places.items():
         low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
-        unrounded = name + UNROUNDED
-        # A rounded result that is wanted only if settled comes with its unrounded twin, whose ends decide that.
-        is_rounded = unrounded + APART in numbers or unrounded + LOW_END_SUFFIX in numbers
-        is_text_if_settled = name in if_settled and decimals is None
+        unrounded = name + UNROUNDED_SUFFIX
+        has_unrounded = _has_range(numbers, unrounded)
+        is_settled_text = name in settled_only and decimals is None
         if name in numbers:  # a pass of complete rows, which gives values and no ends
             columns[name] = _column(numbers, name, decimals, kept)
-        elif is_rounded or is_text_if_settled:
-            # Only settled rows are written, since text is costly.
-            is_settled = _ends_meet(numbers, unrounded if is_rounded else name) & ~left_out
+        elif has_unrounded or is_settled_text:
+            # Only the settled rows are written: rounded ends may meet where exact ones do not, and text is costly.
+            is_settled = _ends_meet(numbers, unrounded if has_unrounded else name) & ~undecided
             values = _column(numbers, low_name, decimals, is_settled)
             columns[name] = _spread_out(values, is_settled[kept])
         else:
             columns[name] = _column(numbers, low_name, decimals, kept)
             columns[high_name] = _column(numbers, high_name, decimals, kept)
-        if name not in if_settled:
+        if name not in settled_only:
             columns.setdefault(high_name, columns[name])  # a value is both of its ends
-    return _with_one_end(columns, if_settled)
+    return _with_one_end(columns, settled_only)
+
+
+def _has_range(numbers: Results, name: str) -> bool:
+    """Say whether a pass computed the ends of the result *name*, or at least whether they differ."""
+    return name + ENDS_DIFFER_SUFFIX in numbers or name + LOW_END_SUFFIX in numbers
 
 
 def _column(numbers: Results, name: str, decimals: int | None, kept: Mask | slice) -> pl.Series:
@@ -536,35 +548,39 @@ def holds(condition: Numbers) -> Mask:
 
 
 def _ends_meet(numbers: Results, name: str) -> Mask:
-    """Return the rows in which the result *name* is settled."""
-    if name + APART in numbers:  # the program has compared the ends already
-        return ~holds(numbers[name + APART])
+    """Return the rows in which the result *name* is settled.
+
+    An unbounded end holds an arbitrary number. The low one needs no test, since `_column` writes it as null.
+    """
+    ends_differ = numbers.get(name + ENDS_DIFFER_SUFFIX)
+    if ends_differ is not None:  # the program has compared the ends already
+        return ~holds(ends_differ)
     meet = ~is_less(numbers[name + LOW_END_SUFFIX], numbers[name + HIGH_END_SUFFIX])
-    if name + HIGH_END_SUFFIX + UNBOUNDED_SUFFIX in numbers:
-        meet &= ~holds(numbers[name + HIGH_END_SUFFIX + UNBOUNDED_SUFFIX])
+    has_no_upper_limit = numbers.get(name + HIGH_END_SUFFIX + UNBOUNDED_SUFFIX)
+    if has_no_upper_limit is not None:
+        meet &= ~holds(has_no_upper_limit)
     return meet
 
 
-def _fold(
-    nodes: Sequence[Node], known: Mapping[str, Interval], calculation: Calculation
+def _evaluate_row(
+    nodes: Sequence[Node], inputs: Mapping[str, Interval], calculation: Calculation
 ) -> Sequence[Interval]:
     """Return the range of each of *nodes* for one row; it is a single point where the result is settled."""
-    by_node = values_of(tuple(nodes), calculation, known)
+    by_node = values_of(tuple(nodes), calculation, inputs)
     return [by_node[node] for node in nodes]
 
 
 @once_per_value
-def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
-    """Return every result of a covenant, its slots filled.
+def plan(covenant: Covenant, stated: frozenset[str] = NO_STATED_POINTS, /) -> Plan:
+    """Return the formula of every result of a covenant, its slots filled.
 
-    They are `total` (as the covenant rounds it), `exact` (before rounding), `settled` (the same, for a run that
-    wants it only if it is settled), `bonus` and `penalty` of the covenant; `tie:<n>`, what the n-th tie-breaker
-    compares; `points:<id>`, `bonus:<id>`, `penalty:<id>` of a content or criterion;
-    `line:<id>`; `veto:<id>`, 1 where the veto strikes.
+    - `total` is rounded as the covenant says, and `exact` is the total before that.
+    - `settled` is `exact` under a second name, so that one run can give both its range and whether it is settled.
+    - `bonus` and `penalty` are those of the whole covenant.
+    - `points:ID`, `bonus:ID` and `penalty:ID` are those of a content or criterion, and `line:ID` those of a line.
+    - `tie:N` is what the N-th tie-breaker compares, and `veto:LINE` is 1 where that veto strikes.
 
-    Args:
-        covenant: the covenant.
-        stated: the contents and criteria whose points are given (symbols `points:<id>`).
+    *stated* are the contents and criteria whose points a table gives, as the symbols `points:ID`.
     """
     formula = compile_covenant(covenant, stated).formula
     overall = formula.overall

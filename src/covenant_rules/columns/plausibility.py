@@ -18,11 +18,11 @@ import polars as pl
 from attrs import define, field
 
 from covenant_rules.columns.arrays import Ints
-from covenant_rules.columns.cells import Wrong
-from covenant_rules.columns.evidence import AT, Evidence
+from covenant_rules.columns.cells import Finding
 from covenant_rules.columns.integers import integer_array
 from covenant_rules.columns.names import Kind
-from covenant_rules.columns.roll import ID
+from covenant_rules.columns.row_group import POSITION, RowGroup
+from covenant_rules.columns.unit_registry import UNIT_ID
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Covenant, Effect
 from covenant_rules.compiled.one_target import setting_names
@@ -135,7 +135,8 @@ def _fractions_to_keep(rows: Ints, values: Ints, cells: pl.Series) -> Ints:
 def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
     """Return for each column that may give a target in per cent the checker of that target, and its criterion's id.
 
-    The checkers serve the warning about a target that was typed without its per cent sign.
+    Such a column is `target:2.1.target`, say. The checkers serve the warning about a target that was typed without
+    its per cent sign.
     """
     columns = {}
     for criterion in covenant.criteria:
@@ -147,26 +148,34 @@ def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
                 checker = TargetChecker(target, covenant, criterion.ready)
                 if not checker.is_percent:
                     continue
-                for key in setting_names(covenant).get((line.id, target.setting), ()):
-                    columns[f"{Kind.TARGET}:{'.'.join(key)}"] = (checker, criterion.id)
+                names = setting_names(covenant).get((line.id, target.setting), ())
+                for line_or_criterion, setting in names:
+                    column = f"{Kind.TARGET}:{line_or_criterion}.{setting}"
+                    columns[column] = (checker, criterion.id)
     return columns
 
 
-def percent_target_warnings(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
+def percent_target_warnings(group: RowGroup, chunk: pl.DataFrame) -> Iterator[Finding]:
     """Yield a warning where a target in per cent seems to lack its sign; only each column's extremes are examined."""
-    for name, (checker, criterion) in percent_targets(part.covenant).items():
+    for name, (checker, criterion) in percent_targets(group.covenant).items():
         if name not in chunk:
             continue
-        for at, unit, numerator in _extremes(part, chunk[name]):
-            value = Fraction(numerator, part.scales[name])
+        for position, unit, numerator in _extremes(group, chunk[name]):
+            value = Fraction(numerator, group.scales[name])
             if warning := missing_percent_sign_warning(checker, criterion, value, unit, None):
-                yield at, name, warning
+                yield position, name, warning
 
 
-def _extremes(part: Evidence, cells: pl.Series) -> list[tuple[int, str, int]]:
-    """Return the position, unit and number of the lowest and the highest of *cells* without a per cent sign."""
-    rows = part.table.select(AT, ID, cells.name).filter(pl.col(cells.name) > 0)
-    if cells.dtype == pl.String:
-        rows = rows.filter(~cells.gather(rows[AT]).str.contains("%"))
-    ends = dict.fromkeys((rows[cells.name].arg_min(), rows[cells.name].arg_max()))
-    return [rows.row(end) for end in ends if end is not None]
+def _extremes(group: RowGroup, written: pl.Series) -> list[tuple[int, str, int]]:
+    """Return the position, unit and numerator of the lowest and the highest positive target without a per cent sign.
+
+    *written* is a column of the whole chunk as it was typed, and *group* has some of its rows as numerators.
+    """
+    column = written.name
+    rows = group.table.select(POSITION, UNIT_ID, column).filter(pl.col(column) > 0)
+    if written.dtype == pl.String:
+        texts = written.gather(rows[POSITION])
+        rows = rows.filter(~texts.str.contains("%"))
+    # One row may be both the lowest and the highest, and without rows both are None.
+    indexes = dict.fromkeys((rows[column].arg_min(), rows[column].arg_max()))
+    return [rows.row(index) for index in indexes if index is not None]

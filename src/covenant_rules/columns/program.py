@@ -55,17 +55,18 @@ class _Task:
     """A step with the type that holds it.
 
     Attributes:
-        skipped: the wide steps before it that are estimated, in working order.
+        kind: the integer type of numpy, or `object` for a wide step.
+        estimated_steps: the wide steps before it that are estimated, in working order.
         arguments: the computed steps that it reads, itself or through those.
-        spent: those of them that no later step reads.
+        last_read: those of them that no later step reads.
     """
 
     number: int
     step: Step
     kind: type
-    skipped: Sequence[tuple[int, Step]]
+    estimated_steps: Sequence[tuple[int, Step]]
     arguments: frozenset[int]
-    spent: frozenset[int]
+    last_read: frozenset[int]
 
 
 class ColumnProgram:
@@ -123,18 +124,18 @@ class ColumnProgram:
             if self._sizes[number] < WIDE:
                 column = column.astype(_kind(self._sizes[number]), copy=False)
             values[number] = column
-        # Do the steps. A comparison or rounding whose arguments may outgrow 64 bits has `skipped` their steps, and is
-        # decided in floats where possible.
+        # Do the steps. A comparison or rounding whose arguments may outgrow 64 bits is decided in floats where
+        # possible.
         for task in self._tasks:
-            if task.skipped:
-                values[task.number] = _estimated(task, values)
+            if task.estimated_steps:
+                values[task.number] = _decided_by_estimate(task, values)
             else:
                 values[task.number] = _computed(task.step, task.kind, values)
-            for number in task.spent:  # free what no later step reads
+            for number in task.last_read:  # free what no later step reads
                 del values[number]
         for number in self.program.required:  # conditions without which a row has no result
             undecided |= np.asarray(values[number]) == 0
-        return {number: _of_length(values[number], rows) for number in self._outputs}, undecided
+        return {number: _broadcast(values[number], rows) for number in self._outputs}, undecided
 
     def _schedule(self) -> list[_Task]:
         """Return a task for each step that is computed exactly, in working order.
@@ -151,18 +152,18 @@ class ColumnProgram:
             if number in estimated or not step.args:  # inputs and constants have no arguments
                 continue
             # Follow the arguments back through estimated steps, until computed ones are reached.
-            skipped = set()
+            estimated_steps = set()
             arguments = set()
             waiting = list(step.args)
             while waiting:
                 earlier = waiting.pop()
                 if earlier not in estimated:
                     arguments.add(earlier)
-                elif earlier not in skipped:
-                    skipped.add(earlier)
+                elif earlier not in estimated_steps:
+                    estimated_steps.add(earlier)
                     waiting += steps[earlier].args
             kind = _kind(max(self._sizes[own] for own in (number, *step.args)))
-            in_order = [(earlier, steps[earlier]) for earlier in sorted(skipped)]
+            in_order = [(earlier, steps[earlier]) for earlier in sorted(estimated_steps)]
             last_read_here = frozenset(arguments - read_later)
             tasks.append(_Task(number, step, kind, in_order, frozenset(arguments), last_read_here))
             read_later |= arguments
@@ -195,11 +196,12 @@ def _kind(size: int) -> type:
     return object
 
 
-def _of_length(column: Column, rows: int) -> Column:
+def _broadcast(column: Column, rows: int) -> Column:
     return column if len(column) == rows else np.broadcast_to(column, rows)
 
 
 def _computed(step: Step, kind: type, values: Mapping[int, Column]) -> Column:
+    """Return the exact values of *step* in the integer type *kind*; `object` is that of a wide step."""
     args = [values[arg] for arg in step.args]
     if kind is object:
         return _computed_wide(step.code, [partly_wide(arg) for arg in args])
@@ -240,13 +242,17 @@ def _of_one_length(left: Ints, right: Ints) -> tuple[Ints, Ints]:
     return left, right
 
 
-def _estimated(task: _Task, values: Mapping[int, Column]) -> Ints:
+def _decided_by_estimate(task: _Task, values: Mapping[int, Column]) -> Ints:
     """Return the values of a decision: by floats, and exactly for the rows that are too close to the edge."""
-    exact = {number: values[number] for number in task.arguments}
-    result, is_close = decide(task.step, task.skipped, exact)
+    arguments = {number: values[number] for number in task.arguments}
+    result, is_close = decide(task.step, task.estimated_steps, arguments)
     if is_close.any():
-        close = {n: _of_length(own, len(result))[is_close] for n, own in exact.items()}
-        for number, step in task.skipped:
-            close[number] = _computed(step, object, close)
-        result[is_close] = np.asarray(_computed(task.step, object, close))
+        # Take the close rows of each argument, and do the same steps again with integers of any width.
+        close_values = {
+            number: _broadcast(column, len(result))[is_close]
+            for number, column in arguments.items()
+        }
+        for number, step in task.estimated_steps:
+            close_values[number] = _computed(step, object, close_values)
+        result[is_close] = np.asarray(_computed(task.step, object, close_values))
     return result

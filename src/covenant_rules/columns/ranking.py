@@ -29,15 +29,15 @@ from covenant_rules.model.terms import Method
 RANKS = ("rank", "rank_best", "rank_worst")
 LOW, HIGH, TIE = "#low", "#high", "#tie"  # the ends of the total, and each tie-breaker
 RANKED = "#ranked"
-GROUP = "#bloc"  # the number of a unit's bloc
-NO_GROUP = 0
+BLOC_NUMBER = "#bloc"  # the number of a unit's bloc
+NO_BLOC_NUMBER = 0
 
 
 class BlocNumbers:
     """Numbers the blocs of a table, given all their *names*; the spellings of one name get one number."""
 
     def __init__(self, names: pl.Series) -> None:
-        blank = pl.Series([""])  # which is the first in rank, and so `NO_GROUP`
+        blank = pl.Series([""])  # which is the first in rank, and so `NO_BLOC_NUMBER`
         # A bloc's rows mostly follow each other, so each run of equal names is taken once.
         runs = names.cast(pl.String).rle().struct.field("value")
         self._names = blank.append(runs.drop_nulls()).unique()
@@ -54,7 +54,7 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
     """Return for each row its rank, and the best and the worst place that are possible.
 
     Args:
-        table: for each unit its `GROUP`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
+        table: for each unit its `BLOC_NUMBER`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
             the ends between which its total lies, null where one is open, and `TIE` with a number for
             each tie-breaker, null where it is not known.
         ranking: how the covenant ranks.
@@ -75,7 +75,7 @@ def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
     A total is a range while a figure is missing. A bloc with such a unit has no ranks yet, which is written as 0, but
     only the places that each unit may still take.
     """
-    blocs = table[GROUP].to_numpy().astype(np.int64)
+    blocs = table[BLOC_NUMBER].to_numpy().astype(np.int64)
     at_best, at_worst = _total_keys(table, blocs)
     breakers = [_breaker_keys(table, number) for number in range(len(ranking.tie_breakers))]
     keys = [at_best, *breakers]
@@ -217,15 +217,6 @@ def _differs_from_previous(keys: Sequence[Ints], order: Ints) -> Mask:
     return is_new
 
 
-def _finished_before(blocs: Ints, ends: tuple[Ints, Ints], limits: Ints) -> Ints:
-    """Return for each unit how many different finished keys of its bloc come before its limit."""
-    at_best, at_worst = ends
-    is_finished = at_best == at_worst
-    finished, first = np.unique(at_worst[is_finished], return_index=True)
-    in_earlier_blocs = np.searchsorted(blocs[is_finished][first], blocs)
-    return np.searchsorted(finished, limits) - in_earlier_blocs
-
-
 def _places_taken(
     blocs: Ints, ends: tuple[Ints, Ints], counted: Mask, groups: Sequence[Ints]
 ) -> Ints:
@@ -236,31 +227,50 @@ def _places_taken(
     tie-breakers. So keys from 1 to 3 and from 2 to 5 need one place, and a further unit from 4 to 6 makes it two.
     """
     at_best, at_worst = ends
-    rows = np.flatnonzero(counted)
-    group_keys = [group[rows] for group in groups]
-    # Sort by group, then by the worst end. Of the ranges that end alike, only the narrowest matters.
-    order = np.lexsort([-at_best[rows], at_worst[rows], *group_keys])
-    order = order[_differs_from_previous([*group_keys, at_worst[rows]], order)]
-    begins_group = _differs_from_previous(group_keys, order).tolist()
-    rows = rows[order]
-    openers = _place_openers(rows, begins_group, ends)
-    return _count_before(at_worst[openers], blocs[openers], limits=at_best, blocs=blocs)
+    rows, begins_group = _in_order_of_worst_key(np.flatnonzero(counted), ends, groups)
+    # Each place that is needed is represented by one of its units.
+    representatives = _one_unit_per_place(rows, begins_group, ends)
+    # A place is surely above a unit if the worst key of its representative comes before the unit's best.
+    return _count_before(
+        at_worst[representatives], blocs[representatives], limits=at_best, blocs=blocs
+    )
 
 
-def _place_openers(rows: Ints, begins_group: Sequence[bool], ends: tuple[Ints, Ints]) -> list[int]:
-    """Return those of *rows* that need a new place, if units share places wherever their ranges of keys allow.
+def _in_order_of_worst_key(
+    rows: Ints, ends: tuple[Ints, Ints], groups: Sequence[Ints]
+) -> tuple[Ints, list[bool]]:
+    """Return *rows* sorted by their *groups* and then by their worst key, and whether each is the first of its group.
 
-    The *rows* are sorted by group, and then by their worst key. Units of different groups never share a place.
+    Of the rows that agree in both, only that with the narrowest range is kept: the others can always tie with it.
     """
     at_best, at_worst = ends
-    openers = []
-    latest_place = 0
+    group_keys = [group[rows] for group in groups]
+    narrowest_first = -at_best[rows]
+    order = np.lexsort([narrowest_first, at_worst[rows], *group_keys])  # the last key decides first
+    is_kept = _differs_from_previous([*group_keys, at_worst[rows]], order)
+    kept = order[is_kept]
+    return rows[kept], _differs_from_previous(group_keys, kept).tolist()
+
+
+def _one_unit_per_place(
+    rows: Ints, begins_group: Sequence[bool], ends: tuple[Ints, Ints]
+) -> list[int]:
+    """Share out as few places as possible among *rows*, and return the first row of each place.
+
+    The *rows* are sorted by group, and then by their worst key. Each joins the latest place if its range of keys
+    reaches that, and else needs a new one. Units of different groups never share a place.
+    Of the ranges 1 to 3, 2 to 5 and 4 to 6, the first two tie at the key 3, so the first and the third are returned.
+    """
+    at_best, at_worst = ends
+    first_rows = []
+    key_of_latest_place = 0
     ranges = zip(at_best[rows].tolist(), at_worst[rows].tolist(), strict=True)
     for row, is_first, (best, worst) in zip(rows.tolist(), begins_group, ranges, strict=True):
-        if is_first or best > latest_place:
-            openers.append(row)
-            latest_place = worst  # as far back as it can stand, so that most others can join it
-    return openers
+        if is_first or best > key_of_latest_place:
+            first_rows.append(row)
+            # It stands as far back as it can, so that most others can join it.
+            key_of_latest_place = worst
+    return first_rows
 
 
 def _count_before(keys: Ints, blocs_of_keys: Ints, *, limits: Ints, blocs: Ints) -> Ints:
@@ -310,9 +320,12 @@ def _fewest_places_ahead(blocs: Ints, ends: tuple[Ints, Ints], breakers: Sequenc
 def _most_places_ahead(blocs: Ints, ends: tuple[Ints, Ints]) -> Ints:
     """Return for each unit how many dense ranks may come before its worst key; an open unit counts itself too.
 
-    Each unit whose key is still a range takes a place of its own, as does each distinct known key.
+    Each unit whose key is still a range takes a place of its own, as does each distinct finished key.
     """
     at_best, at_worst = ends
     is_open = at_best != at_worst
     open_ahead = _count_before(at_best[is_open], blocs[is_open], limits=at_worst, blocs=blocs)
-    return _finished_before(blocs, ends, at_worst) + open_ahead
+    finished_keys, first_with_key = np.unique(at_worst[~is_open], return_index=True)
+    blocs_of_keys = blocs[~is_open][first_with_key]
+    finished_ahead = _count_before(finished_keys, blocs_of_keys, limits=at_worst, blocs=blocs)
+    return finished_ahead + open_ahead

@@ -30,10 +30,10 @@ from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.language import decimal_places, exact_text
 
 PLACES = 18  # of a decimal that is written at once; 64 bits times as many still fit 128
-DIGITS = 38  # of a column of decimals
+DECIMAL_PRECISION = 38  # of a column of decimals
 MAX_POWER_OF_FIVE = 5**27  # in 64 bits
-SMALL_PRIMES = 3 * 7 * 11 * 13 * 17 * 19 * 23  # of which most denominators have one, but no decimal
-LARGEST = 2**63 - 1
+OTHER_PRIMES_PRODUCT = 3 * 7 * 11 * 13 * 17 * 19 * 23  # the smallest but 2 and 5
+MAX_INT64 = 2**63 - 1
 REPEATING = 2**14  # with smaller denominators most rows repeat a number, which is written once
 NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in their order
 
@@ -63,12 +63,12 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     is_wide = object in (tops.dtype, np.asarray(bottoms).dtype)
     if is_wide:
         bottom_of_each = np.broadcast_to(bottoms, tops.shape).tolist()
-        return folded_column(list(map(Fraction, tops.tolist(), bottom_of_each)), decimals)
+        return fraction_column(list(map(Fraction, tops.tolist(), bottom_of_each)), decimals)
     # Mostly the digits are one product in 64 bits: 19/2 with two decimals has the digits 19 * 50.
     divides_evenly = not np.any(10**decimals % bottoms)
     if divides_evenly:
         factor = 10**decimals // bottoms
-        if int(np.abs(tops).max(initial=0)) * int(np.max(factor, initial=1)) <= LARGEST:
+        if int(np.abs(tops).max(initial=0)) * int(np.max(factor, initial=1)) <= MAX_INT64:
             return _decimal_column(tops * factor, decimals)
     # Otherwise polars multiplies and divides in 128 bits.
     rows = pl.DataFrame({"top": tops, "bottom": np.broadcast_to(bottoms, tops.shape)})
@@ -76,16 +76,16 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     bottom = pl.col("bottom")
     if not divides_evenly and rows.select((top % bottom != 0).any()).item():
         raise UnsupportedFormulaError
-    digits = rows.select((top // bottom).cast(pl.Decimal(DIGITS, 0))).to_series()
+    digits = rows.select((top // bottom).cast(pl.Decimal(DECIMAL_PRECISION, 0))).to_series()
     # Only the type moves the point. Polars 1 gives null for a product that needs over 38 digits on its way.
-    return _series(digits.to_arrow().view(pa.decimal128(DIGITS, decimals)))
+    return _series(digits.to_arrow().view(pa.decimal128(DECIMAL_PRECISION, decimals)))
 
 
 def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
     """Return fractions of 64-bit integers as text. With small denominators, each distinct one is written only once."""
     base = int(bottoms.max(initial=0)) + 1
     # Large denominators seldom repeat, and large numerators would overflow when they are packed below.
-    if base > REPEATING or int(np.abs(tops).max(initial=0)) >= LARGEST // base:
+    if base > REPEATING or int(np.abs(tops).max(initial=0)) >= MAX_INT64 // base:
         return _each_text(tops, bottoms)
     # Pack each fraction into one number, which `divmod` takes apart again: with the base 10, 25/3 is 253.
     pairs = tops * base + bottoms
@@ -154,33 +154,42 @@ def _wide_texts(tops: Ints, bottoms: Ints) -> pl.Series:
     common = np.gcd(tops, bottoms)
     tops //= common
     bottoms //= common
-    texts = pl.Series(list(map("%d/%d".__mod__, zip(tops, bottoms, strict=True))), dtype=pl.String)
-    rows = np.flatnonzero(np.gcd(bottoms, SMALL_PRIMES) == 1)  # a cheap test that rules out most
-    # A decimal's denominator has only the factors 2 and 5, each fewer times than it has bits. So it divides ten to
-    # that power, and no other denominator does.
-    places = int(bottoms[rows].max(initial=1)).bit_length()
-    rows = rows[10**places % bottoms[rows] == 0]
+    as_ratio = "%d/%d".__mod__  # formats a pair without a call into Python
+    texts = pl.Series(list(map(as_ratio, zip(tops, bottoms, strict=True))), dtype=pl.String)
+    # A decimal's denominator has only the factors 2 and 5. A cheap test for other small ones rules out most rows.
+    candidates = np.flatnonzero(np.gcd(bottoms, OTHER_PRIMES_PRODUCT) == 1)
+    # It has each of the two fewer times than it has bits. So it divides ten to that power, and no other one does.
+    places = int(bottoms[candidates].max(initial=1)).bit_length()
+    rows = candidates[10**places % bottoms[candidates] == 0]
     if not len(rows):
         return texts
-    # With five places, 1/20 has the digits 5000, padded to 005000, written as 0.05000 and cut to 0.05.
-    digits = np.abs(tops[rows]) * (10**places // bottoms[rows])
+    return texts.scatter(rows, _wide_decimal_texts(tops[rows], bottoms[rows], places))
+
+
+def _wide_decimal_texts(tops: Ints, bottoms: Ints, places: int) -> pl.Series:
+    """Return fractions that have at most so many decimal *places* as text.
+
+    With five places, 1/20 has the digits 5000, padded to 005000, written as 0.05000 and cut to 0.05.
+    """
+    digits = np.abs(tops) * (10**places // bottoms)
     padded = pl.Series(list(map(str, digits))).str.zfill(places + 1)
-    signs = pl.Series(["", "-"]).gather((tops[rows] < 0).astype(np.int8))
+    is_negative = (tops < 0).astype(np.int8)
+    signs = pl.Series(["", "-"]).gather(is_negative)  # 0 picks no sign, and 1 the minus
     written = signs + padded.str.head(-places) + "." + padded.str.tail(places)
-    return texts.scatter(rows, written.str.strip_chars_end("0").str.strip_chars_end("."))
+    return written.str.strip_chars_end("0").str.strip_chars_end(".")
 
 
 def _decimal_column(digits: Ints, decimals: int) -> pl.Series:
     """Return whole numbers as decimals with the same digits: 950 with two *decimals* is 9.50.
 
-    Any cast of polars would multiply in 128 bits, so Arrow's memory is written directly. There a decimal is two
-    words of 64 bits. The high one only repeats the sign: it is 0, or -1 for a negative number.
+    Any cast of polars would multiply in 128 bits, so Arrow's memory is written directly. There a decimal has two
+    halves of 64 bits. The high one only repeats the sign: it is 0, or -1 for a negative number.
     """
-    words = np.empty((len(digits), 2), np.int64)
-    words[:, 0] = digits
-    words[:, 1] = digits >> 63
-    kind = pa.decimal128(DIGITS, decimals)
-    return _series(pa.Array.from_buffers(kind, len(digits), [None, pa.py_buffer(words)]))
+    halves = np.empty((len(digits), 2), np.int64)
+    halves[:, 0] = digits
+    halves[:, 1] = digits >> 63
+    kind = pa.decimal128(DECIMAL_PRECISION, decimals)
+    return _series(pa.Array.from_buffers(kind, len(digits), [None, pa.py_buffer(halves)]))
 
 
 def _series(array: pa.Array) -> pl.Series:
@@ -188,20 +197,21 @@ def _series(array: pa.Array) -> pl.Series:
     return pl.DataFrame(pa.table([array], names=["values"]).to_reader()).to_series().alias("")
 
 
-def folded_column(
+def fraction_column(
     values: Sequence[Fraction | None], decimals: int | None, *, high: bool = False
 ) -> pl.Series:
     """Return Python's fractions as decimals of so many places, or as text if *decimals* is None; None is null.
 
-    The end of a range that was only estimated may lie between two decimals. The next one inwards is as true:
-    the one above, or with *high* the one below. With one decimal, 1/3 is 0.4 as a low end, and 0.3 as a high one.
+    The *values* are low ends of ranges, or with *high* their high ends. The result itself always fits the decimals,
+    but an end may not, and is then rounded inwards. With one decimal, a result of at least 1/3 is at least 0.4, and
+    one of at most 1/3 is at most 0.3.
     """
     if decimals is not None:
         scale = 10**decimals
         inward = floor if high else ceil
         values = [None if v is None else Fraction(inward(v * scale), scale) for v in values]
     texts = pl.Series([None if v is None else exact_text(v) for v in values], dtype=pl.String)
-    return texts if decimals is None else texts.cast(pl.Decimal(DIGITS, decimals))
+    return texts if decimals is None else texts.cast(pl.Decimal(DECIMAL_PRECISION, decimals))
 
 
 def only(values: pl.Series, kept: pl.Series) -> pl.Series:
@@ -219,10 +229,10 @@ def settled(ends: pl.DataFrame, name: str) -> pl.Series:
 
 
 def rounded_range(
-    ends: Interval, decimals: int, mode: RoundingMode, *, if_settled: bool
+    ends: Interval, decimals: int, mode: RoundingMode, *, settled_only: bool
 ) -> Interval:
-    """Return both *ends* rounded. A result that is wanted only *if_settled* stays open where they differ."""
-    if if_settled and ends.exact is None:
+    """Return both *ends* rounded. A result that is wanted only *settled_only* stays open where they differ."""
+    if settled_only and ends.exact is None:
         return EVERY
     low = None if ends.low is None else round_exact(ends.low, decimals, mode)
     high = None if ends.high is None else round_exact(ends.high, decimals, mode)

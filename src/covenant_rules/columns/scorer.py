@@ -1,17 +1,18 @@
 """Check and score a table as columns, a chunk of rows at a time.
 
 A *chunk* has its cells as they were written. Its *numbers* are the same rows as numerators over their *scales*, beside
-what each unit registered; `AT` is a row's position in the chunk. A *finding* is such a position, a column, and an
+what each unit registered; `POSITION` is a row's place in the chunk. A `Finding` is such a position, a column, and an
 error or warning. An error *refuses* its row, which then gets no score.
 
-The *roll* is the table of registrations, and a *form* is the covenant with one choice of indicators in its slots.
-A *part* is the rows of a chunk that share one formula. A *situation* is what follows from a registration and its
-*marks*, such as waivers, whatever the figures. *Aggregates* are values of a whole bloc, such as a mean.
+A *variant* is the covenant with one choice of indicators in its slots, and a *group* is the rows of a chunk that share
+one formula. A *situation* is what follows from a registration and its special rows, such as waivers, whatever the
+figures. *Aggregates* are values of a whole bloc, such as a mean.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from itertools import compress, islice
 
 import numpy as np
@@ -20,27 +21,36 @@ from attrs import evolve
 
 from covenant_rules.columns.aggregates import Aggregates
 from covenant_rules.columns.arrays import Ints, Mask
-from covenant_rules.columns.cells import BadCell, Wrong, read_cells
+from covenant_rules.columns.cells import BadCell, Finding, read_cells
 from covenant_rules.columns.checks import judge_rows, suspect_rows
-from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.gaps import absent_zero_rows, split_unit_rows
-from covenant_rules.columns.layout import EXACT, TOTAL, VETO, layout_of
-from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
+from covenant_rules.columns.layout import EXACT_TOTAL, TOTAL, VETO, Layout, layout_of
+from covenant_rules.columns.names import MARK_KINDS, ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
-from covenant_rules.columns.plan import Plan, plan
+from covenant_rules.columns.plan import NO_STATED_POINTS, Plan, plan
 from covenant_rules.columns.plausibility import (
     ScaleSample,
     may_be_misscaled,
     percent_target_warnings,
 )
-from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED
-from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, roll_of
+from covenant_rules.columns.ranking import BLOC_NUMBER, NO_BLOC_NUMBER, RANKED
+from covenant_rules.columns.row_group import POSITION, RowGroup
 from covenant_rules.columns.situations import Situation
 from covenant_rules.columns.sources import ROW
 from covenant_rules.columns.tables import Table
+from covenant_rules.columns.unit_registry import (
+    COMPETES,
+    PEER,
+    REGISTRATION_NUMBER,
+    UNIT_ID,
+    VARIANT,
+    UnitRegistry,
+    registry_of,
+)
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.files.tabular.cells import BLOC, UNIT
+from covenant_rules.formula.tree import Symbol
 from covenant_rules.text.diagnostics import Diagnostic, Severity, Span, diagnostic
 
 UNKNOWN_UNIT = "E510"
@@ -49,11 +59,15 @@ BLANK_NAME = "E803"
 MERGED_UNIT = "E804"
 MORE_WARNINGS = "W772"
 MAX_WARNED_ROWS = 100
-MAX_LISTED = 400  # characters of the list of registered units
+MAX_LIST_LENGTH = 400  # characters of the list of registered units
+MAX_SHOWN_NAME_LENGTH = 80
 
 
 class Scorer:
     """A covenant and those who signed it, ready for one table.
+
+    Rows are checked against `_year_registry`, which has the covenant of the whole year, and scored by `registry`.
+    The two differ only where one period is scored alone.
 
     Raises:
         NotPlainError: the covenant needs what only the scoring of single units can do.
@@ -61,71 +75,54 @@ class Scorer:
 
     def __init__(self, request: Request, table: Table) -> None:
         """Fix the columns of the scores, and prepare what `scored` carries from one chunk of rows to the next."""
-        self.roll = request.roll
+        self.registry = request.registry
         self.table = table
-        known = self.roll.known.words
-        # On Spark, the columns of other partitions decide the types of this one too.
-        words = {name: known[name] for name in request.names_elsewhere & known.keys()}
-        self.layout = layout_of(
-            self.roll,
-            {**words, **table.words},
-            lines=request.lines,
-            fractions=request.fractions,
-            decimals=request.decimals,
-            estimates=request.decimals is not None,
-        )
+        self.layout = _layout(request, table)
         self.bad: list[BadCell] = []
-        registrations = self.roll.bloc.registrations
-        if any(request.year.jurors.values()) and not registrations:
-            raise NotPlainError  # the id of a unit decides which marks count
-        # Reports are checked against the whole year, even if `roll` scores only one period.
-        self._year = roll_of(request.year, registrations)
-        # The values of a whole bloc that rules read, such as its mean. `scored` computes them into `_of_blocs`.
-        plans = [plan(form, frozenset()) for form in self._year.forms]
-        needed = {symbol.name: symbol for own in plans for symbol in own.symbols()}
-        self._aggregates = [
-            symbol for name, symbol in needed.items() if split_variable_name(name)[0] is Role.BLOC
-        ]
-        self._of_blocs: Aggregates | None = None
-        # Some warnings need the whole table, such as that of a 0.95 among per cents, or of a unit without a row. What
-        # they need is gathered here, as are the counts of warnings that are too many to list.
+        registrations = self.registry.bloc.registrations
+        has_units_as_jurors = any(request.year_covenant.jurors.values())
+        if has_units_as_jurors and not registrations:
+            raise NotPlainError  # a juror does not judge itself, and only a registration tells which row is its own
+        self._year_registry = registry_of(request.year_covenant, registrations)
+        self._aggregate_symbols = _aggregate_symbols(self._year_registry)
+        self._aggregates: Aggregates | None = None  # computed by `scored`
+        # Some warnings need the whole table, such as that of a 0.95 among per cents, or of a unit without a row.
         self._samples = [
-            ScaleSample(name, word.quantity)
-            for name, word in table.words.items()
-            if word.kind is Kind.MEASURE and may_be_misscaled(word.quantity)
+            ScaleSample(name, meaning.quantity)
+            for name, meaning in table.meanings.items()
+            if meaning.kind is Kind.MEASURE and may_be_misscaled(meaning.quantity)
         ]
+        self._has_row = np.zeros(len(self.registry.members), bool)
+        # Only the first warnings of a kind are listed, and the rows with further ones are counted.
         self._warnings = list(table.warnings)
         self._warned_rows = 0
-        self._unnamed_gaps = 0
-        self._has_row = np.zeros(len(self.roll.members), bool)
+        self._unlisted_empty_cell_rows = 0
 
     def scored(self) -> Iterator[pl.DataFrame]:
         """Yield the scores of all rows, in their order; refused cells are added to `bad`."""
-        if self._aggregates:  # these take a first pass, since a bloc's units may lie in any chunk
-            covenant = self._year.bloc.covenant
-            self._of_blocs = Aggregates(self._aggregates, covenant, self._compared_parts())
+        if self._aggregate_symbols:  # a first pass, since a bloc's units may lie in any chunk
+            covenant = self._year_registry.bloc.covenant
+            all_groups = self._compared_groups()
+            self._aggregates = Aggregates(self._aggregate_symbols, covenant, all_groups)
         for chunk in self.table.chunks():
             # Turn the cells into numbers, and check them and the names of the units.
             numbers, scales, findings = self._read_with_blocs(chunk)
             self._add_to_samples(chunk, numbers, scales)
             findings += self._misplaced(numbers)
-            gap_warnings: list[Wrong] = []
-            if not self.roll.bloc.registrations:
-                gap_warnings += split_unit_rows(numbers, self.table.words)
-            # Check each row against its own covenant; a part is the rows that share one.
-            parts = self._parts(numbers, scales, self._year)
-            for part in parts:
-                findings += self._foreign_cells(part)
-                findings += self._inconsistent(part)
-                findings += percent_target_warnings(part, chunk)
+            # Check each row against its own variant of the covenant.
+            groups = self._groups(numbers, scales, self._year_registry)
+            for group in groups:
+                findings += self._foreign_cells(group)
+                findings += self._inconsistent(group)
+                findings += percent_target_warnings(group, chunk)
             # An error refuses its row. Only the other rows are warned of empty cells, and scored.
             is_refused = self._record_findings(chunk, findings)
-            gap_warnings += self._absent_zeros(parts, is_refused)
-            self._warn_of_gaps(chunk, gap_warnings, is_refused)
-            if self.roll is not self._year:  # one period is scored alone, by a formula of its own
-                parts = self._parts(numbers, scales, self.roll)
-            rows = self._score(numbers, parts, is_refused)
-            yield rows.hstack([chunk[UNIT], chunk[BLOC], numbers[GROUP]])
+            self._warn_of_empty_cells(chunk, numbers, groups, is_refused)
+            scores_one_period = self.registry is not self._year_registry
+            if scores_one_period:  # which has a formula of its own
+                groups = self._groups(numbers, scales, self.registry)
+            rows = self._score(numbers, groups, is_refused)
+            yield rows.hstack([chunk[UNIT], chunk[BLOC], numbers[BLOC_NUMBER]])
 
     def exact(self, is_wanted: Mask) -> pl.DataFrame:
         """Score some rows again, and return both ends of the results that were only estimated, as exact text.
@@ -143,233 +140,266 @@ class Scorer:
                 continue
             numbers, scales, _ = self._read_with_blocs(wanted)
             ends = []
-            for part in self._parts(numbers, scales, self.roll):
-                part_plan = _plan_of(part)
-                known = part.known(part_plan.symbols(places))
-                ends.append(part_plan.run(known, places).hstack([part.table[AT]]))
-            # The parts have mixed up the rows, so their order is restored.
-            results.append(pl.concat(ends, how="diagonal").sort(AT))
+            for group in self._groups(numbers, scales, self.registry):
+                group_plan = _plan_of(group)
+                inputs = group.inputs(group_plan.symbols(places))
+                ends.append(group_plan.run(inputs, places).hstack([group.table[POSITION]]))
+            # The groups have mixed up the rows, so their order is restored.
+            results.append(pl.concat(ends, how="diagonal").sort(POSITION))
         return pl.concat(results, how="diagonal")
 
     def warnings(self) -> Iterator[Diagnostic]:
         """Yield the warnings about the rows that were scored, how many more there are, and the units without a row."""
         yield from self._warnings
-        count = max(0, self._warned_rows - MAX_WARNED_ROWS) + self._unnamed_gaps
+        unlisted_inconsistent_rows = max(0, self._warned_rows - MAX_WARNED_ROWS)
+        count = unlisted_inconsistent_rows + self._unlisted_empty_cell_rows
         if count:
             yield diagnostic(MORE_WARNINGS, Span(self.table.file, 1, 1), count=count)
         for sample in self._samples:
-            yield from sample.warnings(self._year.bloc)
-        if self.roll.bloc.registrations:
-            absent = self.roll.table[ID].filter(~self._has_row)
-            yield from warn_of_absent_units(self.roll, absent, self.table.file)
+            yield from sample.warnings(self._year_registry.bloc)
+        if self.registry.bloc.registrations:
+            absent = self.registry.table[UNIT_ID].filter(~self._has_row)
+            yield from warn_of_absent_units(self.registry, absent, self.table.file)
 
-    def _compared_parts(self) -> Iterator[Evidence]:
-        """Yield all units with the figures that blocs are compared by, and the marks that say who takes part.
+    def _compared_groups(self) -> Iterator[RowGroup]:
+        """Yield all units with the figures that blocs are compared by, and the special rows that say who takes part.
 
         This is the first pass over the table, for values such as a bloc's mean. Other figures and targets are not
         read, which saves time, and wrong cells are left for the second pass to report.
         """
         # The key of `bloc:mean:revenue` is ("mean", "revenue").
-        keys = [split_variable_name(symbol.name)[1] for symbol in self._aggregates]
+        keys = [split_variable_name(symbol.name)[1] for symbol in self._aggregate_symbols]
         measures = {measure for _, measure in keys}
-        words = {
-            name: word
-            for name, word in self.table.words.items()
-            if name in measures or word.kind not in (Kind.MEASURE, Kind.TARGET)
+        meanings = {
+            name: meaning
+            for name, meaning in self.table.meanings.items()
+            if name in measures or meaning.kind not in (Kind.MEASURE, Kind.TARGET)
         }
         for chunk in self.table.chunks():
-            numbers, scales, _ = self._read(chunk, words)
-            yield from self._split(numbers, scales, self._year)
+            numbers, scales, _ = self._read(chunk, meanings)
+            yield from self._split(numbers, scales, self._year_registry)
 
     def _read_with_blocs(
         self, chunk: pl.DataFrame
-    ) -> tuple[pl.DataFrame, Mapping[str, int], list[Wrong]]:
+    ) -> tuple[pl.DataFrame, Mapping[str, int], list[Finding]]:
         """Return all cells of *chunk* like `_read`, beside the aggregates of each row's bloc."""
-        numbers, scales, findings = self._read(chunk, self.table.words)
-        if self._of_blocs is None:
+        numbers, scales, findings = self._read(chunk, self.table.meanings)
+        if self._aggregates is None:
             return numbers, scales, findings
-        of_rows = numbers.select(GROUP).join(
-            self._of_blocs.blocs, on=GROUP, how="left", maintain_order="left"
+        of_rows = numbers.select(BLOC_NUMBER).join(
+            self._aggregates.blocs, on=BLOC_NUMBER, how="left", maintain_order="left"
         )
-        return numbers.hstack(of_rows.drop(GROUP)), {**scales, **self._of_blocs.scales}, findings
+        all_scales = {**scales, **self._aggregates.scales}
+        return numbers.hstack(of_rows.drop(BLOC_NUMBER)), all_scales, findings
 
     def _read(
-        self, chunk: pl.DataFrame, words: Mapping[str, Word]
-    ) -> tuple[pl.DataFrame, Mapping[str, int], list[Wrong]]:
-        """Return the columns *words* of *chunk* as numbers, with each unit's bloc and registration in front.
+        self, chunk: pl.DataFrame, meanings: Mapping[str, ColumnMeaning]
+    ) -> tuple[pl.DataFrame, Mapping[str, int], list[Finding]]:
+        """Return those columns of *chunk* that *meanings* names as numbers, behind each unit's bloc and registration.
 
         Also return the denominator of each column, and the errors and warnings of the cells.
         """
-        cells = read_cells(chunk, words, lambda: self.table.decimal_mark)
-        heads = pl.DataFrame({AT: np.arange(len(chunk)), GROUP: self.table.blocs_of(chunk)})
-        units = chunk[UNIT].cast(pl.String).fill_null("")
-        if self.roll.bloc.registrations:
-            heads = heads.hstack(self.roll.signed_by(units))
-        else:  # nobody registered, so one blank registration serves every unit
-            signed = self.roll.table.drop(ID).row(0, named=True)
-            heads = heads.with_columns(units.str.strip_chars().alias(ID), **signed)
-        numbers = heads.hstack(cells.numbers.get_columns())
-        if Kind.RANKED in self.table.words:  # a no in this column takes a unit out of the ranking
-            numbers = numbers.with_columns(pl.col(SIGNED) & (pl.col(Kind.RANKED).fill_null(1) != 0))
-        return numbers, {**self.roll.scales, **cells.scales}, cells.wrong
+        cells = read_cells(chunk, meanings, lambda: self.table.decimal_mark)
+        numbers = self._unit_columns(chunk).hstack(cells.numbers.get_columns())
+        if Kind.RANKED in self.table.meanings:  # a no there takes a unit out of the ranking
+            stays_in_ranking = pl.col(Kind.RANKED).fill_null(1) != 0
+            numbers = numbers.with_columns(pl.col(COMPETES) & stays_in_ranking)
+        return numbers, {**self.registry.target_scales, **cells.scales}, cells.findings
 
-    def _parts(
-        self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
-    ) -> list[Evidence]:
-        """Return the parts of a chunk, with the aggregates that differ by unit, such as its rank by a measure."""
-        parts = self._split(numbers, scales, roll)
-        if self._of_blocs is None:
-            return list(parts)
-        return [self._of_blocs.with_own(part) for part in parts]
+    def _unit_columns(self, chunk: pl.DataFrame) -> pl.DataFrame:
+        """Return for each row of *chunk* its position, the number of its bloc, and its unit's row of the registry."""
+        rows = pl.DataFrame(
+            {POSITION: np.arange(len(chunk)), BLOC_NUMBER: self.table.blocs_of(chunk)}
+        )
+        units = chunk[UNIT].cast(pl.String).fill_null("")
+        if self.registry.bloc.registrations:
+            return rows.hstack(self.registry.rows_by_name(units))
+        # Nobody registered, so one blank registration serves every unit.
+        blank = self.registry.table.drop(UNIT_ID).row(0, named=True)
+        return rows.with_columns(units.str.strip_chars().alias(UNIT_ID), **blank)
+
+    def _groups(
+        self, numbers: pl.DataFrame, scales: Mapping[str, int], registry: UnitRegistry
+    ) -> list[RowGroup]:
+        """Return the groups of a chunk, with the aggregates that differ by unit, such as its rank by a measure."""
+        groups = self._split(numbers, scales, registry)
+        if self._aggregates is None:
+            return list(groups)
+        return [self._aggregates.with_unit_values(group) for group in groups]
 
     def _split(
-        self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
-    ) -> Iterator[Evidence]:
+        self, numbers: pl.DataFrame, scales: Mapping[str, int], registry: UnitRegistry
+    ) -> Iterator[RowGroup]:
         """Split the rows of a chunk into groups that can each be scored by one formula.
 
-        Rows need different formulas if their units chose different indicators (`FORM`), or if they state the points
-        of different criteria. Within a group, each row also gets its *situation*, which says what applies to it. That
-        is worked out once for all rows with like registrations (`PEER`) and the same waivers, exemptions and
-        rejections.
+        Rows need different formulas if their units chose different indicators (`VARIANT`), or if they state the points
+        of different criteria. Within a group, rows share a situation if they have like registrations (`PEER`) and the
+        same waivers, exemptions and rejections.
         """
-        words = self.table.words
-        stated_columns = [name for name, word in words.items() if word.kind is Kind.STATED]
-        yes_no_columns = [name for name, word in words.items() if word.kind in MARKS]
-        if not (stated_columns or yes_no_columns) and numbers[PEER].eq_missing(0).all():
-            # The usual case: one part, with one situation.
+        meanings = self.table.meanings
+        stated_columns = [name for name, meaning in meanings.items() if meaning.kind is Kind.STATED]
+        yes_no_columns = [name for name, meaning in meanings.items() if meaning.kind in MARK_KINDS]
+        special_columns = [*stated_columns, *yes_no_columns]
+        new_group = partial(RowGroup, scales=scales, shared_targets=registry.shared_targets)
+        if not special_columns and numbers[PEER].eq_missing(0).all():
+            # The usual case: all units registered like the first, and so have its variant and its situation.
             situation_of: Ints = np.zeros(len(numbers), np.int64)
-            yield Evidence(
-                roll.forms[0], numbers, scales, roll.same, [roll.situation(0)], situation_of
+            situations = [registry.situation(0)]
+            yield new_group(
+                registry.variants[0], numbers, situations=situations, situation_of=situation_of
             )
             return
-        # For each special column, whether a row uses it: any stated number does, even 0, and otherwise only a yes.
-        is_set = [pl.col(name).is_not_null() for name in stated_columns]
-        is_set += [pl.col(name).fill_null(0) != 0 for name in yes_no_columns]
-        # A unit that nobody registered has no form, and is in no part.
-        keys = numbers.select(AT, FORM, PEER, *is_set).drop_nulls(FORM)
-        for (form, *_), rows in keys.partition_by(FORM, *stated_columns, as_dict=True).items():
-            situations, situation_of = _situations(rows, [*stated_columns, *yes_no_columns], roll)
-            table = numbers if len(rows) == len(numbers) else numbers[rows[AT]]
-            yield Evidence(roll.forms[form], table, scales, roll.same, situations, situation_of)
+        # In `usage`, each special column says whether a row uses it: any stated number does, even 0, and else a yes.
+        is_used = [pl.col(name).is_not_null() for name in stated_columns]
+        is_used += [pl.col(name).fill_null(0) != 0 for name in yes_no_columns]
+        # A unit that nobody registered has no variant, and is in no group.
+        usage = numbers.select(POSITION, VARIANT, PEER, *is_used).drop_nulls(VARIANT)
+        rows_by_formula = usage.partition_by(VARIANT, *stated_columns, as_dict=True)
+        for (variant, *_), rows in rows_by_formula.items():
+            situations, situation_of = _situations(rows, special_columns, registry)
+            table = numbers if len(rows) == len(numbers) else numbers[rows[POSITION]]
+            yield new_group(
+                registry.variants[variant], table, situations=situations, situation_of=situation_of
+            )
 
     def _add_to_samples(
         self, chunk: pl.DataFrame, numbers: pl.DataFrame, scales: Mapping[str, int]
     ) -> None:
         """Keep enough figures of a chunk to find those in another scale, such as 0.95 for 95 %."""
 
-        def owner(at: int, column: str) -> tuple[str, Span]:
-            return numbers[ID][at], self.table.place(_row_of(chunk, at, column), column)
+        def owner(position: int, column: str) -> tuple[str, Span]:
+            span = self.table.place(_row_of(chunk, position, column), column)
+            return numbers[UNIT_ID][position], span
 
         for sample in self._samples:
             sample.add(numbers[sample.name], scales[sample.name], chunk[sample.name], owner)
 
-    def _misplaced(self, numbers: pl.DataFrame) -> Iterator[Wrong]:
+    def _misplaced(self, numbers: pl.DataFrame) -> Iterator[Finding]:
         """Yield an error for each row without a unit or a bloc, each second row of a unit, and each unknown unit.
 
         It also notes in `_has_row` which registered units were seen.
         """
-        for column, is_blank in ((UNIT, numbers[ID] == ""), (BLOC, numbers[GROUP] == NO_GROUP)):
-            for at in np.flatnonzero(is_blank.to_numpy()).tolist():
-                yield at, column, diagnostic(BLANK_NAME, column=column)
-        if not self.roll.bloc.registrations:
+        blanks = {UNIT: numbers[UNIT_ID] == "", BLOC: numbers[BLOC_NUMBER] == NO_BLOC_NUMBER}
+        for column, is_blank in blanks.items():
+            for position in np.flatnonzero(is_blank.to_numpy()).tolist():
+                yield position, column, diagnostic(BLANK_NAME, column=column)
+        if not self.registry.bloc.registrations:
             return
         # Tick off the units of this chunk. If that adds fewer ticks than there are rows, some unit is repeated.
-        is_registered = numbers[MEMBER].is_not_null()
-        members = numbers[MEMBER].drop_nulls()
+        is_registered = numbers[REGISTRATION_NUMBER].is_not_null()
+        members = numbers[REGISTRATION_NUMBER].drop_nulls()
         count_before = np.count_nonzero(self._has_row)
         had_row = self._has_row[members.to_numpy()]
         self._has_row[members.to_numpy()] = True
         newly_seen = np.count_nonzero(self._has_row) - count_before
         if newly_seen < len(members):  # some unit had a row already, in this chunk or before
             is_second = had_row | ~members.is_first_distinct().to_numpy()
-            for at in is_registered.arg_true().filter(is_second):
-                yield at, UNIT, diagnostic(SECOND_ROW, unit=numbers[ID][at], measure=UNIT)
+            for position in is_registered.arg_true().filter(is_second):
+                error = diagnostic(SECOND_ROW, unit=numbers[UNIT_ID][position], measure=UNIT)
+                yield position, UNIT, error
         if len(members) < len(numbers):
-            yield from self._unregistered(numbers.filter(~is_registered & (numbers[ID] != "")))
+            yield from self._unregistered(numbers.filter(~is_registered & (numbers[UNIT_ID] != "")))
 
-    def _unregistered(self, numbers: pl.DataFrame) -> Iterator[Wrong]:
+    def _unregistered(self, numbers: pl.DataFrame) -> Iterator[Finding]:
         """Yield an error for each of these rows: its unit was merged into another, or is not known at all."""
-        roster = roster_of(self.roll.bloc)
-        units = ", ".join(islice(roster.registrations, MAX_LISTED))[:MAX_LISTED]
-        for at, unit in numbers.select(AT, ID).iter_rows():
+        roster = roster_of(self.registry.bloc)
+        # Each id has at least one character, so no more ids than that can be needed.
+        first_ids = islice(roster.registrations, MAX_LIST_LENGTH)
+        units = ", ".join(first_ids)[:MAX_LIST_LENGTH]
+        for position, unit in numbers.select(POSITION, UNIT_ID).iter_rows():
             if unit in roster.successors:
-                yield at, UNIT, diagnostic(MERGED_UNIT, unit=unit, into=roster.successors[unit][0])
+                error = diagnostic(MERGED_UNIT, unit=unit, into=roster.successors[unit][0])
             else:
-                yield at, UNIT, diagnostic(UNKNOWN_UNIT, unit=unit[:80], units=units)
+                error = diagnostic(UNKNOWN_UNIT, unit=unit[:MAX_SHOWN_NAME_LENGTH], units=units)
+            yield position, UNIT, error
 
-    def _foreign_cells(self, part: Evidence) -> Iterator[Wrong]:
+    def _foreign_cells(self, group: RowGroup) -> Iterator[Finding]:
         """Yield an error for each filled cell whose column is only for units with other indicators in their slots."""
         # If all units chose the same indicators, the header was checked for all of them already.
-        if len(self.roll.forms) == 1 or part.table.is_empty():
+        if len(self.registry.variants) == 1 or group.table.is_empty():
             return
-        own = self.roll.own[part.table[FORM][0]]
-        for name, word in self.table.words.items():
-            meaning = own.read(name)
-            if isinstance(meaning, Diagnostic):
+        variant = group.table[VARIANT][0]
+        allowed_columns = self.registry.known_columns_by_variant[variant]
+        for name, meaning in self.table.meanings.items():
+            error = allowed_columns.meaning_of(name)
+            if isinstance(error, Diagnostic):
                 # A no under a waiver, exemption or rejection says nothing, and so does no harm.
-                is_filled = pl.col(name) != 0 if word.kind in MARKS else pl.col(name).is_not_null()
-                yield from ((at, name, meaning) for at in part.table.filter(is_filled)[AT])
+                cells = pl.col(name)
+                is_filled = cells != 0 if meaning.kind in MARK_KINDS else cells.is_not_null()
+                for position in group.table.filter(is_filled)[POSITION]:
+                    yield position, name, error
 
-    def _inconsistent(self, part: Evidence) -> Iterator[Wrong]:
+    def _inconsistent(self, group: RowGroup) -> Iterator[Finding]:
         """Yield what contradicts itself in a row: every error, and the warnings of the first rows.
 
         Judging a row is slow. So of the rows that can only get a warning, those after the first few are just counted.
         """
-        to_judge, may_warn = suspect_rows(part)
+        to_judge, may_warn = suspect_rows(group)
         warned = np.flatnonzero(may_warn & ~to_judge)
         room = max(0, MAX_WARNED_ROWS - self._warned_rows)
         to_judge[warned[:room]] = True
         self._warned_rows += len(warned)
         if to_judge.any():
             yield from judge_rows(
-                part.filter(to_judge), self._year, self.table.words, self._aggregates
+                group.filter(to_judge),
+                self._year_registry,
+                self.table.meanings,
+                self._aggregate_symbols,
             )
 
-    def _absent_zeros(self, parts: Iterable[Evidence], is_refused: Mask) -> list[Wrong]:
+    def _absent_zeros(self, groups: Iterable[RowGroup], is_refused: Mask) -> list[Finding]:
         """Return warnings for the first blanks that earn nothing where 0 would be best; count the rows with more."""
-        warnings: list[Wrong] = []
-        for part in parts:
-            accepted = part
+        warnings: list[Finding] = []
+        for group in groups:
+            accepted = group
             if is_refused.any():
-                accepted = part.filter(~is_refused[part.table[AT].to_numpy()])
-            named, unnamed_count = absent_zero_rows(accepted, self._year)
+                accepted = group.filter(~is_refused[group.table[POSITION].to_numpy()])
+            named, unnamed_count = absent_zero_rows(accepted, self._year_registry)
             warnings += named
-            self._unnamed_gaps += unnamed_count
+            self._unlisted_empty_cell_rows += unnamed_count
         return warnings
 
-    def _record_findings(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
+    def _record_findings(self, chunk: pl.DataFrame, findings: Sequence[Finding]) -> Mask:
         """Store the errors among *findings* in `bad` and the rest as warnings; return the refused rows.
 
         A finding knows only its position in *chunk* and its column. Here it gets its place in the file, the value as
         it was written, and its unit.
         """
-        is_refused = np.zeros(len(chunk), bool)
         if not findings and not self.table.bad:
-            return is_refused
+            return np.zeros(len(chunk), bool)
         units = chunk[UNIT].cast(pl.String).replace("", None)
-        earlier_cells: list[BadCell] = []
-        if self.table.bad:  # rows that were refused before any cell was read
-            is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
-            for at in np.flatnonzero(is_refused).tolist():
-                of_row = self.table.bad[chunk[ROW][at]]
-                earlier_cells += [evolve(cell, unit=units[at]) for cell in of_row]
-        # Names of units that already have an error from an earlier reading are not refused a second time.
-        refused_names = {
-            cell.unit for cell in earlier_cells if cell.column == UNIT and cell.found.span
-        }
-        cells = []
+        is_refused, earlier_cells = self._refused_earlier(chunk, units)
+        refused_names = {cell.unit for cell in earlier_cells if _is_name_refused_by_readers(cell)}
         # Agreed points were renamed to be scored as stated ones; messages use the table's own heading.
-        headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
-        chunk = chunk.rename(headings)
-        for at, name, problem in sorted(findings, key=lambda finding: finding[:2]):
-            if name == UNIT and units[at] in refused_names:
+        headings = {
+            name: meaning.heading
+            for name, meaning in self.table.meanings.items()
+            if meaning.is_agreed
+        }
+        as_written = chunk.rename(headings)
+        cells = []
+        for position, name, problem in sorted(findings, key=lambda finding: finding[:2]):
+            unit = units[position]
+            if name == UNIT and unit in refused_names:  # one error about a name is enough
                 continue
             column = headings.get(name, name)
-            value = chunk[column][at] if column in chunk else None
-            cells.append(BadCell(_row_of(chunk, at, column), column, value, problem, units[at]))
-            is_refused[at] |= problem.severity is Severity.ERROR
+            value = as_written[column][position] if column in as_written else None
+            row = _row_of(as_written, position, column)
+            cells.append(BadCell(row, column, value, problem, unit))
+            is_refused[position] |= problem.severity is Severity.ERROR
         self._store_problems([*earlier_cells, *cells])
         return is_refused
+
+    def _refused_earlier(self, chunk: pl.DataFrame, units: pl.Series) -> tuple[Mask, list[BadCell]]:
+        """Return the rows of *chunk* that were refused before any cell was read, and their cells with their *units*."""
+        is_refused = np.zeros(len(chunk), bool)
+        cells: list[BadCell] = []
+        if self.table.bad:
+            is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
+            for position in np.flatnonzero(is_refused).tolist():
+                of_row = self.table.bad[chunk[ROW][position]]
+                cells += [evolve(cell, unit=units[position]) for cell in of_row]
+        return is_refused, cells
 
     def _store_problems(self, cells: Iterable[BadCell]) -> None:
         """Give the problem of each cell its place in the file; keep errors in `bad`, and the rest as warnings."""
@@ -381,64 +411,102 @@ class Scorer:
             else:
                 self._warnings.append(located)
 
-    def _warn_of_gaps(self, chunk: pl.DataFrame, gaps: Sequence[Wrong], is_refused: Mask) -> None:
-        for at, column, warning in gaps:
-            if not is_refused[at]:  # a refused cell only looks empty
-                span = self.table.place(_row_of(chunk, at, column), column)
+    def _warn_of_empty_cells(
+        self,
+        chunk: pl.DataFrame,
+        numbers: pl.DataFrame,
+        groups: Iterable[RowGroup],
+        is_refused: Mask,
+    ) -> None:
+        """Warn of empty cells that suggest one unit under two spellings, and of those that may mean 0."""
+        findings: list[Finding] = []
+        if not self.registry.bloc.registrations:
+            findings += split_unit_rows(numbers, self.table.meanings)
+        findings += self._absent_zeros(groups, is_refused)
+        for position, column, warning in findings:
+            if not is_refused[position]:  # a refused cell only looks empty
+                span = self.table.place(_row_of(chunk, position, column), column)
                 self._warnings.append(evolve(warning, span=span))
 
     def _score(
-        self, numbers: pl.DataFrame, parts: Iterable[Evidence], is_refused: Mask
+        self, numbers: pl.DataFrame, groups: Iterable[RowGroup], is_refused: Mask
     ) -> pl.DataFrame:
         """Return a row of scores for each row of a chunk, in its order; that of a refused unit is empty."""
-        accepted = (part.filter(~is_refused[part.table[AT].to_numpy()]) for part in parts)
-        scores = [self._score_part(part) for part in accepted if len(part.table)]
-        # A single part with all rows is in order already.
+        accepted = (group.filter(~is_refused[group.table[POSITION].to_numpy()]) for group in groups)
+        scores = [self._score_group(group) for group in accepted if len(group.table)]
+        # A single group with all rows is in order already.
         if len(scores) == 1 and not is_refused.any():
-            return scores[0].drop(AT)
-        # Nothing is known of a refused unit, but its bloc counts it.
+            return scores[0].drop(POSITION)
+        # Nothing is known of a refused unit, but its bloc counts it, unless it is known not to compete.
         refused = numbers.filter(is_refused).select(
-            AT, pl.col(SIGNED).fill_null(value=True).alias(RANKED)
+            POSITION, pl.col(COMPETES).fill_null(value=True).alias(RANKED)
         )
         # The empty frame supplies all columns, even if every row was refused.
         empty = pl.DataFrame(schema=self.layout.schema)
-        return pl.concat([empty, *scores, refused], how="diagonal").sort(AT).drop(AT)
+        return pl.concat([empty, *scores, refused], how="diagonal").sort(POSITION).drop(POSITION)
 
-    def _score_part(self, part: Evidence) -> pl.DataFrame:
+    def _score_group(self, group: RowGroup) -> pl.DataFrame:
         """Return the scores of rows that share one formula, each with its position in the chunk."""
-        part_plan = _plan_of(part)
-        # The wanted results that this part has, each with its number of decimals.
+        group_plan = _plan_of(group)
+        # The wanted results that this group has, each with its number of decimals.
         places = {
             name: decimals
             for name, decimals in self.layout.places.items()
-            if name in part_plan.results
+            if name in group_plan.results
         }
-        # Totals are given as ranges while a figure is missing. The other points are then just null.
-        if_settled = places.keys() - {TOTAL, EXACT}
-        # A veto is 1 or 0, and so has no decimals.
-        places |= {name: 0 for name in part_plan.results if name.startswith(VETO)}
-        known = part.known(part_plan.symbols(places))
-        ends = part_plan.run(known, places, if_settled, self.layout.roundings)
-        rows = self.layout.rows(ends, pl.Series(part.unclassified()), part.table[SIGNED])
-        return rows.hstack([part.table[AT]])
+        # While a figure is missing, totals are given as ranges, and the other points as null.
+        settled_only = places.keys() - {TOTAL, EXACT_TOTAL}
+        # Vetoes are added only now, since they need their ranges too. Each is 1 or 0, and so has no decimals.
+        places |= {name: 0 for name in group_plan.results if name.startswith(VETO)}
+        inputs = group.inputs(group_plan.symbols(places))
+        ends = group_plan.run(inputs, places, settled_only, self.layout.roundings)
+        unclassified = pl.Series(group.unclassified())
+        rows = self.layout.rows(ends, unclassified, ranked=group.table[COMPETES])
+        return rows.hstack([group.table[POSITION]])
 
 
-def _plan_of(part: Evidence) -> Plan:
-    """Return the formulas of a part; all its situations state the same points, so the first speaks for them."""
-    return plan(part.covenant, part.situations[0].evidence.participation.stated)
+def _layout(request: Request, table: Table) -> Layout:
+    """Return the columns and types of the scores. On Spark, the columns of other partitions decide them too."""
+    known = request.registry.known_columns.meanings
+    elsewhere = {name: known[name] for name in request.names_in_other_partitions & known.keys()}
+    return layout_of(
+        request.registry,
+        {**elsewhere, **table.meanings},
+        lines=request.lines,
+        fractions=request.fractions,
+        decimals=request.decimals,
+        estimates=request.decimals is not None,
+    )
+
+
+def _aggregate_symbols(registry: UnitRegistry) -> list[Symbol]:
+    """Return the values of a whole bloc that any rule reads, such as `bloc:mean:revenue`."""
+    plans = [plan(variant, NO_STATED_POINTS) for variant in registry.variants]
+    symbols = {symbol.name: symbol for of_variant in plans for symbol in of_variant.symbols()}
+    return [symbol for name, symbol in symbols.items() if split_variable_name(name)[0] is Role.BLOC]
+
+
+def _is_name_refused_by_readers(cell: BadCell) -> bool:
+    """Say whether the slow readers of tasks refused a unit's name; only their errors have a place already."""
+    return cell.column == UNIT and bool(cell.found.span)
+
+
+def _plan_of(group: RowGroup) -> Plan:
+    """Return the formulas of a group; all its situations state the same points, so the first speaks for them."""
+    return plan(group.covenant, group.situations[0].evidence.participation.stated)
 
 
 def _situations(
-    rows: pl.DataFrame, special_columns: Sequence[str], roll: Roll
+    rows: pl.DataFrame, special_columns: Sequence[str], registry: UnitRegistry
 ) -> tuple[list[Situation], Ints]:
     """Return the distinct situations of *rows*, and for each row the index of its own.
 
     A situation follows from a row's `PEER`, which stands for its registration, and from the *special_columns* that
     it uses, such as a waiver. *rows* has a yes or no for each of those.
     """
-    combinations = rows.drop(AT, FORM).unique(maintain_order=True)
+    combinations = rows.drop(POSITION, VARIANT).unique(maintain_order=True)
     situations = [
-        roll.situation(peer, tuple(compress(special_columns, is_used)))
+        registry.situation(peer, tuple(compress(special_columns, is_used)))
         for peer, *is_used in combinations.iter_rows()
     ]
     numbered = combinations.with_row_index(ROW)
@@ -446,8 +514,8 @@ def _situations(
     return situations, indexes.to_numpy()
 
 
-def _row_of(chunk: pl.DataFrame, at: int, column: str) -> int:
+def _row_of(chunk: pl.DataFrame, position: int, column: str) -> int:
     """Return the row of the frame or file, counted from 1, in which a cell stands."""
     # A cell that came from a long table has a row of its own.
-    own = chunk.get_column(f"{ROW}:{column}", default=chunk[ROW])[at]
-    return int(chunk[ROW][at] if own is None else own) + 1
+    own = chunk.get_column(f"{ROW}:{column}", default=chunk[ROW])[position]
+    return int(chunk[ROW][position] if own is None else own) + 1

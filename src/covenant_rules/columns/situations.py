@@ -88,7 +88,7 @@ class Situation:
 
     @cached_property
     def unused(self) -> frozenset[str]:
-        """The figures of periods and jurors that do not count."""
+        """The figures that do not count: those of a period that is not counted, and of an excused juror."""
         return frozenset(
             key
             for key, (name, period) in self._measures.items()

@@ -23,7 +23,7 @@ import pyarrow as pa
 from attrs import field, frozen
 
 from covenant_rules.columns.cells import BadCell
-from covenant_rules.columns.names import HEADS, NotPlainError
+from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
 from covenant_rules.files.tabular.cells import MEASURE, NOTE, OPTIONAL_COLUMNS, STAGE, UNIT
 from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN, INTEGER_PATTERN, find_delimiter
 from covenant_rules.files.tabular.frame_columns import (
@@ -80,13 +80,13 @@ Bad = Mapping[int, tuple[BadCell, ...]]  # refused cells, by the `ROW` of their 
 
 
 @frozen
-class Part:
+class JoinedFile:
     """A file whose rows stand in a table of several, from the `ROW` *start* on."""
 
     start: int
-    file: str
-    above: int
-    heads: tuple[str, ...]
+    name: str
+    header_line: int
+    header: tuple[str, ...]
 
 
 @frozen(eq=False)
@@ -95,23 +95,23 @@ class Source:
 
     Attributes:
         count: how many there are.
-        above: the lines of a file above its first row.
+        header_line: the line of a file on which its header stands, counted from 1; 0 for a frame.
         bad: the rows of a CSV file that do not fit its header.
         warnings: what was left out of them.
         has_stray_quotes: whether a quote stands inside a cell of such a row, so that only a folder can read it.
         delimiter: what parts the cells of a CSV file.
-        parts: the tables that it was joined from, if any.
+        joined_files: the files that it was joined from, if any.
     """
 
     rows: pl.DataFrame | pl.LazyFrame
     count: int
     file: str = "frame"
-    above: int = 0
+    header_line: int = 0
     bad: Bad = field(factory=dict)
     warnings: tuple[Diagnostic, ...] = ()
     has_stray_quotes: bool = False
     delimiter: str = ""
-    parts: tuple[Part, ...] = ()
+    joined_files: tuple[JoinedFile, ...] = ()
 
     @classmethod
     def of(cls, rows: pl.DataFrame, file: str = "frame") -> Source:
@@ -128,9 +128,9 @@ class Source:
         """How many cells the rows have."""
         return self.count * len(self.header)
 
-    def part_of(self, row: int) -> Part | None:
-        """Return the table that a `ROW` comes from, where several were joined."""
-        return next((part for part in reversed(self.parts) if part.start <= row), None)
+    def joined_file_of(self, row: int) -> JoinedFile | None:
+        """Return the file that a `ROW` comes from, where several were joined."""
+        return next((file for file in reversed(self.joined_files) if file.start <= row), None)
 
     def column(self, expression: pl.Expr) -> pl.Series:
         """Return one column of all rows, also of a file that is otherwise read in parts."""
@@ -191,8 +191,8 @@ def _columns_for_polars(frame: object) -> Any:
         columns = frame
     else:
         return frame
-    # Refuse what is no column: polars would repeat a single text in every row.
-    check_columns(columns, "frame", (Mapping, set, frozenset))
+    # A mapping in place of a list of cells would give its keys, and a set any order.
+    check_columns(columns, "frame", refused=(Mapping, set, frozenset))
     return {str(name): _of_one_type(cells) for name, cells in columns.items()}
 
 
@@ -279,7 +279,7 @@ def _scan_parquet(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Sourc
 
     file = parquet.ParquetFile(stream)
     count = file.metadata.num_rows
-    if _is_streamed(count, file.schema_arrow):
+    if _can_scan_lazily(count, file.schema_arrow):
         rows = pl.scan_parquet(path, glob=False, row_index_name=ROW)
         return Source(
             rows.drop(unused_index_columns(file.schema_arrow, vocabulary)), count, str(path)
@@ -288,13 +288,13 @@ def _scan_parquet(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Sourc
 
 
 def _scan_arrow(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
-    """Return the rows of either format of Arrow: a file, which can be scanned lazily, or a stream."""
+    """Return the rows of either format of Arrow: a file, which is scanned lazily if it is large, or a stream."""
     is_file = stream.read(len(ARROW_FILE)) == ARROW_FILE
     stream.seek(0)
     reader = pa.ipc.open_file(stream) if is_file else pa.ipc.open_stream(stream)
     if is_file:
         count = sum(len(reader.get_batch(number)) for number in range(reader.num_record_batches))
-        if _is_streamed(count, reader.schema):
+        if _can_scan_lazily(count, reader.schema):
             rows = pl.scan_ipc(path, glob=False, row_index_name=ROW)
             return Source(
                 rows.drop(unused_index_columns(reader.schema, vocabulary)), count, str(path)
@@ -302,7 +302,7 @@ def _scan_arrow(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
     return _validated(reader.read_all(), path, vocabulary)
 
 
-def _is_streamed(count: int, schema: pa.Schema) -> bool:
+def _can_scan_lazily(count: int, schema: pa.Schema) -> bool:
     """Say whether a file is large, and has only columns that polars can read from it."""
     needs_arrow = any(map(pa.types.is_decimal256, schema.types)) or range_index(schema, count)
     return count * len(schema) > SMALL_CELLS and not needs_arrow
@@ -329,18 +329,20 @@ def _ragged_rows_allowed() -> dict[str, Any]:
 
 def _scan_csv(path: Path) -> Source:
     """Return the rows of a CSV file as text, and note those that do not fit its header."""
-    above, delimiter, names = _read_csv_header(path)
+    header_line, delimiter, names = _read_csv_header(path)
     lines, is_regular, has_blank_rows = _count_lines(path, delimiter, len(names))
     # A header with titles such as "Đơn vị" in place of ids is left to the readers of a folder, unless the file is
     # large enough to gain from columns, and every line has the header's number of cells and no quotes.
     if UNIT not in names and (lines < MANY_ROWS or not is_regular):
         raise NotPlainError
-    rows = _scan_as_text(path, delimiter, names, skip_lines=above, may_have_quotes=not is_regular)
+    rows = _scan_as_text(
+        path, delimiter, names, skip_lines=header_line, may_have_quotes=not is_regular
+    )
     is_small = lines * len(names) <= SMALL_CELLS
     if is_small:
         rows = rows.collect(engine="in-memory").lazy()
     # Polars fills short rows and cuts long ones silently, so these are looked for in the text of the file.
-    texts = {} if is_regular else _irregular_rows(path, above, delimiter, len(names))
+    texts = {} if is_regular else _irregular_rows(path, header_line, delimiter, len(names))
     bad = _rows_of_wrong_length(texts, delimiter, names)
     # `bad` counts rows from 0, and `texts` from 1.
     has_stray_quotes = any(_has_stray_quote(texts[row + 1], delimiter) for row in bad)
@@ -352,9 +354,9 @@ def _scan_csv(path: Path) -> Source:
         rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
     return Source(
         rows.collect() if is_small else rows,
-        lines - above,
+        lines - header_line,
         str(path),
-        above,
+        header_line,
         bad,
         has_stray_quotes=has_stray_quotes,
         delimiter=delimiter,
@@ -401,35 +403,35 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
     """Survey a CSV file quickly, so that a simple one can be spared the costly checks of each row.
 
     Return the number of lines, whether all have *width* cells and no quotes, and whether a row may have only empty
-    cells. For speed, every byte but delimiters, quotes and line ends is deleted. Of each such simple line, like
-    `a,95,3`, the same *marks* are then left: two commas and the line end.
+    cells. For speed, only the *skeleton* of the text is compared: its delimiters, quotes and line ends. Every regular
+    line has the same one. That of `a,95,3` is two commas and the line end.
 
     Raises:
         UnicodeError: the file is not in UTF-8.
-        NotPlainError: a quote opens after a space, which polars takes for text.
+        NotPlainError: in a file below `SMALL_BYTES`, a quote opens after a space, which polars takes for text.
     """
     other_bytes = bytes(set(range(256)) - set(f'{delimiter}\n"'.encode()))
-    regular_line = f"{delimiter * (width - 1)}\n".encode()
+    blank_row = (delimiter * (width - 1)).encode()
+    line_skeleton = blank_row + b"\n"
+    quote_after_space = re.compile(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode())
+    is_small = path.stat().st_size < SMALL_BYTES
     lines = 0
     is_regular = True
-    blank_cells = regular_line.rstrip(b"\n")
     has_blank_rows = False
-    is_small = path.stat().st_size < SMALL_BYTES
-    spaced_quote = re.compile(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode())
     with path.open("rb") as stream:
         while block := stream.read(BLOCK_BYTES) + stream.readline():  # whole lines
             if not block.isascii():
                 _check_utf8(block)
-            marks = block.translate(None, other_bytes)
-            if is_small and b'"' in marks and spaced_quote.search(block):
+            skeleton = block.translate(None, delete=other_bytes)
+            if is_small and b'"' in skeleton and quote_after_space.search(block):
                 raise NotPlainError
-            # The last line of a file may lack its line end.
-            if not block.endswith(b"\n"):
-                marks += b"\n"
-            count = marks.count(b"\n")
+            if not block.endswith(b"\n"):  # the last line of a file may lack its line end
+                skeleton += b"\n"
+            count = skeleton.count(b"\n")
             lines += count
-            has_blank_rows |= block.startswith(blank_cells) or b"\n" + blank_cells in block
-            is_regular &= len(marks) == len(regular_line) * count and marks == regular_line * count
+            has_blank_rows |= block.startswith(blank_row) or b"\n" + blank_row in block
+            has_regular_length = len(skeleton) == len(line_skeleton) * count
+            is_regular &= has_regular_length and skeleton == line_skeleton * count
     return lines, is_regular, has_blank_rows
 
 
@@ -448,7 +450,7 @@ def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple
     """
     bad: dict[int, tuple[BadCell, ...]] = {}
     for before, name in pairwise(names):
-        follows_figures = before not in (*HEADS, MEASURE)
+        follows_figures = before not in (*LABEL_COLUMNS, MEASURE)
         if name in (STAGE, NOTE) and follows_figures:
             has_digits = pl.col(name).str.contains(DIGITS_PATTERN)
             follows_integer = pl.col(before).str.contains(INTEGER_PATTERN)

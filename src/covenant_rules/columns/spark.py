@@ -140,42 +140,51 @@ def _score_partitions(
     """
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
-    registrations = request.signed.registrations
-    figures = df
-    if tasks is not None:
-        df = with_task_sums(df, tasks, request.signed)
-    names = df.columns
-    bloc_column = _column_of(BLOC, df, request)
-    stage_column = _column_of(STAGE, df, request)
-
-    has_corrections = stage_column and request.year.corrects
-    has_mergers = any(member.merged_from for member in registrations)
-    if has_corrections or request.scores_absent_units or has_mergers:
-        # These tables are scored unit by unit, and only their figures decide the types of the results. So they are
-        # not spread over the cluster, but fetched and scored on this machine, within the limits of a folder.
-        return df.sparkSession.createDataFrame(_score_table(df.toArrow(), request, to_output))
-    # Choose the stage for all partitions. It and the measures are looked up in `figures`, the table without the sums
-    # of tasks, since each query on `df` would sum the tasks again.
-    if stage_column:
-        chosen, spellings = _stage([figures] if tasks is None else [figures, tasks], request)
-        request = evolve(request, stage=chosen)
-        df = _at_stage(df, spellings, request)
-        figures = _at_stage(figures, spellings, request)
-    reported = _reported(figures, request)
-    # Stated or agreed points anywhere make the results text in all partitions.
-    fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
-    request = evolve(request, fractions=fractions, names_elsewhere=reported)
+    rows = df if tasks is None else with_task_sums(df, tasks, request.bloc)
+    names = rows.columns
+    has_stages = bool(_column_of(STAGE, rows, request))
+    if _needs_one_machine(request, has_stages=has_stages):
+        return rows.sparkSession.createDataFrame(_score_table(rows.toArrow(), request, to_output))
+    # The stage and the reported names are looked up in `df`, since each query on `rows` would sum the tasks again.
+    if has_stages:
+        stage, spellings = _stage([df] if tasks is None else [df, tasks], request)
+        request = evolve(request, stage=stage)
+        rows = _at_stage(rows, spellings, request)
+        request = _with_reported_names(request, _at_stage(df, spellings, request))
+    else:
+        request = _with_reported_names(request, df)
+    registrations = request.bloc.registrations
+    bloc_column = _column_of(BLOC, rows, request)
     has_blocs = bool(bloc_column) or any(member.bloc for member in registrations)
-    schema = _output_schema(to_arrow_schema(df.schema), request, to_output, has_blocs=has_blocs)
+    schema = _output_schema(to_arrow_schema(rows.schema), request, to_output, has_blocs=has_blocs)
 
     def score_partition(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
         if all_batches := list(batches):
             table = pa.Table.from_batches(all_batches).rename_columns(names)
             yield from _score_table(table, request, to_output).cast(schema).to_batches()
 
-    # A registered unit has one row, whichever bloc that names, so registered units stay in one partition.
-    partitioned = _partition_by_bloc(df, None if registrations else bloc_column)
+    # A registered unit may have only one row. To see a second one under another bloc, all must be in one partition.
+    partition_column = None if registrations else bloc_column
+    partitioned = _partition_by_bloc(rows, partition_column)
     return partitioned.mapInArrow(score_partition, from_arrow_schema(schema))
+
+
+def _needs_one_machine(request: Request, *, has_stages: bool) -> bool:
+    """Say whether a table is scored unit by unit, so that only its figures can decide the types of the results.
+
+    It is then not spread over the cluster, but fetched and scored on this machine, within the limits of a folder.
+    """
+    has_corrections = has_stages and bool(request.year_covenant.corrects)
+    has_mergers = any(member.merged_from for member in request.bloc.registrations)
+    return has_corrections or request.scores_absent_units or has_mergers
+
+
+def _with_reported_names(request: Request, df: DataFrame) -> Request:
+    """Return *request* with the names that *df* reports anywhere, so that all partitions give the same types."""
+    reported = _reported(df, request)
+    # Stated or agreed points may be any fraction, and so make the results text.
+    fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
+    return evolve(request, fractions=fractions, names_in_other_partitions=reported)
 
 
 def _score_table(
@@ -226,12 +235,13 @@ def _stage(tables: Sequence[DataFrame], request: Request) -> tuple[str, list[str
         else:
             written.update(_distinct(numbered(table), table.columns.index(column)))
     stages = {spelling: spelling or DEFAULT_STAGE for spelling in sorted(written)}
-    chosen = pick_stage(list(stages.values()), request.stage, request.year.corrects)
+    chosen = pick_stage(list(stages.values()), request.stage, request.year_covenant.corrects)
     spellings = []
     for spelling, stage in stages.items():
         if stage_key(stage) == stage_key(chosen):
-            # The sums of tasks have their stage as the readers name it.
-            spellings += [spelling, clean_text(stage), stage_id(clean_text(stage))]
+            # The rows that `with_task_sums` adds have their stage tidied, or replaced by its id.
+            tidied = clean_text(stage)
+            spellings += [spelling, tidied, stage_id(tidied)]
     return chosen, spellings
 
 
@@ -258,5 +268,5 @@ def _text(position: int) -> Column:
 
 def _column_of(role: str, df: DataFrame, request: Request) -> str | None:
     """Return the first column with a *role* such as `bloc`, by its id or its title; a measure's id has no role."""
-    heads = (name for name in df.columns if name not in request.year.measures)
-    return next((name for name in heads if column_role(name) == role), None)
+    names = (name for name in df.columns if name not in request.year_covenant.measures)
+    return next((name for name in names if column_role(name) == role), None)

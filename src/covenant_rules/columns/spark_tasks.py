@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 SUM_COLUMNS = (*LONG_TABLE_COLUMNS, STAGE)
 
 
-def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
+def with_task_sums(df: DataFrame, tasks: DataFrame, bloc: Bloc) -> DataFrame:
     """Return evidence in long form with further rows: the sums of *tasks*.
 
     Raises:
@@ -51,12 +51,12 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
         column = lacking[0] if lacking else UNIT
         raise ReportError(diagnostic(MISSING_COLUMN, column=column, suggestion=None))
     # Spark sends this to every partition, so it holds only what summing needs.
-    bloc = Bloc(signed.covenant, signed.registrations)
+    small_bloc = Bloc(bloc.covenant, bloc.registrations)
 
     def sum_partition(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
         if all_batches := list(batches):
             table = pa.Table.from_batches(all_batches).rename_columns(names)
-            yield from summed_tasks(bloc, table).to_batches()
+            yield from summed_tasks(small_bloc, table).to_batches()
 
     schema = ", ".join(f"{name} string" for name in SUM_COLUMNS)
     # All tasks of a unit go to one partition.
@@ -98,13 +98,14 @@ def summed_tasks(bloc: Bloc, tasks: pa.Table) -> pa.Table:
     vocabulary = Vocabulary.of(bloc)
     try:
         table = TaskTable(Source.of(as_frame(tasks, vocabulary)), vocabulary)
-        sums = task_sums({0: table}, vocabulary)
+        tables_by_first_row = {0: table}
+        sums = task_sums(tables_by_first_row, vocabulary)
     except NotPlainError:
         # Columns cannot read it, so it is read cell by cell, like a file in a folder.
         problems: list[Diagnostic] = []
         cells = list(row_by_row(frame_cells(tasks, "frame", bloc, problems)))
-        line_to_row = {"frame": -1}  # a frame's lines count from 1, and its rows from 0
-        sums = sums_read_singly(cells, line_to_row, vocabulary, problems)
+        line_offset_by_file = {"frame": -1}  # a frame's lines count from 1, and its rows from 0
+        sums = sums_read_singly(cells, line_offset_by_file, vocabulary, problems)
     if sums.bad:
         errors = [cell.found for cells in sums.bad.values() for cell in cells]
         raise ReportError(errors[:MAX_PROBLEMS])

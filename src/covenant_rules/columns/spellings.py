@@ -31,6 +31,7 @@ _AS_KEY = _AS_BARE.replace(b"y", b"i")
 _NOT_IN_KEYS = b" '\"+<>=%" + _BLANKS + _INVISIBLE
 _AFTER_LATIN = 0x1F00
 _NO_LETTER = b"\xff"
+_COMBINING_MARKS = "\u0300-\u0323"  # a range with all those of Vietnamese
 _TONES = "\u0300\u0301\u0303\u0309\u0323"
 
 
@@ -53,29 +54,35 @@ def one_spelling(names: pl.Series) -> pl.Series:
     ['Hòa', 'Hòa', 'Hóa', '']
     """
     keys = _rewritten(names, as_keys=True)
-    if keys is names:  # each name is its own key
+    is_unchanged = keys is names  # each name is its own key
+    if is_unchanged or _has_own_key_for_each_name(names, keys):
         return names
-    is_blank = keys == ""
-    distinct = keys.n_unique()
-    if not is_blank.any() and (distinct == len(names) or distinct == names.n_unique()):
-        return names  # no two different names share a key
     suspects = pl.DataFrame({"name": names, "key": keys}).unique("name", maintain_order=True)
     suspects = suspects.filter(pl.col("key").is_duplicated() | (pl.col("key") == ""))
-    # Many names differ only in their marks, as Tân Thạnh and Tân Thành do. Two spellings of one name
-    # have the same tones and the same other marks, wherever these stand.
-    marks = pl.col("name").str.normalize("NFKD").str.replace_all("[^\u0300-\u0323]", "")
-    likeness = pl.struct(
-        "key",
-        tones=marks.str.replace_all(f"[^{_TONES}]", ""),
-        others=marks.str.replace_all(f"[{_TONES}]", ""),
-    )
-    suspects = suspects.filter(likeness.is_duplicated() | (pl.col("key") == ""))
+    # Many names differ only in their accents, as Tân Thạnh and Tân Thành do.
+    key_and_accents = pl.struct("key", *_accents(pl.col("name")))
+    suspects = suspects.filter(key_and_accents.is_duplicated() | (pl.col("key") == ""))
     # Each remaining suspect becomes the first spelling of its name.
     first_spellings = {"": ""}
     spellings = {
         name: first_spellings.setdefault(name_key(name), name) for name in suspects["name"]
     }
     return names.replace(spellings) if spellings else names
+
+
+def _has_own_key_for_each_name(names: pl.Series, keys: pl.Series) -> bool:
+    """Say whether no key is blank, and no two different names share one."""
+    key_count = keys.n_unique()
+    are_all_distinct = key_count == len(names)  # which spares counting the distinct names
+    return not (keys == "").any() and (are_all_distinct or key_count == names.n_unique())
+
+
+def _accents(name: pl.Expr) -> tuple[pl.Expr, pl.Expr]:
+    """Return the tones of a name, and its other marks; its spellings agree in both, wherever the marks stand."""
+    marks = name.str.normalize("NFKD").str.replace_all(f"[^{_COMBINING_MARKS}]", "")
+    tones = marks.str.replace_all(f"[^{_TONES}]", "")
+    others = marks.str.replace_all(f"[{_TONES}]", "")
+    return tones.alias("tones"), others.alias("others")
 
 
 def _rewritten(names: pl.Series, *, as_keys: bool) -> pl.Series:

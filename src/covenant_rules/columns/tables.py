@@ -1,14 +1,14 @@
 """Tables of figures in one form: a row for each unit, whatever frame or file they come from.
 
 That form is *wide*, with a column for each measure. A *long* table has the measure's name under `measure` and its
-figure under `value`, and is pivoted here. *heads* are the names in the header, and *words* their meanings.
-`ROW` numbers the rows of the source from 0; a *bad* one is refused. A *finding* is a row, a column and a diagnostic.
+figure under `value`, and is pivoted here.
+`ROW` numbers the rows of the source from 0; a *bad* one is refused. A `Finding` is a row, a column and a diagnostic.
 `NotPlainError` leaves a table to the *readers of a folder*, the slower code by which `load` reads reports.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 
 import numpy as np
@@ -16,22 +16,29 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.arrays import Ints, Mask
-from covenant_rules.columns.cells import THREE_DIGITS, BadCell, Wrong
-from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary, Word, read_header
+from covenant_rules.columns.cells import THREE_DIGITS, BadCell, Finding
+from covenant_rules.columns.names import (
+    MARK_KINDS,
+    ColumnMeaning,
+    Kind,
+    KnownColumns,
+    NotPlainError,
+    read_header,
+)
 from covenant_rules.columns.outcome import warn_of_absent_units
-from covenant_rules.columns.ranking import NO_GROUP, BlocNumbers
-from covenant_rules.columns.roll import ID, Roll
+from covenant_rules.columns.ranking import NO_BLOC_NUMBER, BlocNumbers
 from covenant_rules.columns.sources import (
     ROW,
     SERIAL,
     SKIPPED,
     Bad,
-    Part,
+    JoinedFile,
     Source,
     as_text,
     chunks_of,
 )
 from covenant_rules.columns.spellings import one_spelling
+from covenant_rules.columns.unit_registry import UNIT_ID, UnitRegistry
 from covenant_rules.files.reports.corrected_stages import NOTHING_TO_CORRECT
 from covenant_rules.files.reports.mark_reader import REPORTED_TWICE
 from covenant_rules.files.tabular.cells import (
@@ -68,19 +75,20 @@ class Table:
     """A table of evidence in wide form.
 
     Attributes:
-        rows: `ROW`, `unit`, `bloc`, and the columns of *words*.
-        heads: the columns of the frame or file, in its order.
+        rows: `ROW`, `unit`, `bloc`, and the columns of *meanings*.
+        meanings: what each column of figures, targets or special rows holds.
+        header: the columns of the frame or file, in its order.
         bad: what was refused before any cell was read.
         has_blocs: whether the rows or their registrations name blocs; if not, all are in one.
     """
 
     source: Source
     rows: pl.DataFrame | pl.LazyFrame
-    words: Mapping[str, Word]
-    heads: tuple[str, ...]
+    meanings: Mapping[str, ColumnMeaning]
+    header: tuple[str, ...]
     bad: Bad
     has_blocs: bool
-    warnings: Sequence[Diagnostic]
+    warnings: list[Diagnostic]
 
     @property
     def file(self) -> str:
@@ -89,12 +97,17 @@ class Table:
 
     def place(self, row: int, column: str) -> Span:
         """Return where a cell stands, by its row, counted from 1, and its column or measure."""
-        # A table that was joined from several files has a part for each.
-        part = self.source.part_of(row - 1) or Part(0, self.file, self.source.above, self.heads)
+        only_file = JoinedFile(0, self.file, self.source.header_line, self.header)
+        file = self.source.joined_file_of(row - 1) or only_file
         # A long table has no column for a measure.
-        named = column if column in part.heads else VALUE
-        at = part.heads.index(named) if named in part.heads else 0
-        return Span(part.file, row - part.start + part.above, at + 1)
+        named = column if column in file.header else VALUE
+        index = file.header.index(named) if named in file.header else 0
+        return Span(file.name, row - file.start + file.header_line, index + 1)
+
+    def add_warnings(self, findings: Iterable[Finding]) -> None:
+        """Keep the warnings of *findings*, whose rows count from 0, each with its place in the file."""
+        for row, column, warning in findings:
+            self.warnings.append(evolve(warning, span=self.place(row + 1, column)))
 
     def chunks(self) -> Iterator[pl.DataFrame]:
         """Yield the rows in their order, some at a time."""
@@ -102,7 +115,9 @@ class Table:
 
     def blocs_of(self, rows: pl.DataFrame) -> Ints:
         """Return the number of the bloc of each of some *rows*."""
-        return self._blocs.of(rows[BLOC]) if self.has_blocs else np.full(len(rows), NO_GROUP + 1)
+        if not self.has_blocs:  # all are in the first
+            return np.full(len(rows), NO_BLOC_NUMBER + 1)
+        return self._blocs.of(rows[BLOC])
 
     @cached_property
     def names(self) -> pl.DataFrame:
@@ -115,35 +130,39 @@ class Table:
 
     @cached_property
     def decimal_mark(self) -> str | None:
-        """The decimal mark of the figures of all stages, where they agree on one.
+        """The decimal mark of the figures of all stages, where all that show one show the same.
 
         Raises:
             NotPlainError: they come from several files, each of which has its own.
         """
-        if self.source.parts:
+        if self.source.joined_files:
             raise NotPlainError
         rows = self.source.rows.lazy()
-        if MEASURE not in self.heads:  # make the text columns of a wide table long
-            texts = pl.selectors.string() & pl.selectors.by_name(*self.words)
-            rows = rows.select(texts).unpivot(variable_name=MEASURE, value_name=VALUE)
-        text = pl.col(VALUE)
-        # Only the size of a number like `2.500` can tell its mark. Of all others one of each shape is enough,
-        # so that few are parsed: `95,5` and `87,3` are both `11,1`.
-        depends_on_size = text.str.contains(THREE_DIGITS)
-        # The further decimals of a computed rate tell no more.
-        short = text.str.replace("^(-?[0-9]{1,9}[.,][0-9]{4})[0-9]{1,24}$", "$1")
-        shape = pl.when(depends_on_size).then(text).otherwise(short.str.replace_all("[2-9]", "1"))
-        spellings = rows.filter(text.str.contains("[.,]")).select(MEASURE, shape).unique()
-        # The table has a mark only if all figures that show one show the same.
+        if MEASURE not in self.header:  # make the text columns of a wide table long
+            text_columns = pl.selectors.string() & pl.selectors.by_name(*self.meanings)
+            rows = rows.select(text_columns).unpivot(variable_name=MEASURE, value_name=VALUE)
+        with_mark = rows.filter(pl.col(VALUE).str.contains("[.,]"))
+        examples = with_mark.select(MEASURE, _simplified_number(pl.col(VALUE))).unique()
         marks = {
-            shown_decimal_mark(text, self.words[name].quantity)
-            for name, text in spellings.collect().iter_rows()
-            if name in self.words and self.words[name].kind is Kind.MEASURE
+            shown_decimal_mark(text, self.meanings[name].quantity)
+            for name, text in examples.collect().iter_rows()
+            if name in self.meanings and self.meanings[name].kind is Kind.MEASURE
         } - {None}
         return marks.pop() if len(marks) == 1 else None
 
 
-def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
+def _simplified_number(text: pl.Expr) -> pl.Expr:
+    """Return a simpler number that shows the same decimal mark, so that few distinct ones need parsing.
+
+    `95,5` and `87,3` both become `11,1`, and `66.666667` becomes `11.1111`. A number such as `2.500` stays as it is,
+    since only its size can tell whether the dot parts thousands.
+    """
+    with_four_decimals = text.str.replace("^(-?[0-9]{1,9}[.,][0-9]{4})[0-9]{1,24}$", "$1")
+    in_ones = with_four_decimals.str.replace_all("[2-9]", "1")
+    return pl.when(text.str.contains(THREE_DIGITS)).then(text).otherwise(in_ones)
+
+
+def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table:
     """Return the rows of one stage as a table with a row for each unit and a column for each measure.
 
     That is the one form which the scorer reads. A long table, which has a row for each unit and measure, is pivoted.
@@ -153,64 +172,72 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         NotPlainError: it has more than ids and figures.
         ReportError: the stage is not clear.
     """
-    if not roll.fits:  # the registered targets need more than 128 bits
+    if not registry.holds_all_targets:
         raise NotPlainError
-    # Find what each column means, and drop those that are not scored, such as serial numbers.
-    names = {name: normalise(name.strip()) for name in source.header}
-    heads = tuple(names.values())
-    words = _words_of(heads, roll.known)
-    unread = pl.selectors.starts_with(SERIAL, SKIPPED)
-    source = evolve(source, rows=source.rows.rename(names).drop(unread))
-    source = _agreed_as_stated(_without_cells_of_bad_rows(source), words)
-    if _may_be_month_first(source, roll):
+    tidy_names = {name: normalise(name.strip()) for name in source.header}
+    header = tuple(tidy_names.values())
+    meanings = _meanings_of(header, registry.known_columns)
+    tidy = _tidied(source, tidy_names, meanings)
+    if _may_be_month_first(tidy, registry):
         raise NotPlainError  # the readers of a folder compare its dates to tell day from month
 
-    # Keep one stage, and make it wide.
-    rows, findings = _at_stage(source.rows.lazy(), stage, roll.bloc.covenant.corrects)
-    warnings = [*source.warnings, *_lost_digits(source, heads)]
+    at_stage, stage_warnings = _at_stage(tidy.rows.lazy(), stage, registry.bloc.covenant.corrects)
+    warnings = [*tidy.warnings, *_lost_digits(tidy, header)]
     # Without registrations, only the rows of other stages can show that a unit is missing from this one.
-    if STAGE in heads and not roll.bloc.registrations:
-        warnings += warn_of_absent_units(roll, _units_left_out(source, rows), source.file)
-    rows = _with_blocs(rows, roll)
-    bad = source.bad
-    wide: pl.DataFrame | pl.LazyFrame = rows
-    if MEASURE in heads:
-        wide, bad = _pivot(rows.collect(), source, roll.known)
-        words = {name: roll.known.words[name] for name in wide.columns if name in roll.known.words}
-    elif isinstance(source.rows, pl.DataFrame):  # what was in memory stays there
-        wide = rows.collect()
+    if STAGE in header and not registry.bloc.registrations:
+        warnings += warn_of_absent_units(registry, _units_left_out(tidy, at_stage), tidy.file)
 
-    # A warning about the table as a whole stands at its first unit.
-    if not source.count:
-        findings.append((0, UNIT, diagnostic(NO_ROWS)))
-    elif STAGE not in heads and (warning := _nothing_to_correct(stage or DEFAULT_STAGE, roll)):
-        findings.append((0, UNIT, warning))
-    has_blocs = BLOC in heads or not roll.blocs.is_empty()
-    table = Table(source, wide, words, heads, bad, has_blocs, warnings)
-    if not roll.bloc.registrations:
-        # With registrations, the scorer refuses a unit's second row. Without, two units may share a name.
-        findings += _repeated_units(table)
-    # Only the finished table can give each finding its place in the file. It holds the list `warnings` itself, so
-    # what is added here reaches it. Findings count rows from 0, and places from 1.
-    warnings += (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
+    rows = _with_blocs(at_stage, registry)
+    wide: pl.DataFrame | pl.LazyFrame = rows
+    bad = tidy.bad
+    if MEASURE in header:  # a long table, whose measures become columns only now
+        wide, bad = _pivot(rows.collect(), tidy, registry.known_columns)
+        known = registry.known_columns.meanings
+        meanings = {name: known[name] for name in wide.columns if name in known}
+    elif isinstance(tidy.rows, pl.DataFrame):  # what was in memory stays there
+        wide = rows.collect()
+    has_blocs = BLOC in header or not registry.blocs.is_empty()
+    table = Table(tidy, wide, meanings, header, bad, has_blocs, warnings)
+    table.add_warnings([*stage_warnings, *_table_warnings(table, registry, stage)])
     return table
+
+
+def _tidied(
+    source: Source, tidy_names: Mapping[str, str], meanings: Mapping[str, ColumnMeaning]
+) -> Source:
+    """Return *source* under the names that are scored, without cells that are not, such as serial numbers."""
+    unread = pl.selectors.starts_with(SERIAL, SKIPPED)
+    renamed = evolve(source, rows=source.rows.rename(tidy_names).drop(unread))
+    return _agreed_as_stated(_without_cells_of_bad_rows(renamed), meanings)
+
+
+def _table_warnings(table: Table, registry: UnitRegistry, stage: str | None) -> Iterator[Finding]:
+    """Yield the warnings about a table as a whole, which stand at its first unit, and about a repeated unit."""
+    if not table.source.count:
+        yield 0, UNIT, diagnostic(NO_ROWS)
+    elif STAGE not in table.header:
+        warning = _nothing_to_correct(stage or DEFAULT_STAGE, registry)
+        if warning is not None:
+            yield 0, UNIT, warning
+    if not registry.bloc.registrations:  # with them, the scorer refuses a unit's second row
+        yield from _repeated_units(table)
 
 
 def _without_cells_of_bad_rows(source: Source) -> Source:
     """Empty the rows that do not fit the header, except for units and blocs, which mostly stand in front."""
-    # The refused rows of joined tables are tasks, which do fit their header.
-    if not source.bad or source.parts:
+    # Files are joined only if all their rows fit. There, a bad row stands for a wrong task, and has nothing to empty.
+    if not source.bad or source.joined_files:
         return source
-    is_whole = ~pl.col(ROW).is_in(list(source.bad))
-    cells = pl.when(is_whole).then(pl.exclude(ROW, UNIT, BLOC))
+    fits_header = ~pl.col(ROW).is_in(list(source.bad))
+    cells = pl.when(fits_header).then(pl.exclude(ROW, UNIT, BLOC))
     return evolve(source, rows=source.rows.with_columns(cells))
 
 
-def _lost_digits(source: Source, heads: Sequence[str]) -> Iterator[Diagnostic]:
+def _lost_digits(source: Source, header: Sequence[str]) -> Iterator[Diagnostic]:
     """Yield the warnings about columns of 32-bit floats, which keep only about seven digits."""
     for name, kind in source.rows.collect_schema().items():
         if kind == pl.Float32:
-            start = Span(source.file, 1, heads.index(name) + 1 if name in heads else 1)
+            start = Span(source.file, 1, header.index(name) + 1 if name in header else 1)
             yield from check_single_floats(source.column(pl.col(name)).to_arrow(), name, start)
 
 
@@ -228,30 +255,30 @@ def _units_left_out(source: Source, kept: pl.LazyFrame) -> pl.Series:
     return units.filter(is_absent).unique(maintain_order=True)
 
 
-def _words_of(heads: Sequence[str], known: Vocabulary) -> dict[str, Word]:
+def _meanings_of(header: Sequence[str], known_columns: KnownColumns) -> dict[str, ColumnMeaning]:
     """Return the meaning of the columns that count; self-scores, row numbers and skipped columns do not.
 
-    Agreed points are scored as stated ones, so their word stands under `points:ID`, with `is_agreed` set.
+    Agreed points are scored as stated ones, so they stand under `points:ID`, with `is_agreed` set.
     """
     stated = {
-        name: STATED + name.removeprefix(AGREED) for name in heads if name.startswith(f"{AGREED}:")
+        name: STATED + name.removeprefix(AGREED) for name in header if name.startswith(f"{AGREED}:")
     }
     counting = [
         stated.get(name, name)
-        for name in heads
+        for name in header
         if not name.startswith((f"{SELF_SCORE}:", SERIAL, SKIPPED))
     ]
-    words = read_header(counting, known)
-    return words | {name: evolve(words[name], is_agreed=True) for name in stated.values()}
+    meanings = read_header(counting, known_columns)
+    return meanings | {name: evolve(meanings[name], is_agreed=True) for name in stated.values()}
 
 
-def _agreed_as_stated(source: Source, words: Mapping[str, Word]) -> Source:
-    """Return *source* with its columns of agreed points renamed to those of stated points, as *words* has them.
+def _agreed_as_stated(source: Source, meanings: Mapping[str, ColumnMeaning]) -> Source:
+    """Return *source* with its columns of agreed points renamed to those of stated points, as *meanings* has them.
 
     Raises:
         NotPlainError: some lack the note that says who agreed.
     """
-    names = {word.heading: name for name, word in words.items() if word.is_agreed}
+    names = {meaning.heading: name for name, meaning in meanings.items() if meaning.is_agreed}
     if not names:
         return source
     if NOTE not in source.rows.collect_schema():
@@ -266,14 +293,14 @@ def _agreed_as_stated(source: Source, words: Mapping[str, Word]) -> Source:
 def has_self_scores(table: Table) -> bool:
     """Say whether units give themselves points, which columns pass over."""
     prefix = f"{SELF_SCORE}:"
-    if MEASURE in table.heads:
+    if MEASURE in table.header:
         return bool(table.source.column(as_text(MEASURE).str.starts_with(prefix).any()).item())
-    return any(name.startswith(prefix) for name in table.heads)
+    return any(name.startswith(prefix) for name in table.header)
 
 
-def _may_be_month_first(source: Source, roll: Roll) -> bool:
+def _may_be_month_first(source: Source, registry: UnitRegistry) -> bool:
     """Say whether the covenant has dates, and some cell looks like a date with its month before its day."""
-    measures = roll.bloc.covenant.measures.values()
+    measures = registry.bloc.covenant.measures.values()
     if all(measure.quantity.unit is not Unit.DATE for measure in measures):
         return False
     texts = pl.selectors.string().exclude(UNIT, STAGE, NOTE, BLOC)
@@ -281,9 +308,9 @@ def _may_be_month_first(source: Source, roll: Roll) -> bool:
     return any(column.any() for column in matches.collect())
 
 
-def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
+def _with_blocs(rows: pl.LazyFrame, registry: UnitRegistry) -> pl.LazyFrame:
     """Return *rows* with a column `bloc`: their own, that of their registrations, or else "-" for all."""
-    registered = roll.blocs
+    registered = registry.blocs
     if BLOC in rows.collect_schema():
         if len(registered):
             raise NotPlainError  # the readers of a folder check that the two agree
@@ -291,12 +318,14 @@ def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
     if registered.is_empty():
         return rows.with_columns(pl.lit("-").alias(BLOC))
     blocs = (
-        pl.col(UNIT).cast(pl.String).replace_strict(registered[ID], registered[BLOC], default=None)
+        pl.col(UNIT)
+        .cast(pl.String)
+        .replace_strict(registered[UNIT_ID], registered[BLOC], default=None)
     )
     return rows.with_columns(blocs.alias(BLOC))
 
 
-def _repeated_units(table: Table) -> Iterator[Wrong]:
+def _repeated_units(table: Table) -> Iterator[Finding]:
     """Warn of the first unit that has two rows in its bloc.
 
     This is for tables without registrations, where two rows may also be two units of one name, so it is no error.
@@ -314,7 +343,7 @@ def _repeated_units(table: Table) -> Iterator[Wrong]:
     repeated = rows.filter(keys.select(is_repeated).to_series())
     if repeated.is_empty():
         return
-    if MEASURE in table.heads:
+    if MEASURE in table.header:
         raise NotPlainError
     row, unit, _ = repeated.row(0)
     yield row, UNIT, diagnostic(REPEATED_UNIT, unit=unit, count=len(repeated))
@@ -332,9 +361,9 @@ def pick_stage(stages: Sequence[str], wanted: str | None, corrects: Mapping[str,
     return choose_stage_among(list(spellings.values()), wanted, corrects)
 
 
-def _nothing_to_correct(stage: str, roll: Roll) -> Diagnostic | None:
+def _nothing_to_correct(stage: str, registry: UnitRegistry) -> Diagnostic | None:
     """Return a warning if *stage* only corrects an earlier one, which a table without stages cannot have."""
-    earlier = corrected_stages(stage, roll.bloc.covenant.corrects)
+    earlier = corrected_stages(stage, registry.bloc.covenant.corrects)
     if not earlier:
         return None
     return diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
@@ -348,36 +377,51 @@ def _share_a_figure(rows: pl.LazyFrame, other_rows: pl.LazyFrame) -> bool:
 
 def _at_stage(
     rows: pl.LazyFrame, wanted: str | None, corrects: Mapping[str, str]
-) -> tuple[pl.LazyFrame, list[Wrong]]:
-    """Return the rows of one stage without that column, and warnings about the stages.
+) -> tuple[pl.LazyFrame, list[Finding]]:
+    """Return the rows of the stage to score without that column, and warnings about the stages.
 
-    A blank stage is the default one. It gets a warning beside other stages, as does one that seems to be a typo.
+    A stage may have several spellings, and a blank one is the default stage. *corrects* says which stage only
+    corrects which other, and helps to choose if none is *wanted*.
     """
     if STAGE not in rows.collect_schema():
         return rows, []
     written = pl.col(STAGE).cast(pl.String).str.strip_chars().fill_null("")
     grouped = rows.group_by(written, maintain_order=True).agg(pl.col(ROW).first())
-    # Note where each spelling of a stage first stands, for the warnings, and group the spellings of one stage.
-    first_rows: dict[str, int] = dict(grouped.collect().iter_rows())
+    first_row_by_spelling: dict[str, int] = dict(grouped.collect().iter_rows())
     spellings_by_key: dict[str, list[str]] = {}
-    for spelling in first_rows:
+    for spelling in first_row_by_spelling:
         spellings_by_key.setdefault(stage_key(spelling or DEFAULT_STAGE), []).append(spelling)
-    stages = [spellings[0] or DEFAULT_STAGE for spellings in spellings_by_key.values()]
+    # Each stage goes by its first spelling.
+    first_row_by_stage = {
+        first or DEFAULT_STAGE: first_row_by_spelling[first]
+        for first, *_ in spellings_by_key.values()
+    }
 
     def rows_of(stage: str) -> pl.LazyFrame:
-        return rows.filter(written.is_in(spellings_by_key.get(stage_key(stage), [""])))
+        spellings = spellings_by_key.get(stage_key(stage), [""])  # a table without rows has none
+        return rows.filter(written.is_in(spellings))
 
-    warnings = []
+    first_blank_row = first_row_by_spelling.get("")
+    warnings = list(_stage_warnings(first_row_by_stage, first_blank_row, rows_of))
+    chosen = pick_stage(list(first_row_by_stage), wanted, corrects)
+    return rows_of(chosen).drop(STAGE), warnings
+
+
+def _stage_warnings(
+    first_row_by_stage: Mapping[str, int],
+    first_blank_row: int | None,
+    rows_of: Callable[[str], pl.LazyFrame],
+) -> Iterator[Finding]:
+    """Warn of a blank stage beside other stages than the default one, and of a stage that seems to be a typo."""
+    stages = list(first_row_by_stage)
     others = [stage for stage in stages if stage_key(stage) != DEFAULT_STAGE]
-    if others and "" in first_rows:
-        warnings.append((first_rows[""], STAGE, diagnostic(BLANK_STAGE, stage=others[0])))
+    if others and first_blank_row is not None:
+        yield first_blank_row, STAGE, diagnostic(BLANK_STAGE, stage=others[0])
     for stage, near in similarly_spelt_stages(stages):
         # If no unit has the same measure under both, they are likely one stage.
         if not _share_a_figure(rows_of(stage), rows_of(near)):
-            first_spelling = spellings_by_key[stage_key(stage)][0]
-            row = first_rows[first_spelling]
-            warnings.append((row, STAGE, diagnostic(SIMILAR_STAGES, stage=stage, near=near)))
-    return rows_of(pick_stage(stages, wanted, corrects)).drop(STAGE), warnings
+            warning = diagnostic(SIMILAR_STAGES, stage=stage, near=near)
+            yield first_row_by_stage[stage], STAGE, warning
 
 
 def _filled_cells(rows: pl.LazyFrame) -> pl.LazyFrame:
@@ -388,54 +432,70 @@ def _filled_cells(rows: pl.LazyFrame) -> pl.LazyFrame:
     return text.filter(pl.col(VALUE).str.strip_chars() != "").select(UNIT, MEASURE)
 
 
-def _pivot(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.DataFrame, Bad]:
+def _pivot(
+    rows: pl.DataFrame, source: Source, known_columns: KnownColumns
+) -> tuple[pl.DataFrame, Bad]:
     """Return a long table in wide form, its units in the order in which they first appear, and its refused cells.
 
     A row is refused if its measure is unknown, or if its unit has that figure already.
 
     Raises:
-        NotPlainError: the readers of a folder have more to say.
+        NotPlainError: a special row has a note but no value, or two files give the same figure.
     """
-    # Units and measures are numbered; `unit_of` and `name_of` have the numbers of each row.
-    is_first, unit_of = _units_of(rows)
-    heads = rows.select(ROW, UNIT, BLOC).filter(is_first)
-    names, name_of = _measures_of(rows)
-    is_filled = _counting_rows(rows, names, name_of)
-    used = pl.Series(name_of[is_filled]).unique(maintain_order=True)
-    meanings = {number: known.read(names[number]) for number in used}
-    unknown = {number: why for number, why in meanings.items() if isinstance(why, Diagnostic)}
+    # Units and measures are numbered; `unit_of` and `measure_of` have the numbers of each row.
+    is_units_first_row, unit_of = _units_of(rows)
+    units = rows.select(ROW, UNIT, BLOC).filter(is_units_first_row)
+    measure_names, measure_of = _measures_of(rows)
+    has_figure = _rows_with_figures(rows, measure_names, measure_of)
+    measures = pl.Series(measure_of[has_figure]).unique(maintain_order=True)
+    errors = _unknown_measures(measures, measure_names, known_columns)
+    known_measures = [measure for measure in measures if measure not in errors]
 
-    refusals = _earlier_refusals(rows, source)
-    is_unknown = is_filled & np.isin(name_of, list(unknown))
-    for at in np.flatnonzero(is_unknown).tolist():
-        number = int(name_of[at])
-        cell = BadCell(rows[ROW][at] + 1, MEASURE, names[number], unknown[number])
-        refusals.append((at, (cell,)))
+    refusals = _rows_refused_in_source(rows, source)
+    is_unknown = has_figure & np.isin(measure_of, list(errors))
+    for position in np.flatnonzero(is_unknown).tolist():
+        measure = int(measure_of[position])
+        cell = BadCell(rows[ROW][position] + 1, MEASURE, measure_names[measure], errors[measure])
+        refusals.append((position, (cell,)))
 
-    is_accepted = is_filled & ~is_unknown
-    measures = [number for number in used if number not in unknown]
+    is_accepted = has_figure & ~is_unknown
     positions, repeats = _first_positions(
-        is_accepted, name_of, unit_of, measures, name_count=len(names), unit_count=len(heads)
+        is_accepted,
+        measure_of,
+        unit_of,
+        known_measures,
+        name_count=len(measure_names),
+        unit_count=len(units),
     )
-    for first, at in repeats:
-        cell = _reported_twice(rows, source, names[int(name_of[at])], first, at)
-        refusals.append((at, (cell,)))
+    for first, repeat in repeats:
+        cell = _reported_twice(rows, source, measure_names[int(measure_of[repeat])], first, repeat)
+        refusals.append((repeat, (cell,)))
 
-    columns = _wide_columns(rows, positions, [names[number] for number in measures])
-    return heads.hstack(columns), _refusals_by_unit(refusals, heads[ROW], unit_of)
+    columns = _wide_columns(rows, positions, [measure_names[measure] for measure in known_measures])
+    return units.hstack(columns), _refusals_by_unit(refusals, units[ROW], unit_of)
 
 
-def _earlier_refusals(rows: pl.DataFrame, source: Source) -> list[tuple[int, tuple[BadCell, ...]]]:
+def _unknown_measures(
+    measures: Iterable[int], names: pl.Series, known_columns: KnownColumns
+) -> dict[int, Diagnostic]:
+    """Return the error for each of the numbered *measures* whose name means nothing."""
+    meanings = {measure: known_columns.meaning_of(names[measure]) for measure in measures}
+    return {measure: error for measure, error in meanings.items() if isinstance(error, Diagnostic)}
+
+
+def _rows_refused_in_source(
+    rows: pl.DataFrame, source: Source
+) -> list[tuple[int, tuple[BadCell, ...]]]:
     """Return the position of each of *rows* that was refused when *source* was read, with its refused cells."""
     # Several rows may have one `ROW`, and only the first gets its cells.
     unclaimed = dict(source.bad)
     positions = rows[ROW].is_in(list(source.bad)).arg_true()
-    return [(at, unclaimed.pop(rows[ROW][at], ())) for at in positions]
+    return [(position, unclaimed.pop(rows[ROW][position], ())) for position in positions]
 
 
 def _first_positions(
     is_accepted: Mask,
-    name_of: Ints,
+    measure_of: Ints,
     unit_of: Ints,
     measures: Sequence[int],
     *,
@@ -444,13 +504,13 @@ def _first_positions(
 ) -> tuple[Ints, list[tuple[int, int]]]:
     """Return which accepted row of a long table fills each cell of the wide one, and the rows that repeat a cell.
 
-    *name_of* and *unit_of* number the measure and the unit of each row. `positions[m, u]` is the first row that gives
-    `measures[m]` of unit u, or the number of rows if none does. A repeat is a pair of that row and a later one.
+    *measure_of* and *unit_of* number the measure and the unit of each row. `positions[m, u]` is the first row that
+    gives `measures[m]` of unit u, or the number of rows if none does. A repeat is a pair of that row and a later one.
     """
     accepted = np.flatnonzero(is_accepted).astype(np.uint32)
     column_of = np.zeros(name_count, np.uint32)
     column_of[measures] = np.arange(len(measures))
-    cells = (column_of[name_of[accepted]], unit_of[accepted])
+    cells = (column_of[measure_of[accepted]], unit_of[accepted])
     positions = np.full((len(measures), unit_count), len(is_accepted), np.uint32)
     np.minimum.at(positions, cells, accepted)
     first_rows = positions[cells]
@@ -460,13 +520,13 @@ def _first_positions(
 
 
 def _reported_twice(
-    rows: pl.DataFrame, source: Source, measure: str, first: int, at: int
+    rows: pl.DataFrame, source: Source, measure: str, first: int, position: int
 ) -> BadCell:
-    """Return the refused cell of the row *at*, which gives the figure that the row *first* gave already."""
-    if source.part_of(rows[ROW][first]) is not source.part_of(rows[ROW][at]):
+    """Return the refused cell of the row *position*, which gives the figure that the row *first* gave already."""
+    if source.joined_file_of(rows[ROW][first]) is not source.joined_file_of(rows[ROW][position]):
         raise NotPlainError  # they are in different files, and the readers of a folder name both
-    error = diagnostic(REPORTED_TWICE, unit=rows[UNIT][at], measure=measure)
-    return BadCell(rows[ROW][at] + 1, measure, rows[VALUE][at], error)
+    error = diagnostic(REPORTED_TWICE, unit=rows[UNIT][position], measure=measure)
+    return BadCell(rows[ROW][position] + 1, measure, rows[VALUE][position], error)
 
 
 def _refusals_by_unit(
@@ -474,24 +534,24 @@ def _refusals_by_unit(
 ) -> Bad:
     """Gather the refused cells of a long table under the first row of their unit, which is its row in the wide one."""
     by_row: dict[int, list[BadCell]] = {}
-    for at, cells in refusals:
-        by_row.setdefault(first_rows[int(unit_of[at])], []).extend(cells)
+    for position, cells in refusals:
+        by_row.setdefault(first_rows[int(unit_of[position])], []).extend(cells)
     return {row: tuple(cells) for row, cells in by_row.items()}
 
 
-def _counting_rows(rows: pl.DataFrame, names: pl.Series, name_of: Ints) -> Mask:
-    """Return the rows of a long table that have a value and are no self-score; *name_of* indexes *names* by row.
+def _rows_with_figures(rows: pl.DataFrame, names: pl.Series, measure_of: Ints) -> Mask:
+    """Return the rows of a long table that have a value and are no self-score; *measure_of* indexes *names* by row.
 
     Raises:
         NotPlainError: a waiver, exemption or rejection has a reason in its note, but neither yes nor no.
     """
     is_blank = rows.select(as_text(VALUE).str.strip_chars() == "").to_series().to_numpy()
     if NOTE in rows:
-        is_mark = names.str.contains(f"^({'|'.join(MARKS)}):").to_numpy()[name_of]
+        is_mark = names.str.contains(f"^({'|'.join(MARK_KINDS)}):").to_numpy()[measure_of]
         has_note = rows.select(as_text(NOTE) != "").to_series().to_numpy()
         if (is_mark & is_blank & has_note).any():
             raise NotPlainError
-    is_self_score = names.str.starts_with(f"{SELF_SCORE}:").to_numpy()[name_of]
+    is_self_score = names.str.starts_with(f"{SELF_SCORE}:").to_numpy()[measure_of]
     counts: Mask = ~is_blank & ~is_self_score
     return counts
 
@@ -521,19 +581,24 @@ def _units_of(rows: pl.DataFrame) -> tuple[Mask, Ints]:
     >>> is_first.tolist(), unit_of.tolist()
     ([True, False, True, False], [0, 0, 1, 0])
     """
-    # The rows of a unit mostly follow each other, so only the first of each run is looked up.
+    # The rows of a unit mostly follow each other, so the work is done once for each such run: here `b`, `a`, `b`.
+    runs, run_lengths = _runs_of_units(rows)
+    # A unit is known by the row in which it first appears, here 0, 2, 0. Numbering those rows numbers the units.
+    first_row_of_run = runs.select(pl.col(ROW).first().over(UNIT, BLOC)).to_series().to_numpy()
+    first_rows, unit_of_run = np.unique(first_row_of_run, return_inverse=True)
+    is_first = np.zeros(len(rows), bool)
+    is_first[first_rows] = True
+    return is_first, np.repeat(unit_of_run.astype(np.uint32), run_lengths)
+
+
+def _runs_of_units(rows: pl.DataFrame) -> tuple[pl.DataFrame, Ints]:
+    """Return the unit, bloc and starting `ROW` of each run of adjacent rows of one unit, and the runs' lengths."""
     changes = [pl.col(name).ne_missing(pl.col(name).shift()) for name in (UNIT, BLOC)]
     starts_run = rows.select(pl.any_horizontal(changes)).to_series().to_numpy(writable=True)
     starts_run[:1] = True
     starts = np.flatnonzero(starts_run)
-    # A unit is known by the row in which it first appears. Numbering those rows numbers the units, and each run's
-    # number is then repeated for all its rows.
     runs = rows.select(UNIT, BLOC).filter(starts_run).with_columns(pl.Series(ROW, starts))
-    first_rows = runs.select(pl.col(ROW).first().over(UNIT, BLOC)).to_series().to_numpy()
-    firsts, unit_of_run = np.unique(first_rows, return_inverse=True)
-    is_first = np.zeros(len(rows), bool)
-    is_first[firsts] = True
-    return is_first, np.repeat(unit_of_run.astype(np.uint32), np.diff(starts, append=len(rows)))
+    return runs, np.diff(starts, append=len(rows))
 
 
 def _measures_of(rows: pl.DataFrame) -> tuple[pl.Series, Ints]:

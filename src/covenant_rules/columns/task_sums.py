@@ -15,12 +15,12 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.by_unit import bad_cell, cells_at_fault
-from covenant_rules.columns.cells import FINEST, BadCell
+from covenant_rules.columns.cells import DEFAULT_DECIMALS, BadCell
 from covenant_rules.columns.names import NotPlainError
 from covenant_rules.columns.results import exact_column
 from covenant_rules.columns.sources import ROW, as_text
 from covenant_rules.columns.spellings import one_spelling
-from covenant_rules.columns.task_tables import IS_ODD, LAST_ROW, WRITTEN, TaskTable
+from covenant_rules.columns.task_tables import IS_ODD, LAST_ROW, UNIT_AS_WRITTEN, TaskTable
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.builder import draft_reports
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, STAGE, UNIT, VALUE, Cell
@@ -73,7 +73,7 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
     for (start,), odd in lists.filter(IS_ODD).partition_by(TABLE, as_dict=True).items():
         # Fetch all tasks of this file's odd units, by their names as written, and read them singly.
         table = tables[start]
-        is_odd = as_text(table.columns[UNIT]).is_in(odd[WRITTEN].unique().implode())
+        is_odd = as_text(table.columns[UNIT]).is_in(odd[UNIT_AS_WRITTEN].unique().implode())
         # The file need not be read beyond the last of those tasks.
         count = odd.select(pl.col(LAST_ROW).max()).item() + 1
         rows = table.source.rows.lazy().head(count).filter(is_odd).head(MAX_ROWS).collect()
@@ -81,8 +81,10 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
             raise NotPlainError
         cells += file_cells([table.grid(rows)], table.source.file, vocabulary, problems)
     # What must be added to a line of each file to give its `ROW`.
-    shifts = {table.source.file: start - table.source.above - 1 for start, table in tables.items()}
-    singly = sums_read_singly(cells, shifts, vocabulary, problems)
+    line_offsets = {
+        table.source.file: start - table.source.header_line - 1 for start, table in tables.items()
+    }
+    singly = sums_read_singly(cells, line_offsets, vocabulary, problems)
     plain = _long_rows(lists.filter(~pl.col(IS_ODD)))
     return evolve(singly, rows=pl.concat([singly.rows, plain]).sort(ROW, maintain_order=True))
 
@@ -113,35 +115,37 @@ def _long_rows(lists: pl.DataFrame) -> pl.DataFrame:
     """Return a row for each sum of each list; `done` of the list `work` in `q1` is the measure `work.done@q1`."""
     parts = []
     lists_and_periods = lists.select(LIST, PERIOD).unique().rows()
-    lists = lists.with_columns(pl.concat_str(LIST, PERIOD, separator="@").alias(MEASURE))
+    list_and_period = lists.select(pl.concat_str(LIST, PERIOD, separator="@")).to_series()
     for sum_name in SUMS:
         measure_ids = {
             f"{list_id}@{period}": id_at_period(f"{list_id}.{sum_name}", period or None)
             for list_id, period in lists_and_periods
         }
+        measures = list_and_period.replace_strict(measure_ids, return_dtype=pl.String)
         # With all their decimals, no sum can be taken for thousands.
-        values = exact_column(lists[sum_name].to_numpy(), 10**FINEST, FINEST).cast(pl.String)
-        measures = pl.col(MEASURE).replace_strict(measure_ids, return_dtype=pl.String)
-        parts.append(lists.select(ROW, UNIT, STAGE, BLOC, measures, values.alias(VALUE)))
+        numerators = lists[sum_name].to_numpy()
+        sums = exact_column(numerators, bottoms=10**DEFAULT_DECIMALS, decimals=DEFAULT_DECIMALS)
+        figures = {MEASURE: measures, VALUE: sums.cast(pl.String)}
+        parts.append(lists.select(ROW, UNIT, STAGE, BLOC, **figures))
     return pl.concat(parts).cast(pl.Schema(SCHEMA))
 
 
 def sums_read_singly(
     cells: Sequence[Cell],
-    shifts: Mapping[str, int],
+    line_offsets: Mapping[str, int],
     vocabulary: Vocabulary,
     problems: list[Diagnostic],
 ) -> TaskSums:
     """Sum the tasks in *cells* with the slow readers of a folder, and return the sums as rows of a long table.
 
-    Each file's number in *shifts* is added to its lines, to give their `ROW` among all files. The readers add their
-    errors and warnings to *problems*.
+    Each file's number in *line_offsets* is added to its lines, to give their `ROW` among all files. The readers add
+    their errors and warnings to *problems*.
     """
     rows = []
 
     def add(cell: Cell, measure: str = "", value: str | None = None) -> int:
         """Append a row at the place of *cell*, and return its `ROW`."""
-        row = cell.row + shifts[cell.origin.grid.file]
+        row = cell.row + line_offsets[cell.origin.grid.file]
         unit = vocabulary.unit(cell.unit) or clean_name(cell.unit)
         rows.append((row, unit, cell.stage, cell.bloc, measure, value))
         return row

@@ -10,16 +10,16 @@ the header, each unit, each period and each list mean.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 import numpy as np
 import polars as pl
 
 from covenant_rules.columns.arrays import Ints
-from covenant_rules.columns.cells import FINEST, read_cells
-from covenant_rules.columns.names import Kind, NotPlainError, Word
-from covenant_rules.columns.results import LARGEST
+from covenant_rules.columns.cells import DEFAULT_DECIMALS, read_cells
+from covenant_rules.columns.names import ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.results import MAX_INT64
 from covenant_rules.columns.sources import PARTED_NUMBER, ROW, Source, as_text, chunks_of
 from covenant_rules.columns.spellings import bare_names
 from covenant_rules.files.tabular.cells import BLOC, NOTE, STAGE, TASK, UNIT
@@ -50,15 +50,16 @@ from covenant_rules.text.names import clean_name
 from covenant_rules.text.unit_names import MAX_NAME_LENGTH
 
 CHUNK = 2**18  # tasks that are read at a time
-WRITTEN = "#written"  # the unit as the table spells it
+UNIT_AS_WRITTEN = "#written"  # the unit as the table spells it
 LAST_ROW = "#last"
 IS_ODD = "#odd"
-CONTENT = "#content"  # a hash of all that a task says
-SIZE = "#size"  # no sum is greater; a float, which cannot overflow
-MOST_SUMMED = 10**8 * 10**FINEST  # well within the range of a sum, which the readers check
+TASK_HASH = "#hash"  # a hash of all that a task says
+SUM_BOUND = "#size"  # no sum is greater; a float, which cannot overflow
+# Well within the range of a sum, which the readers check.
+MOST_SUMMED = 10**8 * 10**DEFAULT_DECIMALS
 UNPRINTABLE = r"[[\p{C}\p{Z}]--\x20]"
-WORDS = {
-    name: Word(Kind.MEASURE, name, COEFFICIENT if name == "coefficient" else COUNT)
+NUMBER_COLUMNS = {
+    name: ColumnMeaning(Kind.MEASURE, name, COEFFICIENT if name == "coefficient" else COUNT)
     for name in TASK_NUMBERS
 }
 
@@ -90,32 +91,33 @@ class TaskTable:
         # The name of each column by its role, and the roles that together tell one list from another.
         column_numbers = self._table.layout.roles  # counted from 1
         self.columns = {role: source.header[number - 1] for role, number in column_numbers.items()}
-        self._keys = [role for role in (UNIT, STAGE, BLOC, PERIOD, LIST) if role in self.columns]
+        self._list_keys = [
+            role for role in (UNIT, STAGE, BLOC, PERIOD, LIST) if role in self.columns
+        ]
 
     def grid(self, rows: pl.DataFrame) -> Grid:
-        """Return the header and some *rows* for the readers of a folder, on their own lines."""
+        """Return the header and some *rows* for the readers of a folder, each on the line that it has in the file."""
         source = self.source
-        cells = rows.select(ROW, *source.header).iter_rows()
-        values = {row + source.above + 1: values for row, *values in cells}
-        return Grid(
-            source.file, {source.above: source.header, **values}, delimiter=source.delimiter
-        )
+        cells_by_line: dict[int, Sequence[object]] = {source.header_line: source.header}
+        for row, *cells in rows.select(ROW, *source.header).iter_rows():
+            cells_by_line[source.header_line + 1 + row] = cells
+        return Grid(source.file, cells_by_line, delimiter=source.delimiter)
 
     def lists(self) -> pl.DataFrame:
         """Return a row for each list of each unit, stage and period, in the order of the table.
 
-        It has their ids, `WRITTEN`, the first `ROW` and the `LAST_ROW`, and `SUMS` in parts of their last decimal.
-        The sums mean nothing where `IS_ODD` holds.
+        It has their ids, the `UNIT_AS_WRITTEN`, the `ROW` of the first task and the `LAST_ROW`. Its `SUMS` are
+        numerators over `10**DEFAULT_DECIMALS`, and mean nothing where `IS_ODD` holds.
         """
         parts = []
-        contents = []
+        hashes = []
         for chunk in chunks_of(self.source.rows, CHUNK):
             tasks = self._tasks(chunk)
-            contents.append(tasks.select(CONTENT).collect().to_series().to_numpy())
+            hashes.append(tasks.select(TASK_HASH).collect().to_series().to_numpy())
             parts.append(self._sum_by_list(tasks))
         lists = self._sum_by_list(pl.concat(parts).lazy())  # a list may lie in several chunks
         # A task that stands twice makes its list odd. Equal tasks have equal hashes.
-        repeated = _repeated_values(np.concatenate(contents))
+        repeated = _repeated_values(np.concatenate(hashes))
         if len(repeated):
             is_repeated = pl.col(ROW).is_in(self._first_rows(lists, repeated).implode())
             lists = lists.with_columns(pl.col(IS_ODD) | is_repeated)
@@ -124,7 +126,9 @@ class TaskTable:
     def _tasks(self, chunk: pl.DataFrame) -> pl.LazyFrame:
         """Return for each task what it adds to the sums of its list, whether it is odd, and a hash of its content."""
         tasks = self._read_tasks(chunk)
-        return pl.concat([self._weighted_counts(own, rules) for rules, own in self._by_list(tasks)])
+        return pl.concat(
+            [self._weighted_counts(own, rules) for rules, own in self._by_rules(tasks)]
+        )
 
     def _read_tasks(self, chunk: pl.DataFrame) -> pl.DataFrame:
         """Return the name and the numbers of each task, whether it is odd, and a hash by which to find duplicates.
@@ -133,20 +137,21 @@ class TaskTable:
         unreadable.
         """
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
-        cells = read_cells(rows, WORDS, decimal_mark=lambda: None)
+        # No decimal mark is borrowed from other rows.
+        cells = read_cells(rows, NUMBER_COLUMNS, decimal_mark=lambda: None)
         names, is_odd = _task_names(rows.select(as_text(TASK)).to_series())
         # A stage or note of mere digits may be the second half of a number that a decimal comma split.
         for role in {STAGE, NOTE} & self.columns.keys():
             is_odd |= rows.select(as_text(role).str.contains(DIGITS_PATTERN)).to_series()
         # Each chunk may have its own denominator, so all coefficients are brought to the finest one.
-        coefficient = pl.col("coefficient") * (10**FINEST // cells.scales["coefficient"])
-        numbers = rows.select(ROW, *self._keys).hstack(cells.numbers.get_columns())
+        coefficient = pl.col("coefficient") * (10**DEFAULT_DECIMALS // cells.scales["coefficient"])
+        numbers = rows.select(ROW, *self._list_keys).hstack(cells.numbers.get_columns())
         tasks = numbers.with_columns(coefficient, names.alias(TASK), is_odd.alias(IS_ODD))
         lacks_number = pl.any_horizontal(pl.col(*TASK_NUMBERS).is_null())
         return tasks.with_columns(
             pl.col(IS_ODD) | lacks_number,
-            pl.col(ROW).alias(LAST_ROW),
-            tasks.drop(ROW, IS_ODD).hash_rows().alias(CONTENT),
+            pl.col(ROW).alias(LAST_ROW),  # of which `_sum_by_list` keeps the greatest
+            tasks.drop(ROW, IS_ODD).hash_rows().alias(TASK_HASH),
         )
 
     def _weighted_counts(self, tasks: pl.DataFrame, rules: TaskList) -> pl.LazyFrame:
@@ -160,34 +165,36 @@ class TaskTable:
         weighted = {name: coefficient * count for name, count in zip(SUMS, counts, strict=True)}
         # Sums of integers may overflow silently, so their size is added up in floats beside them.
         size = coefficient.cast(pl.Float64) * pl.max_horizontal("assigned", "done")
-        kept_columns = (*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT)
-        return tasks.lazy().select(*kept_columns, size.alias(SIZE), **weighted)
+        kept_columns = (*self._list_keys, ROW, LAST_ROW, IS_ODD, TASK_HASH)
+        return tasks.lazy().select(*kept_columns, size.alias(SUM_BOUND), **weighted)
 
-    def _by_list(self, rows: pl.DataFrame) -> Iterator[tuple[TaskList, pl.DataFrame]]:
-        """Yield the rows of each list with its rules; those of an unknown one get any, and are odd later."""
-        lists = self._vocabulary.covenant.tasks
-        any_rules = next(iter(lists.values()))
-        if LIST not in rows or len(lists) == 1:
-            yield any_rules, rows
+    def _by_rules(self, rows: pl.DataFrame) -> Iterator[tuple[TaskList, pl.DataFrame]]:
+        """Split *rows* by the covenant's list that they name, and yield each part with the rules of that list."""
+        rules_by_id = self._vocabulary.covenant.tasks
+        first_rules = next(iter(rules_by_id.values()))
+        if LIST not in rows or len(rules_by_id) == 1:
+            yield first_rules, rows
             return
-        for (written,), own in rows.partition_by(LIST, as_dict=True).items():
-            yield lists.get(self._list(written) or "", any_rules), own
+        for (written,), of_list in rows.partition_by(LIST, as_dict=True).items():
+            list_id = self._list_id(written) or ""
+            # Any rules will do for an unknown list, since it is later marked as odd, and these sums are not used.
+            yield rules_by_id.get(list_id, first_rules), of_list
 
     def _sum_by_list(self, rows: pl.LazyFrame) -> pl.DataFrame:
-        sums = rows.group_by(self._keys).agg(
+        sums = rows.group_by(self._list_keys).agg(
             pl.col(ROW).min(),
             pl.col(LAST_ROW).max(),
             pl.col(IS_ODD).any(),
-            pl.col(SIZE, *SUMS).sum(),
+            pl.col(SUM_BOUND, *SUMS).sum(),
         )
         return sums.collect(engine="streaming")  # which groups by texts in half the time
 
-    def _first_rows(self, lists: pl.DataFrame, contents: Any) -> pl.Series:
-        """Return the first `ROW` of the *lists* that have a task with one of some *contents*."""
-        is_wanted = pl.col(CONTENT).is_in(pl.Series(contents).implode())
+    def _first_rows(self, lists: pl.DataFrame, hashes: Any) -> pl.Series:
+        """Return the first `ROW` of the *lists* that have a task with one of some *hashes*."""
+        is_wanted = pl.col(TASK_HASH).is_in(pl.Series(hashes).implode())
         chunks = chunks_of(self.source.rows, CHUNK)
         keys = [self._tasks(chunk).filter(is_wanted).collect() for chunk in chunks]
-        return lists.join(pl.concat(keys), on=self._keys, how="semi", nulls_equal=True)[ROW]
+        return lists.join(pl.concat(keys), on=self._list_keys, how="semi", nulls_equal=True)[ROW]
 
     def _in_decimals(self, lists: pl.DataFrame) -> pl.DataFrame:
         """Return *lists* with their sums as numerators over `10**FINEST`, the scale of ordinary figures.
@@ -196,15 +203,16 @@ class TaskTable:
         readers.
         """
         parts = []
-        for rules, own in self._by_list(lists):
-            # The sums are too large by this factor, which kept them whole: where a defect costs 25 %, a task
-            # counted as 100, and one with a defect as 75. `SIZE`, a float that bounds them, lacks the factor.
+        for rules, own in self._by_rules(lists):
+            # To keep the sums whole, each task was counted *factor* times. `each_fault` is in per cent: at 25, a task
+            # counted as 100, and one with a defect as 75. At 25/2, they counted as 200 and 175.
             factor = 100 * rules.each_fault.denominator
-            safe_in_64_bits = LARGEST // 2  # half the range, to leave a margin
-            is_too_large = pl.col(SIZE) > min(MOST_SUMMED, safe_in_64_bits // factor)
+            # `SUM_BOUND` counted each task once. A sum must be a valid figure, and must not have overflowed.
+            most_without_overflow = MAX_INT64 // 2 // factor  # half the range, to leave a margin
+            is_too_large = pl.col(SUM_BOUND) > min(MOST_SUMMED, most_without_overflow)
             needs_more_decimals = pl.any_horizontal(pl.col(*SUMS) % factor != 0)
             is_odd = pl.col(IS_ODD) | is_too_large | needs_more_decimals
-            parts.append(own.with_columns(is_odd, pl.col(*SUMS) // factor).drop(SIZE))
+            parts.append(own.with_columns(is_odd, pl.col(*SUMS) // factor).drop(SUM_BOUND))
         return pl.concat(parts).sort(ROW)
 
     def _with_ids(self, lists: pl.DataFrame) -> pl.DataFrame:
@@ -216,12 +224,12 @@ class TaskTable:
         absent = {role: pl.lit("") for role in (STAGE, BLOC, PERIOD, LIST) if role not in lists}
         lists = lists.with_columns(**absent)
         ids = {
-            WRITTEN: lists[UNIT].cast(pl.String).fill_null(""),
+            UNIT_AS_WRITTEN: lists[UNIT].cast(pl.String).fill_null(""),
             UNIT: _each(lists[UNIT], self._unit),
             STAGE: _each(lists[STAGE], lambda cell: self._fact(STAGE, cell)),
             BLOC: _each(lists[BLOC], lambda cell: self._fact(BLOC, cell)),
             PERIOD: _each(lists[PERIOD], lambda cell: self._fact(PERIOD, cell)),
-            LIST: _each(lists[LIST], self._list),
+            LIST: _each(lists[LIST], self._list_id),
         }
         # The first list of each stage counts as odd, so that the readers give their warnings about the whole table.
         is_odd = lists[IS_ODD] | _first_list_of_each_stage(lists[STAGE], ids[UNIT])
@@ -232,7 +240,7 @@ class TaskTable:
     def _fact(self, role: str, cell: object) -> str | None:
         """Return a cell with a unit, stage, bloc or period as the readers of a folder read it; None if they refuse."""
         written = {role: cell} if role in self.columns else {}
-        facts = read_facts(self._table, self.source.above, written, self._vocabulary, [])
+        facts = read_facts(self._table, self.source.header_line, written, self._vocabulary, [])
         return None if facts is None else str(getattr(facts, role))
 
     def _unit(self, cell: object) -> str | None:
@@ -249,17 +257,16 @@ class TaskTable:
             return None
         return clean_name(name)
 
-    def _list(self, cell: object) -> str | None:
+    def _list_id(self, cell: object) -> str | None:
         return resolve_list_id(cell_text(cell), self._vocabulary.covenant.tasks)
 
 
 def _has_simple_task_header(table: Table, source: Source) -> bool:
-    """Say whether *table* has a column of tasks, only known columns, and the first line of *source* as its header."""
+    """Say whether *table* has a column of tasks, only known columns, and its header where *source* has it."""
     layout = table.layout
-    header_line = source.above
     return (
         TASK in layout.roles
-        and list(layout.header.rows) == [header_line]
+        and list(layout.header.rows) == [source.header_line]
         and len(layout.read_columns) == len(source.header)
     )
 
@@ -293,6 +300,7 @@ def _is_unusual(kind: pl.DataType) -> bool:
 def _task_names(names: pl.Series) -> tuple[pl.Series, pl.Series]:
     """Return the tidied names of tasks, and the odd rows: totals such as "Tổng cộng", and unprintable characters."""
     distinct = names.unique()
+    # `is_total` is slow, so a pattern that matches totals and headings first picks the candidates.
     doubtful = distinct.filter(bare_names(distinct).str.contains(NON_UNIT_PATTERN))
     odd = pl.Series([name for name in doubtful if is_total(name)], dtype=pl.String)
     odd.append(distinct.filter(distinct.str.contains(UNPRINTABLE)))

@@ -24,7 +24,7 @@ from covenant_rules.text.names import clean_name
 NO_BARE_NAME = r"(?i)^(\W|$|[a-z]$|\w{1,4}[.)/]|[ivx]+\b|(khối|cụm|nhóm|biểu|bảng|phụ lục) )|:"
 
 
-def with_ids(source: Source, signed: Bloc) -> Source:
+def with_ids(source: Source, bloc: Bloc) -> Source:
     """Return *source* with ids in its header in place of titles, such as `unit` for "Đơn vị", where that is safe.
 
     It is safe if each row is clearly a different unit. Otherwise *source* is returned unchanged, and its titles later
@@ -32,7 +32,7 @@ def with_ids(source: Source, signed: Bloc) -> Source:
     """
     if source.count < MANY_ROWS and UNIT not in source.header:  # it is scored sooner unit by unit
         return source
-    vocabulary = Vocabulary.of(signed)
+    vocabulary = Vocabulary.of(bloc)
     if all(
         name in (UNIT, BLOC) or name.startswith("target:") or name in vocabulary.measures
         for name in source.header
@@ -46,7 +46,7 @@ def with_ids(source: Source, signed: Bloc) -> Source:
     titled = evolve(source, rows=rows)
     units = titled.column(as_text(UNIT))
     # With registrations, each row must name a registered unit by its id, and only once.
-    if signed.registrations:
+    if bloc.registrations:
         are_units = units.is_in(list(vocabulary.unit_titles)).all() and units.is_unique().all()
         return titled if are_units else source
     # Without them, no name may stand twice in any spelling. And under a title such as "Đơn vị", none may look like a

@@ -1,6 +1,6 @@
 """Ranges found by trying every value of the missing figures, one pass over the columns for each.
 
-The *fold*, which scores one unit, does the same where a result both rises and falls with a figure that has few values.
+The scoring of one unit does the same where a result both rises and falls with a figure that has few values.
 A figure's *grain* is the step between these, such as 1/2. `Numbers` are numerators and their denominators.
 """
 
@@ -15,7 +15,7 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.arrays import Mask
-from covenant_rules.columns.known import Known
+from covenant_rules.columns.inputs import Inputs
 from covenant_rules.columns.wide_rows import Numbers, is_less
 from covenant_rules.formula.direction import MOST_TRIED
 from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
@@ -24,28 +24,28 @@ from covenant_rules.formula.tree import Symbol
 Results = Mapping[str, Numbers]
 
 
-def count_of_trials(missing: Sequence[Symbol], known: Known) -> int | None:
-    """Return how many ways there are to fill the *missing* symbols; None if the fold would not try them all."""
+def count_of_trials(missing: Sequence[Symbol], inputs: Inputs) -> int | None:
+    """Return how many ways there are to fill the *missing* symbols; None if they are not all to be tried."""
     grids = [_grid(symbol) for symbol in missing]
     # Such as an aggregate of the bloc, whose range differs by row.
-    has_own_ends = any(symbol.name + LOW_END_SUFFIX in known.table for symbol in missing)
+    has_own_ends = any(symbol.name + LOW_END_SUFFIX in inputs.table for symbol in missing)
     if has_own_ends or not all(grids):
         return None
     count = prod(grid.stop - grid.start for grid in grids)
     return count if count <= MOST_TRIED else None
 
 
-def filled(missing: Sequence[Symbol], known: Known) -> Iterator[Known]:
-    """Yield *known* once for each combination of values of the *missing* symbols, with that in all rows."""
+def filled(missing: Sequence[Symbol], inputs: Inputs) -> Iterator[Inputs]:
+    """Yield *inputs* once for each combination of values of the *missing* symbols, with that in all rows."""
     grains = {symbol.name: symbol.quantity.grain or 1 for symbol in missing}
-    scales = {**known.scales, **{name: grain.denominator for name, grain in grains.items()}}
+    scales = {**inputs.scales, **{name: grain.denominator for name, grain in grains.items()}}
     # A value is a whole number of steps: 3 steps of 1/2 are the numerator 3 over the scale 2.
     for steps in product(*map(_grid, missing)):
         columns = [
             pl.lit(step * grain.numerator, pl.Int128).alias(name)
             for step, (name, grain) in zip(steps, grains.items(), strict=True)
         ]
-        yield evolve(known, table=known.table.with_columns(columns), scales=scales)
+        yield evolve(inputs, table=inputs.table.with_columns(columns), scales=scales)
 
 
 def _grid(symbol: Symbol) -> range:

@@ -1,4 +1,4 @@
-"""What is known of the symbols of a formula, as columns of whole numbers with a row for each unit.
+"""The values of the symbols of a formula, as columns of whole numbers with a row for each unit.
 
 A column holds numerators, and its *scale* is their denominator: with the scale 10, 925 is 92.5.
 A symbol `x` may have further columns, which are named by a suffix:
@@ -30,30 +30,35 @@ from covenant_rules.formula.tree import Symbol
 
 
 @frozen(eq=False)
-class Known:
-    """What is known of symbols.
+class Inputs:
+    """The values of symbols in some rows.
 
     Attributes:
         table: whole numbers by symbol, null where one is missing. Two more columns may tell between which
             ends it lies then; else its quantity does. Another may have a denominator for each row.
         scales: the denominators of the columns.
-        same: numbers that are the same in all rows.
+        constants: numbers that are the same in all rows.
     """
 
     table: pl.DataFrame
     scales: Mapping[str, int]
-    same: Mapping[str, Fraction]
+    constants: Mapping[str, Fraction]
 
     def gaps(self, symbols: Iterable[Symbol]) -> list[str]:
         """Return the names of those *symbols* that are missing in some row."""
-        names = [symbol.name for symbol in symbols if symbol.name not in self.same]
+        names = [symbol.name for symbol in symbols if symbol.name not in self.constants]
         return [name for name in names if self.table[name].null_count()]
 
-    def filter(self, kept: Mask) -> Known:
-        """Return what is known of some rows."""
+    def names_with_ends(self) -> frozenset[str]:
+        """Return the symbols that have columns for their ends, as the aggregates of a bloc do."""
+        low_ends = (name for name in self.table.columns if name.endswith(LOW_END_SUFFIX))
+        return frozenset(name.removesuffix(LOW_END_SUFFIX) for name in low_ends)
+
+    def filter(self, kept: Mask) -> Inputs:
+        """Return the inputs of some rows."""
         return self if kept.all() else evolve(self, table=self.table.filter(kept))
 
-    def with_ends(self, symbols: Iterable[Symbol]) -> Known:
+    def with_ends(self, symbols: Iterable[Symbol]) -> Inputs:
         """Return a copy with columns for the two ends of each of *symbols*.
 
         A known value is both of its ends. A missing one keeps the ends that it has, or else gets the limits of its
@@ -103,24 +108,20 @@ class Known:
         for symbol in symbols:
             name, quantity = symbol.name, symbol.quantity
             count_name = name + DENOMINATOR_SUFFIX
-            if name in self.same:
-                shapes[name] = self.same[name]
+            if name in self.constants:
+                shapes[name] = self.constants[name]
             elif count_name not in columns:
                 shapes[name] = shape(quantity, self.scales[name], self.table[name])
-            else:  # a mean: it stays within the quantity, but the sum in its column does not
-                total = shape(ANY, self.scales[name], self.table[name])
-                if quantity.low is not None and quantity.low >= 0:
-                    _, highest = total.numerator_bounds
-                    total = evolve(total, numerator_bounds=(0, highest))
-                shapes[name] = evolve(total, limits=quantity.range)
+            else:  # a mean, which is kept as a sum and a count
+                shapes[name] = _shape_of_sums(quantity, self.scales[name], self.table[name])
                 shapes[count_name] = shape(ANY.within(1, None), 1, self.table[count_name])
         return shapes
 
     def ranges(self, symbol: Symbol) -> list[Interval]:
         """Return the range of *symbol* in each row, which is a single point where its value is known."""
         name, row_count = symbol.name, len(self.table)
-        if name in self.same:
-            return [Interval.point(self.same[name])] * row_count
+        if name in self.constants:
+            return [Interval.point(self.constants[name])] * row_count
         # An aggregate of the bloc has columns for its two ends. For a figure, its value is both.
         has_ends = name + LOW_END_SUFFIX in self.table.columns
         lows = self.table[name + LOW_END_SUFFIX if has_ends else name]
@@ -142,7 +143,7 @@ def shape(quantity: Quantity, scale: int, column: pl.Series | None = None) -> Sh
 
     A bound from the column is the next power of two, so that other rows hardly ever need another program.
 
-    >>> shape(ANY.within(0, None), 1, pl.Series([3, 700])).values
+    >>> shape(ANY.within(0, None), 1, pl.Series([3, 700])).numerator_bounds
     (0, 1024)
     """
     # The types of results are chosen without a column, so that bound must hold for any.
@@ -154,6 +155,17 @@ def shape(quantity: Quantity, scale: int, column: pl.Series | None = None) -> Sh
     low = -most if quantity.low is None else ceil(quantity.low * scale)
     high = most if quantity.high is None else floor(quantity.high * scale)
     return Shape((min(low, high), max(low, high)), scale)
+
+
+def _shape_of_sums(mean: Quantity, scale: int, sums: pl.Series) -> Shape:
+    """Return the bounds of the *sums* from which a *mean* is computed, with the `limits` of that mean.
+
+    A mean of rates stays within 0 to 100, but their sum does not, so its bounds come from the column.
+    """
+    lowest, highest = shape(ANY, scale, sums).numerator_bounds
+    if mean.low is not None and mean.low >= 0:  # no figure is negative, so no sum is
+        lowest = 0
+    return Shape((lowest, highest), scale, limits=mean.range)
 
 
 def _rescaled_and_filled(numerators: pl.Expr, factor: int, filler: int) -> pl.Expr:

@@ -1,10 +1,10 @@
-"""Evidence of a table: a column for every symbol of a covenant's formula, wherever its numbers come from.
+"""Rows that share one formula, with a column for every symbol of it, wherever its numbers come from.
 
 To score many units at once, each variable of the formula needs its values for all of them, as one column.
 
 A symbol is a figure (`revenue@q1`), a target (`target:LINE:SETTING`), an aggregate of the bloc (`bloc:mean:revenue`),
 a built-in *fact* of the registration, or a *switch* such as `applies:2.1`, which is 1 or 0.
-Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5. `scales` has a key for each such column.
+Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5.
 A *situation* is what follows from a unit's registration and special rows, whatever its figures. Many rows share one.
 """
 
@@ -20,8 +20,8 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.arrays import Ints, Mask
+from covenant_rules.columns.inputs import Inputs
 from covenant_rules.columns.integers import integer_column, times
-from covenant_rules.columns.known import Known
 from covenant_rules.columns.names import Kind
 from covenant_rules.columns.situations import Situation
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
@@ -34,30 +34,30 @@ from covenant_rules.formula.tree import Symbol, symbols
 from covenant_rules.model.terms import Unknown
 from covenant_rules.text.memo import once_per_value
 
-AT = "#at"  # the place of a row in its chunk
+POSITION = "#at"  # the place of a row in its chunk
 SWITCHES = (Role.APPLIES, Role.IN_FORCE, Role.WAIVED, Role.PRESENT)
 
 
 @frozen(eq=False)
-class Evidence:
-    """What is known of the units of a table under one form of the covenant.
+class RowGroup:
+    """The rows of a table whose units are scored by the same formula of *covenant*.
 
     Attributes:
         table: whole numbers, under the names of columns and of symbols; null where one is missing.
         scales: the denominator of each of its columns.
-        same: the targets that all units have in common.
+        shared_targets: the targets that all units have in common.
         situation_of: for each row its number among the *situations*.
     """
 
     covenant: Covenant
     table: pl.DataFrame
     scales: Mapping[str, int]
-    same: Mapping[str, Fraction]
+    shared_targets: Mapping[str, Fraction]
     situations: Sequence[Situation]
     situation_of: Ints
 
-    def filter(self, kept: Mask) -> Evidence:
-        """Return the evidence of some rows."""
+    def filter(self, kept: Mask) -> RowGroup:
+        """Return a group of some of the rows."""
         if kept.all():
             return self
         return evolve(self, table=self.table.filter(kept), situation_of=self.situation_of[kept])
@@ -67,29 +67,33 @@ class Evidence:
         answers = np.array([question(situation) for situation in self.situations])
         return answers[:1] if (answers == answers[0]).all() else answers[self.situation_of]
 
-    def measure(self, name: str) -> tuple[pl.Series, int]:
-        """Return the column of a figure or of a fact of the registration, as numerators, and their denominator.
+    def has_column(self, name: str) -> bool:
+        """Say whether `table` holds the figure, fact or target *name*."""
+        return name in self.scales
+
+    def column(self, name: str) -> tuple[pl.Series, int]:
+        """Return the column of a figure, a target or a fact, as numerators, and their denominator.
 
         A row is null where the figure is missing or was rejected.
         """
         measure_id = name.partition("@")[0]
         if measure_id in BUILT_IN_MEASURES:  # a fact holds in every period
-            if measure_id not in self.scales:  # it has no column, so the registrations give it
+            if not self.has_column(measure_id):  # the registrations give it
                 facts = [situation.fact(measure_id).exact for situation in self.situations]
                 return self._for_each_row(facts), 1
             name = measure_id
-        # The table has no such column, so every row lacks the figure.
-        if name not in self.scales:
+        if not self.has_column(name):  # every row lacks the figure
             return self._nulls, 1
         values = self.table.get_column(name)
         # A yes in the column `invalid:NAME` rejects the figure of that row.
-        if (rejections := f"{Kind.INVALID}:{name}") in self.scales:
+        rejections = f"{Kind.INVALID}:{name}"
+        if self.has_column(rejections):
             values = values.zip_with(self.table[rejections].fill_null(0) == 0, self._nulls)
         return values, self.scales[name]
 
     def is_empty(self, name: str) -> Mask:
         """Return the rows that lack a figure; a single answer where none does."""
-        values, _ = self.measure(name)
+        values, _ = self.column(name)
         return values.is_null().to_numpy() if values.has_nulls() else np.zeros(1, bool)
 
     def unclassified(self) -> Mask:
@@ -100,9 +104,9 @@ class Evidence:
             rows |= self.is_empty(name) & self._requires(name)
         return rows
 
-    def known(self, needed: Iterable[Symbol]) -> Known:
+    def inputs(self, needed: Iterable[Symbol]) -> Inputs:
         """Return the values of the *needed* symbols: a column for each, or one number if all rows share it."""
-        columns = {AT: self.table[AT]}
+        columns = {POSITION: self.table[POSITION]}
         scales = {}
         shared_values = {}
         for symbol in needed:
@@ -113,7 +117,7 @@ class Evidence:
             else:
                 columns[name] = value
                 columns.update(self._ends(name))
-        return Known(pl.DataFrame(columns), scales, shared_values)
+        return Inputs(pl.DataFrame(columns), scales, shared_values)
 
     def _value(self, symbol: Symbol) -> tuple[pl.Series | Fraction, int]:
         """Return what the rows have for one variable of the formula, and its denominator.
@@ -131,7 +135,7 @@ class Evidence:
             return self._absence(name, line_at_period=key[0]), 1
         if role in SWITCHES:  # yes or no, such as whether a criterion applies or a line is waived
             return _ones_and_zeros(self._is_on(name)), 1
-        return self.measure(name)  # stated points, an aggregate, or a slot, which has no column
+        return self.column(name)  # stated points, an aggregate, or a slot, which has no column
 
     def _absence(self, name: str, line_at_period: str) -> pl.Series | Fraction:
         """Return the variable *name*, which is 1 where a line lacks a figure and so gives zero points, and else 0."""
@@ -150,10 +154,11 @@ class Evidence:
         A gap makes results ranges, which are slower to compute. That is needless if every line that uses the figure
         gives zero without it.
         """
-        values, scale = self.measure(symbol.name)
+        values, scale = self.column(symbol.name)
         is_zero_if_missing = symbol.name.partition("@")[0] in _zero_when_missing(self.covenant)
-        if is_zero_if_missing and values.has_nulls() and self._awaits(symbol.name).all():
-            # Its lines give nothing without it, so any reported figure may stand in.
+        # A gap where no figure is expected, such as a rejected one, has other rules, so it must stay a gap.
+        if is_zero_if_missing and values.has_nulls() and self._expects(symbol.name).all():
+            # Any reported figure may stand in: `_absence` looks at the original cells, and sets these lines to zero.
             stand_in = values.min()
             if stand_in is not None:
                 values = values.fill_null(stand_in)
@@ -168,16 +173,16 @@ class Evidence:
         if not columns_in_table:
             return self._registered_target(name)
         # If only one column of the table gives it, there is nothing to merge.
-        is_registered = self.same.get(name) is not None or name in self.scales
+        is_registered = self.shared_targets.get(name) is not None or self.has_column(name)
         if not is_registered and len(columns_in_table) == 1:
-            return self.measure(columns_in_table[0])
+            return self.column(columns_in_table[0])
         target_in_table, target_in_registration, scale = self._both_targets(name, columns_in_table)
         return pl.select(pl.coalesce(target_in_table, target_in_registration)).to_series(), scale
 
     def _registered_target(self, name: str) -> tuple[pl.Series | Fraction, int]:
         """Return a target as the units registered it, and its denominator: one number if all agree, else a column."""
-        registered_by_all = self.same.get(name)
-        return self.measure(name) if registered_by_all is None else (registered_by_all, 1)
+        registered_by_all = self.shared_targets.get(name)
+        return self.column(name) if registered_by_all is None else (registered_by_all, 1)
 
     def _registered_column(self, name: str) -> tuple[pl.Series, int]:
         """Return the numerator of each row's registered target, and their denominator."""
@@ -193,12 +198,12 @@ class Evidence:
         line, _, setting = name.removeprefix(f"{Role.TARGET}:").rpartition(":")
         keys = setting_names(self.covenant).get((line, setting), ())
         columns = (f"{Kind.TARGET}:{'.'.join(key)}" for key in keys)
-        return [column for column in columns if column in self.scales]
+        return [column for column in columns if self.has_column(column)]
 
     def replaces_a_target(self) -> Mask:
         """Return the rows that give another target than their unit has registered."""
         rows = np.zeros(len(self.table), bool)
-        for name in (*self.same, *self.scales):
+        for name in (*self.shared_targets, *self.scales):
             if name.startswith(f"{Role.TARGET}:") and (columns := self._target_columns(name)):
                 target_in_table, target_in_registration, _ = self._both_targets(name, columns)
                 differs = (target_in_table != target_in_registration).fill_null(value=False)
@@ -211,7 +216,7 @@ class Evidence:
         The target is called *name* in formulas. Several *columns* of the table may give it, under the id of its line
         or of its criterion, and the first filled one counts.
         """
-        in_table = [self.measure(column) for column in columns]
+        in_table = [self.column(column) for column in columns]
         registered, registered_scale = self._registered_column(name)
         scale = lcm(registered_scale, *(own_scale for _, own_scale in in_table))
         return (
@@ -232,13 +237,11 @@ class Evidence:
         if name.startswith(f"{Role.BLOC}:"):
             names = (name + mark for mark in (LOW_END_SUFFIX, HIGH_END_SUFFIX, DENOMINATOR_SUFFIX))
             return {end: self.table[end] for end in names if end in self.table}
-        id_without_period = name.partition("@")[0]
-        is_registered_fact = (
-            id_without_period in BUILT_IN_MEASURES and id_without_period not in self.scales
-        )
+        fact_id = name.partition("@")[0]
+        is_registered_fact = fact_id in BUILT_IN_MEASURES and not self.has_column(fact_id)
         if not is_registered_fact:
             return {}
-        facts = [situation.fact(id_without_period) for situation in self.situations]
+        facts = [situation.fact(fact_id) for situation in self.situations]
         return {
             name + LOW_END_SUFFIX: self._for_each_row([fact.low for fact in facts]),
             name + HIGH_END_SUFFIX: self._for_each_row([fact.high for fact in facts]),
@@ -252,10 +255,10 @@ class Evidence:
         if line.when_missing is Unknown.ZERO:
             for measure in line.measures:
                 name = id_at_period(measure, period or None)
-                rows |= self.is_empty(name) & self._awaits(name)
+                rows |= self.is_empty(name) & self._expects(name)
         return rows
 
-    def _awaits(self, name: str) -> Mask:
+    def _expects(self, name: str) -> Mask:
         return self.ask(lambda situation: name in situation.awaited)
 
     def _requires(self, name: str) -> Mask:
@@ -273,7 +276,7 @@ class Evidence:
     def _has_gaps(self) -> bool:
         used = {name for line in self.covenant.lines for name in line.measures}
         names = (id_at_period(name, period) for name in used for period in self.covenant.period_ids)
-        return any(self.measure(name)[0].has_nulls() for name in names)
+        return any(self.column(name)[0].has_nulls() for name in names)
 
 
 def _ones_and_zeros(answers: Mask) -> pl.Series | Fraction:
