@@ -76,13 +76,17 @@ class Trial:
             except (ZeroDivisionError, CovenantError):
                 continue  # a fault of the formula itself, which its proofs report
             result = self._result(values, table)
-            # Without a reason for doubt, an exception is forgiven; only another value counts.
             if _differs(result, expected) or (thorough and isinstance(result, BaseException)):
                 return Disagreement(values, result, expected)
         return None
 
     def _result(self, values: Mapping[str, Fraction], table: Callable[[str], Table]) -> object:
-        """Return the function's result, or its exception; only the use of a leftover symbol is raised."""
+        """Return the function's result on *values*, or the exception that it raises.
+
+        Raises:
+            FormulaError: it uses a symbol that it kept from its trace, as in a global. That refuses the rule,
+                whatever the sample.
+        """
         try:
             return self.call(values, table)
         except (Exception, SystemExit) as error:
@@ -151,8 +155,11 @@ def _with_table(node: Node, tables: Mapping[str, Table]) -> Node:
 
 def _differs(result: object, expected: Fraction) -> bool:
     """Say whether a function's *result* is another value than *expected*. An exception is left to the caller."""
-    if isinstance(result, float):  # `(a + b) / 2` of two truths, without a source file
+    if isinstance(result, BaseException):
+        return False
+    if isinstance(result, float):
+        # Exact division needs the rule's source file. Without it, `/` of two ints gives a float, as in plain Python.
         return not math.isclose(result, expected, abs_tol=1 / 10**9)
     if isinstance(result, int | Fraction | Decimal):
         return result != expected
-    return not isinstance(result, BaseException)
+    return True  # it is no number

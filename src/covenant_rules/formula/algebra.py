@@ -255,7 +255,7 @@ def _by_number(
     if all(number is None or str(band).isdecimal() for band, number in named.items()):
         return written
     if isinstance(value, Expression):
-        value.check_not_a_level()  # a direct call must get the names too
+        value.retrace_if_level()  # a direct call must get the names too
     return {band if named[band] is None else named[band]: written[band] for band in written}
 
 

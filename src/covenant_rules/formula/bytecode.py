@@ -58,8 +58,10 @@ def _loaded(
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
         return last.argval, 1
     if last.opname == "LOAD_COMMON_CONSTANT":
-        # Python 3.14 gives only the number of the constant, which is never a number or a text there.
-        return (None if last.argval == last.arg else last.argval), 1
+        # Python 3.14 gives only the index of a built-in such as `AssertionError`. None stands in for it, since
+        # `_UNKNOWN` would mean that it may be a figure.
+        has_only_index = last.argval == last.arg
+        return (None if has_only_index else last.argval), 1
     if last.opname in _GLOBAL_LOADS:
         return global_names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
     if last.opname == "LOAD_DEREF" or last.opname.startswith("LOAD_FAST"):
@@ -114,12 +116,12 @@ class IdentityTest:
     """An `is` that may stand beside a figure.
 
     Attributes:
-        other: the constant beside it, if that is known.
+        constant: its other operand, or None if that is not known.
     """
 
     code: CodeType
     hazard: Diagnostic
-    other: object
+    constant: object
 
 
 @frozen
@@ -226,7 +228,11 @@ def _parts(value: object) -> Sequence[object]:
     if not is_authors_module(owner.__module__):
         return []
     # What a class generates for itself, such as its `__eq__`, is full of harmless tests.
-    return [v for name, v in vars(owner).items() if name == "__call__" or name[:2] != "__"]
+    return [
+        member
+        for name, member in vars(owner).items()
+        if name == "__call__" or not name.startswith("__")
+    ]
 
 
 def _scan_code(
@@ -237,25 +243,22 @@ def _scan_code(
 ) -> Iterator[Diagnostic | IdentityTest]:
     """Yield the findings in *code* and its inner functions, and append to *to_visit* what may lead to a helper.
 
-    *cells* are the variables of its closure.
+    *cells* are the variables of its closure. An `is` gives an `IdentityTest` instead of a diagnostic, since it is
+    harmless if the function is later compiled again from its source.
     """
     cells = {name: value for name, value in cells.items() if name in code.co_freevars}
     instructions = _instructions(code)
     for index, instruction in enumerate(instructions):
-        value, _ = _loaded(instructions[: index + 1], global_names, cells)
+        value, _instruction_count = _loaded(instructions[: index + 1], global_names, cells)
         name = instruction.argval
         assigns_outer_variable = instruction.opname == "STORE_GLOBAL" or (
             instruction.opname == "STORE_DEREF" and name in cells
         )
         if isinstance(value, CodeType):  # an inner function
             yield from _scan_code(value, global_names, cells, to_visit)
-        # Python answers `is` without asking the symbol, so tracing would miss it.
         elif instruction.opname == "IS_OP":
-            may_test_figure, other = _operands(instructions[:index], global_names, cells)
-            # After a jump the operands may come from elsewhere, so either may be a figure.
-            if instruction.is_jump_target or may_test_figure:
-                place = instruction_place(code, instruction.offset)
-                yield IdentityTest(code, diagnostic(IDENTITY_TEST, place, used="is"), other)
+            if (test := _identity_test(code, index, global_names, cells)) is not None:
+                yield test
         elif assigns_outer_variable:
             yield diagnostic(CHANGING_STATE, instruction_place(code, instruction.offset), used=name)
         elif (hazard_code := _hazard_code(value, name)) is not None:
@@ -270,24 +273,31 @@ def _scan_code(
             to_visit.append(value)
 
 
-def _operands(
-    before: Sequence[dis.Instruction],
-    global_names: Mapping[str, object],
-    cells: Mapping[str, object],
-) -> tuple[bool, object]:
-    """Return whether a figure may be an operand of `is`, and the other operand where that is a constant.
+def _identity_test(
+    code: CodeType, index: int, global_names: Mapping[str, object], cells: Mapping[str, object]
+) -> IdentityTest | None:
+    """Return the finding for the `is` at instruction *index* of *code*; None if it cannot test a figure.
 
-    *before* are the instructions up to the `is`. Any operand that is `_UNKNOWN` may be a figure.
+    An operand may be a figure if it is `_UNKNOWN`, or if a jump may bring it from elsewhere.
     """
-    right, length = _loaded(before, global_names, cells)
-    if right is _UNKNOWN:
-        left, _ = _loaded(before[:-1], global_names, cells)
-        return True, None if left is _UNKNOWN else left
-    if not isinstance(right, Number | str | Enum):  # such as None, which no figure ever is
-        return False, right
-    left, _ = _loaded(before[:-length], global_names, cells)
-    # If a jump leads to the constant, the left operand may come from elsewhere, and so be a figure.
-    return left is _UNKNOWN or before[-length].is_jump_target, right
+    instructions = _instructions(code)
+    right, instruction_count = _loaded(instructions[:index], global_names, cells)
+    if right is _UNKNOWN:  # as in `True is x` or `x is y`
+        left, _ = _loaded(instructions[: index - 1], global_names, cells)
+        constant = None if left is _UNKNOWN else left
+        may_test_figure = True
+    elif isinstance(right, Number | str | Enum):  # as in `x is True`
+        right_start = index - instruction_count
+        left, _ = _loaded(instructions[:right_start], global_names, cells)
+        constant = right
+        may_test_figure = left is _UNKNOWN or instructions[right_start].is_jump_target
+    else:  # as in `x is None`, which no figure ever is
+        constant = right
+        may_test_figure = False
+    if not may_test_figure and not instructions[index].is_jump_target:
+        return None
+    place = instruction_place(code, instructions[index].offset)
+    return IdentityTest(code, diagnostic(IDENTITY_TEST, place, used="is"), constant)
 
 
 def _is_chance(value: object) -> bool:

@@ -13,12 +13,11 @@ from datetime import date
 from enum import Enum
 from fractions import Fraction
 from functools import cached_property, wraps
-from itertools import chain, repeat
 from typing import Any, ParamSpec, TypeVar, cast
 
 from covenant_rules.formula.called_rules import as_called
 from covenant_rules.formula.copying import Copier, as_declared, is_of_the_library
-from covenant_rules.formula.days import type_of
+from covenant_rules.formula.days import day_type_of
 from covenant_rules.formula.expression import Expression
 from covenant_rules.formula.levels import Level, no_such_level, number_of_level
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -79,25 +78,13 @@ class _Caller:
             return as_called(self._function)(*args, **kwargs)  # another rule is being traced
         reader = self._reader(kwargs)
         copier = Copier(self._function)
-        variadic = [p for p in reader.parameters if p.kind is ParameterKind.EVERY_EVIDENCE]
-        evidence = [p for p in reader.parameters if p.kind is ParameterKind.EVIDENCE]
-        # Arguments beyond the named evidence belong to `*values`, if the rule has that.
-        positional = chain(evidence, repeat(variadic[0] if variadic else None))
-        by_name = {parameter.name: parameter for parameter in reader.parameters}
         # A rule that was compiled again from its source divides integers exactly, so they can stay.
         keeps_ints = self._function.__code__ in copier.rewritten
-
-        def convert(value: object, parameter: Parameter | None) -> object:
-            converted = _argument(value, parameter, reader)
-            is_number = type(converted) is Written and type_of(converted) is None  # and no date
-            return value if keeps_ints and type(value) is int and is_number else converted
-
-        figures = list(map(convert, args, positional))
-        settings = {name: convert(value, by_name.get(name)) for name, value in kwargs.items()}
+        figures, settings = _converted_arguments(args, kwargs, reader, keeps_ints=keeps_ints)
         try:
             return _plain(copier.function(*figures, **settings))
         except Exception:
-            if not self._is_read_literally:
+            if not self._loads_only_without_copy:
                 raise
             # The engine cannot use the copy of this rule either, and reads the function itself.
             return self._function(*args, **kwargs)
@@ -111,7 +98,8 @@ class _Caller:
         words = {choice.name: kwargs.get(choice.name, choice.default) for choice in choices}
         key = tuple(words.items())
         if key not in self._readers:
-            # The first proof may end the trace of a sound rule before it has met all its levels.
+            # Loading tries two proofs, of which the second rules out more impossible paths. With the first, such a
+            # path might end the trace of a sound rule before it has met all its levels.
             reader = Reader(self._function, parameters, words, result, second_proof=True)
             # Only levels have names, so a rule without any need not be traced.
             if any(parameter.quantity.names for parameter in parameters):
@@ -121,6 +109,10 @@ class _Caller:
 
     @cached_property
     def _signature(self) -> tuple[tuple[Parameter, ...], Quantity | None]:
+        """The rule's parameters, and the quantity of its result if it declares one.
+
+        A faulty signature counts as empty, so that the function can still be called. Loading the rule reports it.
+        """
         try:
             parameters, _, result = signature_of(self._function)
         except CovenantError:
@@ -128,11 +120,12 @@ class _Caller:
         return parameters, result
 
     @cached_property
-    def _is_read_literally(self) -> bool:
+    def _loads_only_without_copy(self) -> bool:
         """Whether the rule's copy is refused, while the function itself can be read."""
         try:
-            read(self._function)
+            read(self._function)  # this traces the copy
         except CovenantError as refusal:
+            # A literal reading traces the function as it stands.
             return literal_reading(self._function, refusal) is not None
         return False
 
@@ -145,6 +138,31 @@ def _learn_spellings(reader: Reader, parameters: tuple[Parameter, ...]) -> None:
         # A setting that divides may have ended the trace before it met the levels.
         with suppress(CovenantError):
             reader.trace(with_positive_settings(parameters, settings_with_zero(parameters)))
+
+
+def _converted_arguments(
+    args: tuple[object, ...], kwargs: Mapping[str, Any], reader: Reader, *, keeps_ints: bool
+) -> tuple[list[object], dict[str, object]]:
+    """Return the figures and the settings of a call, each converted for its parameter.
+
+    With *keeps_ints*, an `int` that stands for a plain number is passed as it is.
+    """
+
+    def convert(value: object, parameter: Parameter | None) -> object:
+        converted = _argument(value, parameter, reader)
+        is_plain_number = type(converted) is Written and day_type_of(converted) is None
+        return value if keeps_ints and type(value) is int and is_plain_number else converted
+
+    evidence = [p for p in reader.parameters if p.kind is ParameterKind.EVIDENCE]
+    variadic = next((p for p in reader.parameters if p.kind is ParameterKind.EVERY_EVIDENCE), None)
+    figures = []
+    for position, value in enumerate(args):
+        # Arguments beyond the named evidence belong to `*values`, if the rule has that.
+        parameter = evidence[position] if position < len(evidence) else variadic
+        figures.append(convert(value, parameter))
+    by_name = {parameter.name: parameter for parameter in reader.parameters}
+    settings = {name: convert(value, by_name.get(name)) for name, value in kwargs.items()}
+    return figures, settings
 
 
 def _argument(value: object, parameter: Parameter | None, reader: Reader) -> object:

@@ -101,7 +101,7 @@ class Copier:
             member=self._member,
             is_same=stand_ins.is_same,
             is_in=stand_ins.is_in,
-            is_in_fixed=stand_ins.is_in_fixed,
+            is_in_named_or_literal=stand_ins.is_in_named_or_literal,
             yes=stand_ins.TruthPattern(truth=True),
             no=stand_ins.TruthPattern(truth=False),
             none=stand_ins.TruthPattern(truth=None),
@@ -145,10 +145,13 @@ class Copier:
     def _member(self, value: Any) -> Any:
         """Return the copy of an attribute or an item that the rule has just read.
 
-        A container that the rule has just made is left as it is, since other names may lead to it.
+        Numbers, texts, enums and functions are copied as usual. Any other object, or a container that was not copied
+        with the rule, stays itself: the rule may have just made it, and may change it under another name.
         """
         if isinstance(value, _CONTAINERS):
-            _, copy = self._copies.get(id(value), (value, value))
+            if id(value) not in self._copies:
+                return value
+            _original, copy = self._copies[id(value)]
             return copy
         is_number_or_word = isinstance(value, float | Decimal | Fraction | str | Enum)
         return self.copy(value) if is_number_or_word or callable(value) else value
@@ -171,17 +174,25 @@ class Copier:
                 self.copy(value.func), *self.copy(value.args), **self.copy(value.keywords)
             )
         if kind is _CACHED_FUNCTION:
-            # A cache must not keep a symbol, so a call with arguments goes around it.
-            helper = self.copy(value.__wrapped__)
-            return lambda *args, **kwargs: (
-                helper(*args, **kwargs) if args or kwargs else self.copy(value())
-            )
+            return self._cached_function(value)
         if isinstance(value, _CONTAINERS):
             return self._container(value)
-        self._copy_attributes(value)
+        self._prepare_attribute_copies(value)
         return value
 
-    def _copy_attributes(self, value: object) -> None:
+    def _cached_function(self, cached: Any) -> Callable[..., object]:
+        """Return the copy of a function under `lru_cache`, whose cache must never keep a symbol."""
+        uncached_copy = self.copy(cached.__wrapped__)
+
+        def call(*args: object, **kwargs: object) -> object:
+            if args or kwargs:
+                return uncached_copy(*args, **kwargs)
+            # Without arguments it gets no symbol, so the original may run, and only its result is copied.
+            return self.copy(cached())
+
+        return call
+
+    def _prepare_attribute_copies(self, value: object) -> None:
         """Copy the attributes of an author's class or object ahead of time, such as the table in `Config.BANDS`.
 
         The object itself stays as it is. The copies are only remembered, and `_member` substitutes one when the rule
@@ -305,26 +316,32 @@ def _needs_no_copy(cell: CellType) -> bool:
 
 
 class _Globals:
-    """The globals of one module, as the copies of its functions see them."""
+    """The globals of one module, as the copies of its functions see them.
+
+    Attributes:
+        names: the globals of the copies, which start as those of the real module.
+    """
 
     def __init__(self, original: dict[str, Any], own_builtins: dict[str, object]) -> None:
         self._original = original
         self.names = {**original, "__builtins__": own_builtins}
-        self._initial: dict[str, object] = {}  # the value of each used name before the rule runs
+        self._value_before_run: dict[str, object] = {}
 
     def copy_in(self, names: tuple[str, ...], copy: Callable[[object], object]) -> None:
-        """Replace the globals with these *names* by their copies, each once."""
+        """Replace the globals with these *names* by their copies, each once, and note them for `write_back`."""
         for name in names:
-            if name not in self._initial and name != "__builtins__":
-                # Noted first, since copying a helper may lead back to this name.
-                self._initial[name] = self._original.get(name)
-                if name in self._original:
-                    self._initial[name] = copy(self._original[name])
-                    self.names[name] = self._initial[name]
+            if name in self._value_before_run or name == "__builtins__":
+                continue
+            # This marks the name as visited, since copying a helper may lead back to it.
+            self._value_before_run[name] = self._original.get(name)
+            if name in self._original:
+                copied = copy(self._original[name])
+                self.names[name] = copied
+                self._value_before_run[name] = copied
 
     def write_back(self) -> None:
-        for name, initial in self._initial.items():
-            if self.names.get(name) is not initial:
+        for name, before in self._value_before_run.items():
+            if self.names.get(name) is not before:
                 self._original[name] = self.names.get(name)
 
 

@@ -15,7 +15,7 @@ F = TypeVar("F", bound="MayBeDays")
 
 DAY = timedelta(days=1)
 WEEK = 7
-EXAMPLES: dict[type | None, object] = {date: date(2000, 1, 1), timedelta: DAY}
+EXAMPLE_BY_DAY_TYPE: dict[type | None, object] = {date: date(2000, 1, 1), timedelta: DAY}
 _ARITHMETIC = ("add", "sub", "truediv", "floordiv", "mod")
 _COMPARISONS = ("eq", "lt", "le", "gt", "ge")
 
@@ -30,12 +30,12 @@ class MayBeDays:
         raise NotImplementedError
 
 
-def type_of(value: object) -> type | None:
+def day_type_of(value: object) -> type | None:
     """Return `date` or `timedelta` if *value* is one or stands for one; None for a `datetime` too."""
     real_type = type(value)
     if issubclass(real_type, MayBeDays):
         return getattr(value, "stands_for", None)
-    return real_type if real_type in EXAMPLES else None
+    return real_type if real_type in EXAMPLE_BY_DAY_TYPE else None
 
 
 def day_attribute(figure: MayBeDays, name: str) -> object | None:
@@ -44,7 +44,7 @@ def day_attribute(figure: MayBeDays, name: str) -> object | None:
     It is None for any that would need a calendar, such as `month`.
     """
     number = figure.as_plain_number()
-    if type_of(figure) is timedelta:
+    if day_type_of(figure) is timedelta:
         attributes = {"days": number, "total_seconds": lambda: number * int(DAY.total_seconds())}
         return attributes.get(name)
     methods = {
@@ -59,46 +59,45 @@ def with_days(figure_class: type[F]) -> type[F]:
     """Extend the operators of *figure_class* to dates and durations.
 
     Each operator's method is replaced by a wrapper, which takes a date or a duration as its number of days and notes
-    which of the two the result stands for.
+    which of the two the result stands for. The wrapper learns that by trying `real_operator` on real dates.
     """
 
     def extend(name: str, wrap: Callable[..., object], **options: object) -> None:
         setattr(figure_class, name, wrap(getattr(figure_class, name), **options))
 
     for name in _ARITHMETIC:
-        compute = getattr(operator, name)
-        extend(f"__{name}__", _binary, compute=compute)
-        extend(f"__r{name}__", _binary, compute=partial(_swapped, compute))
+        real_operator = getattr(operator, name)
+        extend(f"__{name}__", _binary, real_operator=real_operator)
+        extend(f"__r{name}__", _binary, real_operator=partial(_swapped, real_operator))
     for name in _COMPARISONS:
-        # `<` raises for a date beside a duration, where `==` would not.
-        extend(f"__{name}__", _binary, compute=operator.lt)
+        # Only the types are tried, so `<` serves for all. Unlike `==`, it refuses a date beside a duration.
+        extend(f"__{name}__", _binary, real_operator=operator.lt)
     for name in ("__neg__", "__abs__"):
         extend(name, _unary)
     return figure_class
 
 
-def _swapped(compute: Callable[[Any, Any], object], right: object, left: object) -> object:
-    return compute(left, right)
+def _swapped(real_operator: Callable[[Any, Any], object], right: object, left: object) -> object:
+    return real_operator(left, right)
 
 
 def _binary(
-    method: Callable[..., Any], compute: Callable[[Any, Any], object]
+    method: Callable[..., Any], real_operator: Callable[[Any, Any], object]
 ) -> Callable[..., Any]:
     """Return an operator's *method*, extended to take a date or a duration as its number of days.
 
-    *compute* is the same operator for real dates. It tells what the result stands for: date − date is a duration.
+    *real_operator* is the same operator for real dates. It tells what the result stands for: date − date is a duration.
     """
 
     def extended(figure: MayBeDays, other: object) -> Any:
-        result_type = _result_type(compute, type_of(figure), type_of(other))
+        result_type = _result_type(real_operator, day_type_of(figure), day_type_of(other))
         if result_type is None:
-            # The plain operator serves a number beside a number or a duration, and pairs that Python refuses.
             return method(figure, other)
-        if type_of(figure) is not None:
-            other = _in_days(other)
-        result = method(figure, other)
-        # The result is itself a date or a duration, unlike that of a comparison.
-        if result_type in EXAMPLES and result is not NotImplemented:
+        # Only a figure that stands for days accepts a real date. A plain figure leaves it for *method* to refuse.
+        operand = other if day_type_of(figure) is None else _in_days(other)
+        result = method(figure, operand)
+        is_date_or_duration = result_type in EXAMPLE_BY_DAY_TYPE
+        if is_date_or_duration and result is not NotImplemented:
             result.stands_for = result_type
         return result
 
@@ -110,7 +109,7 @@ def _unary(method: Callable[..., Any]) -> Callable[..., Any]:
 
     def extended(figure: MayBeDays) -> Any:
         result = method(figure)
-        if type_of(figure) is timedelta:
+        if day_type_of(figure) is timedelta:
             result.stands_for = timedelta
         return result
 
@@ -118,17 +117,21 @@ def _unary(method: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def _result_type(
-    compute: Callable[[Any, Any], object], own: type | None, other: type | None
+    real_operator: Callable[[Any, Any], object], own: type | None, other: type | None
 ) -> type | None:
-    """Return the type of `compute(own, other)` for a date or a duration; None if Python refuses it.
+    """Return the type of an operator's result, by trying it on examples; None where the plain operator is to run.
 
-    A type of None is a plain number. Beside a date it counts days; beside anything else the result is None.
+    *own* and *other* are each `date`, `timedelta`, or None for a plain number. So date − date gives `timedelta`,
+    and date + number gives `date`, since a number beside a date counts days.
     """
-    if None in (own, other) and date not in (own, other):
+    has_plain_number = None in (own, other)
+    if has_plain_number and date not in (own, other):
         return None
+    own_example = EXAMPLE_BY_DAY_TYPE.get(own, DAY)
+    other_example = EXAMPLE_BY_DAY_TYPE.get(other, DAY)
     try:
-        return type(compute(EXAMPLES.get(own, DAY), EXAMPLES.get(other, DAY)))
-    except TypeError:
+        return type(real_operator(own_example, other_example))
+    except TypeError:  # such as date + date
         return None
 
 

@@ -23,6 +23,7 @@ from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
 from functools import reduce
+from types import FrameType
 from typing import Any, Never
 
 from covenant_rules.formula.bounds import may_be_zero
@@ -143,7 +144,7 @@ def _operator(op: Op, *, swapped: bool = False) -> Callable[[Expression, object]
 
     def method(self: Expression, other: object) -> Expression:
         if isinstance(other, str) and not isinstance(other, Level):
-            self.check_not_a_level()
+            self.retrace_if_level()
         left, right = (other, self) if swapped else (self, other)
         return Expression(build_expression(op, left, right).node, _kind_of_result(left, right))
 
@@ -156,11 +157,13 @@ def _ordering(op: Op, *, swapped: bool = False) -> Callable[[Expression, Any], E
     def method(self: Expression, other: Any) -> Expression | bool:
         if is_infinite(other):
             # Every figure lies below +∞ and above −∞.
-            return bool(other > 0) == swapped
-        if _is_word(self, other):
-            return False
+            is_below_other = bool(other > 0)
+            return is_below_other if swapped else not is_below_other
+        if _note_if_word(self, other):
+            return False  # a number is neither above nor below a word
         left, right = (other, self) if swapped else (self, other)
-        return Expression(build_expression(op, left, right).node, Kind.TRUTH)
+        condition = build_expression(op, left, right)
+        return Expression(condition.node, Kind.TRUTH)
 
     return method
 
@@ -169,7 +172,7 @@ def _refused(used: str, word: str) -> Callable[..., Never]:
     """Return the method of something that no formula can say; the error names the *word* for it."""
 
     def method(self: Expression, *_: object) -> Never:
-        self.check_not_a_level()
+        self.retrace_if_level()
         raise refusal(UNSUPPORTED, used=used, word=word)
 
     return method
@@ -243,14 +246,14 @@ class Expression(MayBeDays):
         """Whether it is surely a whole number."""
         return self.kind is not Kind.FRACTION or is_whole(self.node)
 
-    def name_wanted(self) -> RespellError:
+    def retrace_error(self) -> RespellError:
         """Return the error that has the rule traced again, with this level given by name."""
         return required_trace().spellings.use_name(self._name())
 
-    def check_not_a_level(self) -> None:
+    def retrace_if_level(self) -> None:
         """Have the rule traced again if this is a level, which is being used as a text."""
         if self.names and current_trace() and not _is_literal() and not is_tool_asking():
-            raise self.name_wanted()
+            raise self.retrace_error()
 
     def _name(self) -> str:
         return self.node.name if isinstance(self.node, Symbol) else "…"
@@ -269,22 +272,15 @@ class Expression(MayBeDays):
         if isinstance(other, Enum) and self.is_truth and not _is_literal():
             # A yes/no is compared with a member such as `Answer.YES = True`.
             other = other.value if isinstance(other.value, bool) else other
-        if is_infinite(other) or _is_word(self, other):
+        if is_infinite(other) or _note_if_word(self, other):
             return False
-        # Python is left to ask the other object. Since that may answer without the symbol noticing, the comparison is
-        # noted for a warning.
         if not _is_number(other):
-            # An integer of NumPy, or our own stand-in for `case True`, asks the symbol in turn.
-            is_ours = type(other).__module__ == f"{__package__}.stand_ins"
-            if other is None:
-                note_none_test(self)
-            elif not is_ours and not hasattr(type(other), "__index__"):
-                note_unknown_type(type(other).__name__)
-            return NotImplemented
+            _note_comparison_with_object(self, other)
+            return NotImplemented  # Python then asks the other object
         trace = current_trace()
         if trace is not None:
-            # If a dict or a set is being searched, this comparison means that a key was found.
-            trace.spellings.note_match(with_figure=isinstance(other, Expression | Level))
+            # A dict or a set compares a figure only with a key of the same hash, so a lookup here has found its key.
+            trace.spellings.note_key_found(key_is_figure=isinstance(other, Expression | Level))
         return Expression(build_expression(Op.EQUAL, self, other).node, Kind.TRUTH)
 
     def __ne__(self, other: object) -> Expression | bool:  # type: ignore[override]
@@ -346,7 +342,7 @@ class Expression(MayBeDays):
 
     def __rpow__(self, base: object) -> Fraction:
         """Return `base ** figure`, as in `2 ** cases`, by taking a path for each value of the figure."""
-        exponent = self.one_of_few() if self.is_whole else None
+        exponent = self.fork_by_value() if self.is_whole else None
         number = node_of(base)
         if exponent is None or not isinstance(number, Constant):
             raise refusal(NO_FORMULA, used=f"{base} ** x")
@@ -396,7 +392,7 @@ class Expression(MayBeDays):
     def __int__(self) -> int:
         """Python insists on a real `int` here, so each value is a path."""
         whole = self if self.is_whole else self._whole(RoundingMode.DOWN)
-        value = whole.one_of_few()
+        value = whole.fork_by_value()
         if value is None:
             raise refusal(TOO_MANY_KEYS)
         return value
@@ -409,7 +405,8 @@ class Expression(MayBeDays):
     def __hash__(self) -> int:
         """Return the hash of the figure's value on this path, for a set or a dict that is being searched.
 
-        If the bytecode shows the members, each of them is a path. Otherwise each value of the figure is one.
+        In `x in {1, 2}` the bytecode shows the members, and the trace takes a path for 1, for 2 and for neither.
+        In `POINTS[x]` it does not, and the trace takes a path for each value that the figure can have.
         """
         trace = required_trace()
         members = searched_constants(author_frame())
@@ -418,15 +415,15 @@ class Expression(MayBeDays):
             for member in sorted(members, key=repr):
                 if self == member:
                     return hash(member)
-            return 0  # whatever shares this hash was just found to differ
-        value = self.one_of_few() if self.is_whole else None
+            return 0  # it equals no member, so any hash will do
+        value = self.fork_by_value() if self.is_whole else None
         if value is None:
             raise refusal(TOO_MANY_KEYS)
-        # If this is a level and its number finds no key, the rule will be traced again with its name.
+        # The lookup is recorded: if a level's number never finds a key, the rule is traced again with its name.
         trace.spellings.note_search(self._name(), self.names)
         return hash(value)
 
-    def one_of_few(self) -> int | None:
+    def fork_by_value(self) -> int | None:
         """Return the value of a whole number on this path; None where it may have too many.
 
         Each comparison of the binary search forks the trace, so every possible value gets its own path.
@@ -463,7 +460,7 @@ class Expression(MayBeDays):
         if trace is not None and trace.numpy_place and trace.numpy_place == author_place():
             # NumPy asks whether this is a sequence, and a number gives the same answer.
             raise TypeError("a figure has no length")
-        self.check_not_a_level()
+        self.retrace_if_level()
         raise refusal(UNSUPPORTED, used="len()", word="len((a, b))")
 
     __iter__ = _refused("for", "for x in (a, b)")
@@ -477,7 +474,7 @@ class Expression(MayBeDays):
 
         So a rule may log a figure, or make a number of the text again, as in `float(f"{x:.2f}")`.
         """
-        self.check_not_a_level()
+        self.retrace_if_level()
         # The function itself is running, with the real `float`, which could not read the placeholder.
         if _is_literal():
             raise refusal(USED_AS_TEXT)
@@ -507,8 +504,7 @@ class Expression(MayBeDays):
         Python calls this for each name that the class lacks. One that a real number has is refused as having no
         formula. Any other raises the `AttributeError` that the real value would.
         """
-        is_public = not name.startswith("_")
-        if is_public and self.stands_for and hasattr(self.stands_for, name):
+        if not name.startswith("_") and self.stands_for and hasattr(self.stands_for, name):
             attribute = day_attribute(self, name)
             if attribute is None:  # such as `.month`
                 raise refusal(BEYOND_DAYS, used=f".{name}")
@@ -522,14 +518,9 @@ class Expression(MayBeDays):
             return lambda: (int(self), 1)  # what `Fraction(x)` asks first since Python 3.15
         if is_int and name in ("numerator", "denominator"):
             return int(self) if name == "numerator" else 1
-        if is_public and (hasattr("", name) or name in ("name", "value")):
-            self.check_not_a_level()  # it is used as a text, or as the member of an enum
-        is_of_real_numbers = (
-            (is_public and hasattr(Decimal, name))
-            or hasattr(NOTHING, name)  # a `Fraction`
-            or (is_int and hasattr(0, name))
-        )
-        if is_of_real_numbers:
+        if _is_attribute_of_text_or_enum(name):
+            self.retrace_if_level()
+        if _is_attribute_of_number(name, is_int=is_int):
             raise refusal(NO_FORMULA, used=f".{name}")
         type_name = (self.stands_for or Fraction).__name__
         raise AttributeError(f"{type_name!r} object has no attribute {name!r}")
@@ -540,60 +531,100 @@ class Expression(MayBeDays):
 
         `isinstance` and `case Fraction()` ask for this once the real type has not matched.
         """
-        frame = sys._getframe(1)  # noqa: SLF001  (the one way to know who asks)
-        # The test of an abstract class passes through `abc`; the real caller lies beyond.
-        tested_class = None
-        while frame.f_back is not None and frame.f_globals.get("__name__") == "abc":
-            tested_class = frame.f_locals.get("cls")
-            frame = frame.f_back
+        frame, abstract_class = _caller_beyond_abc(sys._getframe(1))  # noqa: SLF001  (the one way to know who asks)
         module = str(frame.f_globals.get("__name__"))
-        if module == "fractions" and frame.f_code.co_name == "__new__":
-            # The real `Fraction(x)` is called, which can take a symbol only for an `int`.
+        is_fraction_constructor = module == "fractions" and frame.f_code.co_name == "__new__"
+        if is_fraction_constructor:
+            # `Fraction(x)` needs a real numerator. Only a whole symbol can give one, so it passes for an `int`.
             if self.kind is Kind.FRACTION:
                 raise refusal(UNSUPPORTED, used="Fraction(x), Fraction(x, y)", word="x, x / y")
             return int
-        # The operators of `Fraction` and `Decimal` ask before they let the symbol compute.
-        is_operator = module == "fractions" or (
-            tested_class is numbers.Rational and not _is_literal()
-        )
-        if not is_operator and not module.startswith(f"{__package__}."):
-            # Neither an operator nor this package asks, so the rule itself tests the type.
-            note_hazard("isinstance()")
-            owner, _, method = frame.f_code.co_qualname.rpartition(".")
-            if method in ("__eq__", "__contains__") and is_authors(frame):
-                # An author's class compares itself with the figure, without asking the symbol.
-                class_name = owner.rpartition(".")[2]
-                note_unknown_type(class_name)
+        # The operators of `Fraction` and `Decimal` test the type before they let the symbol compute. The latter are
+        # written in C, and are known only by their test for `Rational`. Releases before 0.4.0 did not excuse them.
+        is_fraction_operator = module == "fractions"
+        is_decimal_operator = abstract_class is numbers.Rational and not _is_literal()
+        is_this_package = module.startswith(f"{__package__}.")
+        if not (is_fraction_operator or is_decimal_operator or is_this_package):
+            _note_type_test(frame)
         return Expression
+
+
+def _caller_beyond_abc(frame: FrameType) -> tuple[FrameType, object]:
+    """Return the frame that called `isinstance`, and the abstract class that it tests for, or None.
+
+    The test for an abstract class, such as `numbers.Rational`, passes through frames of the module `abc`.
+    """
+    abstract_class = None
+    while frame.f_back is not None and frame.f_globals.get("__name__") == "abc":
+        abstract_class = frame.f_locals.get("cls")
+        frame = frame.f_back
+    return frame, abstract_class
+
+
+def _note_type_test(frame: FrameType) -> None:
+    """Note that the rule's code in *frame* tests the type of a figure, to which a number might answer otherwise."""
+    note_hazard("isinstance()")
+    owner, _, method = frame.f_code.co_qualname.rpartition(".")
+    if method in ("__eq__", "__contains__") and is_authors(frame):
+        # An author's class compares itself with the figure, without asking the symbol.
+        class_name = owner.rpartition(".")[2]
+        note_unknown_type(class_name)
+
+
+def _is_attribute_of_text_or_enum(name: str) -> bool:
+    return not name.startswith("_") and (hasattr("any text", name) or name in ("name", "value"))
+
+
+def _is_attribute_of_number(name: str, *, is_int: bool) -> bool:
+    if not name.startswith("_") and hasattr(Decimal, name):
+        return True
+    return hasattr(Fraction(0), name) or (is_int and hasattr(0, name))
 
 
 def _is_number(value: object) -> bool:
     return isinstance(value, Expression | Level | int | Fraction | Decimal | float | complex)
 
 
-def _is_word(figure: Expression, other: object) -> bool:
-    """Say whether *other*, which *figure* is compared with, is a text or the member of an enum.
+def _note_comparison_with_object(figure: Expression, other: object) -> None:
+    """Note for a warning that *figure* is compared with None, or with an object that may answer without asking it."""
+    # These two compare by asking the symbol in turn, so they need no warning.
+    is_stand_in = type(other).__module__ == f"{__package__}.stand_ins"  # as for `case True`
+    is_integer = hasattr(type(other), "__index__")  # as one of NumPy
+    if other is None:
+        note_none_test(figure)
+    elif not is_stand_in and not is_integer:
+        note_unknown_type(type(other).__name__)
+
+
+def _note_if_word(figure: Expression, other: object) -> bool:
+    """Act on a comparison of *figure* with a word, as in `grade == "good"`, and say whether this is one.
 
     No number equals a word. So if the figure is a level, this ends the trace, to start again with its name.
     For any other figure it notes a fault, unless the text is empty.
     """
     if isinstance(other, Level):
-        if other.names != figure.names:  # on another scale, only names can be compared
-            figure.check_not_a_level()
+        # It has a number too, but the levels of two different scales can be compared only by name.
+        if other.names != figure.names:
+            figure.retrace_if_level()
         return False
-    if isinstance(other, Enum) and _is_literal():
+    if not _is_word(other, figure.names):
+        return False
+    figure.retrace_if_level()
+    if other != "":
+        note_fault(COMPARED_WITH_WORD, word=other)
+    return True
+
+
+def _is_word(value: object, level_names: tuple[str, ...]) -> bool:
+    """Say whether *value* is a text, or the member of an enum that does not count as a number."""
+    if isinstance(value, Enum) and _is_literal():
         # Releases before 0.4.0 took the member of an enum for a word only if it was also a text.
-        is_word = isinstance(other, str)
-    elif isinstance(other, int | float):
-        # The member of an `IntEnum` is a word if it bears the name of a level with another number.
-        is_word = number_of_level(other, figure.names) not in (None, other)
-    else:
-        is_word = isinstance(other, str | Enum)
-    if is_word:
-        figure.check_not_a_level()
-        if other != "":
-            note_fault(COMPARED_WITH_WORD, word=other)
-    return is_word
+        return isinstance(value, str)
+    if isinstance(value, int | float):
+        # The member `GOOD = 3` of an `IntEnum` counts by its name if the level "good" has another number than 3.
+        level_number = number_of_level(value, level_names)
+        return level_number is not None and level_number != value
+    return isinstance(value, str | Enum)
 
 
 def _kind(value: object) -> Kind:
@@ -619,35 +650,35 @@ def _of_truths(op: Op, left: object, right: object, *, used: str, word: str) -> 
 
 
 def _quotient(part: object, whole: object) -> Expression:
-    """Return *part* / *whole*. A divisor that may be zero forks the trace, and on that path Python's error is raised.
+    """Return *part* / *whole*.
 
-    A formula computes both sides of every choice. So a division that only a condition guards becomes a `RATIO`,
-    which gives 0 for a divisor of zero.
+    A divisor that is never zero gives a `DIVIDE`. Any other raises Python's error on a path where it is zero, and
+    gives a `RATIO` on the others. That is 0 for a divisor of zero, since a formula computes both sides of every choice.
     """
     quotient = Apply(Op.DIVIDE, (node_of(part), node_of(whole)), None, author_place())
     divisor = quotient.args[1]
     trace = current_trace()
-    # No path needs to fork outside a trace, or for a divisor that is never zero.
     if trace is None or not range_of(divisor).contains(NOTHING):
         return Expression(quotient)
     is_zero = Apply(Op.EQUAL, (divisor, ZERO))
-    may_be_zero_on_this_path = trace.facts.given(is_zero, holds=True) is not None
-    if may_be_zero_on_this_path:
-        # The divisor may be zero only because the standard points are not known yet, as in `x / points`. If it is
-        # never zero for sample points, the division is allowed, since each line is proved again with its own.
-        sampled = [
-            range_of(divisor, {POINTS_SETTING: Interval.point(standard)})
-            for standard in SAMPLE_STANDARDS
-        ]
-        ranges_with_zero = [limits for limits in sampled if limits.contains(NOTHING)]
-        if not ranges_with_zero:
-            return Expression(quotient)
-    else:
-        # A condition has ruled zero out, so the decision below is no, and the division becomes a `RATIO`.
-        ranges_with_zero = [range_of(divisor)]
+    is_guarded = trace.facts.given(is_zero, holds=True) is None  # as under `if whole > 0`
+    range_with_zero = range_of(divisor) if is_guarded else _sampled_range_with_zero(divisor)
+    if range_with_zero is None:
+        # As in `x / points`. Each line is proved again with its own standard points, so the division is allowed.
+        return Expression(quotient)
+    # The trace forks here, unless a guard has decided it already.
     if trace.decide(is_zero):
-        raise GuardlessDivisionError(may_be_zero(quotient, divisor, ranges_with_zero[0]))
+        raise GuardlessDivisionError(may_be_zero(quotient, divisor, range_with_zero))
     return build_expression(Op.RATIO, part, whole, 0)
+
+
+def _sampled_range_with_zero(divisor: Node) -> Interval | None:
+    """Return the range of *divisor* for the first sample of standard points at which it may be zero, if any."""
+    sampled = [
+        range_of(divisor, {POINTS_SETTING: Interval.point(standard)})
+        for standard in SAMPLE_STANDARDS
+    ]
+    return next((limits for limits in sampled if limits.contains(NOTHING)), None)
 
 
 def _remainder(part: object, whole: object) -> Expression:

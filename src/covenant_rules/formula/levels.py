@@ -86,29 +86,30 @@ class Spellings:
     by_name: set[str] = field(factory=set)
     keys: dict[Span | None, Spelling] = field(factory=dict)
     # The parameters that each search needs by name.
-    _by_key: dict[Span | None, set[str]] = field(factory=dict, init=False)
-    # The searches for which every spelling has been tried.
-    _settled: set[Span | None] = field(factory=set, init=False)
+    _named_for_search: dict[Span | None, set[str]] = field(factory=dict, init=False)
+    # The places at which every spelling has been tried.
+    _exhausted_searches: set[Span | None] = field(factory=set, init=False)
     _searches: dict[Span | None, _Search] = field(factory=dict, init=False)
     # Where a level was first compared with a word, by the names of its scale and that word.
     _words: dict[tuple[tuple[str, ...], object], Span | None] = field(factory=dict, init=False)
-    _has_changed: bool = field(default=False, init=False)
+    _has_new_named_level: bool = field(default=False, init=False)
 
     def is_named(self, parameter: str) -> bool:
         """Say whether the level *parameter* is given to the rule by name."""
         if parameter in self.by_name:
             return True
-        return any(parameter in parameters for parameters in self._by_key.values())
+        return any(parameter in parameters for parameters in self._named_for_search.values())
 
     def begin(self) -> None:
         """Forget what the last trace noted, but not what was learnt from it."""
         self._searches = {}
         self._words = {}
-        self._has_changed = False
+        self._has_new_named_level = False
 
     def use_name(self, parameter: str) -> RespellError:
         """Learn that *parameter* is used by name, and return the error that ends this trace."""
-        self._has_changed = self._has_changed or parameter not in self.by_name
+        if parameter not in self.by_name:
+            self._has_new_named_level = True
         self.by_name.add(parameter)
         return RespellError()
 
@@ -120,10 +121,10 @@ class Spellings:
         self._searches[place] = search
         return self.keys.get(place, int)
 
-    def note_match(self, *, with_figure: bool) -> None:
-        """Note that a figure is compared with an equal key, or with another figure. At a search, it was found."""
+    def note_key_found(self, *, key_is_figure: bool) -> None:
+        """Note that the search at this place, if there is one, has met a key, which may be another figure."""
         search = self._searches.get(author_place()) if self._searches else None
-        if search is not None and with_figure:
+        if search is not None and key_is_figure:
             search.found_figure = True
         elif search is not None:
             search.found_key = True
@@ -139,24 +140,28 @@ class Spellings:
         A lookup such as `POINTS[level]` that found no key on any path may have keys of another type: names or members
         of an enum instead of numbers. *has_failed* says that the last trace ended in an error.
         """
-        # The trace has already met a level that is used by name.
-        if self._has_changed:
+        if self._has_new_named_level:
             return True
         places = list(self._searches)
-        if has_failed:  # the other searches may not have met their key yet
-            places = places[-1:]
-        for place in places:
+        # An error cut the trace short before each search could meet its key, so only the last one is suspected.
+        suspected_places = places[-1:] if has_failed else places
+        has_new_spelling = False
+        for place in suspected_places:
             search = self._searches[place]
+            # Only levels have other spellings.
             levels = {figure: names for figure, names in search.figures.items() if names}
-            # Only levels have other spellings, and a settled place has tried them all.
-            if levels and not search.found_key and place not in self._settled:
+            if levels and not search.found_key and place not in self._exhausted_searches:
                 self._try_next_spelling(place, levels, has_failed=has_failed)
-        return self._has_changed
+                has_new_spelling = True
+        return has_new_spelling
 
     def _try_next_spelling(
         self, place: Span | None, levels: dict[str, Sequence[str]], *, has_failed: bool
     ) -> None:
-        """Set the next spelling for the search at *place*; *levels* has the level names of each figure sought."""
+        """Set the next spelling for the search at *place*; *levels* has the level names of each figure sought.
+
+        *has_failed* says that the last trace ended in an error.
+        """
         # The keys may be numbers, names, or members of any enum that spells one of these levels; in that order.
         names = [name for scale in levels.values() for name in scale]
         enums = [
@@ -170,14 +175,14 @@ class Spellings:
         if untried:
             spelling = untried[0]
         else:
-            # No spelling finds a key. The rule may be filling a set of its own, which it then searches
-            # by name. So names stay if the trace failed, or if the rule mentions one of them.
-            self._settled.add(place)
-            spelling = str if has_failed or not self.texts.isdisjoint(names) else int
+            # No spelling finds a key, as when the rule only builds a set, such as `{first, second}`. It may then look
+            # for "good" in that set, so it gets names if it mentions one, or if it has failed.
+            self._exhausted_searches.add(place)
+            mentions_a_name = not self.texts.isdisjoint(names)
+            spelling = str if has_failed or mentions_a_name else int
         self.keys[place] = spelling
         # Unless the keys are numbers, these levels are given to the rule by name from now on.
-        self._by_key[place] = set() if spelling is int else set(levels)
-        self._has_changed = True
+        self._named_for_search[place] = set() if spelling is int else set(levels)
 
     def unknown_words(self) -> Iterator[Diagnostic]:
         """Yield an error for each word that a level was compared with, and that may be a misspelt name.
@@ -228,9 +233,12 @@ def _ordering(compare: Callable[[Any, Any], Any]) -> Callable[[Level, Any], Any]
             raise FormulaError(no_such_level(other, self.names, author_place()))
         # Plain Python would order two texts by the alphabet. Where that differs, either may be meant.
         by_rank = [name for number, name in enumerate(self.names) if compare(number, limit)]
-        if isinstance(other, str) and by_rank != [n for n in self.names if compare(n, other)]:
-            listed = repr(tuple(by_rank)).replace("'", '"')
-            raise FormulaError(diagnostic(ORDER_OF_NAMES, author_place(), word=other, names=listed))
+        if isinstance(other, str):
+            by_alphabet = [name for name in self.names if compare(name, other)]
+            if by_rank != by_alphabet:
+                listed = repr(tuple(by_rank)).replace("'", '"')
+                place = author_place()
+                raise FormulaError(diagnostic(ORDER_OF_NAMES, place, word=other, names=listed))
         return compare(self.number, limit)
 
     return method
@@ -268,7 +276,7 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
         return level
 
     def __eq__(self, other: object) -> Any:
-        """Compare with a level, a name, an enum's member or a number, and tell `spellings` what was met."""
+        """Compare with a level, a name, an enum's member or a number; beside a symbol, the result is a symbol."""
         if isinstance(other, Level):
             is_same = str.__eq__(self, other)
         elif isinstance(other, str | Enum):
@@ -279,28 +287,33 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
             is_same = number == self.number
         else:
             is_same = self.number == other
+        # A dict or a set compares its keys with this level, so equality tells a search that it has found one.
+        # A symbol is not asked for its truth, which would fork the trace.
         if is_same is True:
-            self.spellings.note_match(with_figure=isinstance(other, Level))
+            self.spellings.note_key_found(key_is_figure=isinstance(other, Level))
         return is_same
 
     def __ne__(self, other: object) -> bool:
         return not self == other
 
     def __hash__(self) -> int:
-        """Return the hash of the key that stands for this level in the dict or set that is being searched."""
-        # The bytecode may show the members. Otherwise the spelling for this place is tried.
-        members = searched_constants(author_frame())
-        if members is not None:
-            # Take the hash of the member that equals this level, so that Python finds it. None stands for no such
-            # member.
-            return hash(next((member for member in members if self == member), None))
+        """Return the hash of the key that stands for this level in the dict or set that is being searched.
+
+        For the level "good", that key may be 2, "good" or `Grade.GOOD`. In `level in {"good", "fair"}` the bytecode
+        shows the keys. Elsewhere the lookup is recorded, and gets the spelling that this trace tries at its place.
+        """
+        known_keys = searched_constants(author_frame())
+        if known_keys is not None:
+            equal_key = next((key for key in known_keys if self == key), None)
+            return hash(equal_key)
         spelling = self.spellings.note_search(self.parameter, self.names)
         if spelling is int:
             return hash(self.number)
         if issubclass(spelling, Enum):
             member = self._member_of(spelling)
-            if isinstance(member, str):  # as a key it compares itself, and never asks this level
-                self.spellings.note_match(with_figure=False)
+            if isinstance(member, str):
+                # A key of a `StrEnum` compares itself as a text, so our `__eq__` will not run and note the match.
+                self.spellings.note_key_found(key_is_figure=False)
             return hash(member)
         return str.__hash__(self)
 

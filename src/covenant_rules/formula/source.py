@@ -136,8 +136,8 @@ def _helper(name: str) -> ast.Attribute:
     return ast.Attribute(ast.Name(HELPERS, ast.Load()), name, ast.Load())
 
 
-def _call(name: str, at: ast.expr, *arguments: ast.expr) -> ast.expr:
-    return ast.copy_location(ast.Call(_helper(name), list(arguments), []), at)
+def _helper_call(name: str, *arguments: ast.expr, located_at: ast.expr) -> ast.expr:
+    return ast.copy_location(ast.Call(_helper(name), list(arguments), []), located_at)
 
 
 def _is_none_test(node: ast.Compare) -> bool:
@@ -168,31 +168,34 @@ class _AsWritten(ast.NodeTransformer):
 
     def visit_Constant(self, node: ast.Constant) -> ast.expr:
         if isinstance(node.value, float) and math.isfinite(node.value):
-            return _call("decimal", node, ast.Constant(repr(node.value)))
+            return _helper_call("decimal", ast.Constant(repr(node.value)), located_at=node)
         return node
 
     def visit_BinOp(self, node: ast.BinOp) -> ast.expr:
         """Make `a / b` exact, and keep `"%.2f" % x` from turning a symbol into a float."""
         self.generic_visit(node)
         if isinstance(node.op, ast.Div):
-            node.right = _call("divisor", node.right, node.right)
+            # The helper makes a fraction of an integer divisor, so that `1 / 3` gives no float.
+            node.right = _helper_call("divisor", node.right, located_at=node.right)
         if isinstance(node.op, ast.Mod) and isinstance(getattr(node.left, "value", None), str):
-            return _call("formatted", node, node.left, node.right)
+            return _helper_call("formatted", node.left, node.right, located_at=node)
         return node
 
     def visit_AugAssign(self, node: ast.AugAssign) -> ast.stmt:
         self.generic_visit(node)
         if isinstance(node.op, ast.Div):
-            node.value = _call("divisor", node.value, node.value)
+            node.value = _helper_call("divisor", node.value, located_at=node.value)
         return node
 
     def visit_Attribute(self, node: ast.Attribute) -> ast.expr:
         self.generic_visit(node)
-        return _call("member", node, node) if isinstance(node.ctx, ast.Load) else node
+        is_read = isinstance(node.ctx, ast.Load)
+        return _helper_call("member", node, located_at=node) if is_read else node
 
     def visit_Subscript(self, node: ast.Subscript) -> ast.expr:
         self.generic_visit(node)
-        return _call("member", node, node) if isinstance(node.ctx, ast.Load) else node
+        is_read = isinstance(node.ctx, ast.Load)
+        return _helper_call("member", node, located_at=node) if is_read else node
 
     def visit_Compare(self, node: ast.Compare) -> ast.expr:
         comparison = self._comparison(node)
@@ -200,24 +203,27 @@ class _AsWritten(ast.NodeTransformer):
             return comparison
         # A guard against None needs no warning that its branch is never taken (W350). So it becomes
         # `None is None and …`, which marks this place as one that has met None.
-        meets_none = _call("is_same", node, ast.Constant(None), ast.Constant(None))
+        meets_none = _helper_call(
+            "is_same", ast.Constant(None), ast.Constant(None), located_at=node
+        )
         return ast.copy_location(ast.BoolOp(ast.And(), [meets_none, comparison]), node)
 
     def _comparison(self, node: ast.Compare) -> ast.expr:
         """Rewrite each `is` and `in` of a comparison as a call; a chain of them is joined by `and`."""
-        # Python would answer `is` and `in` without asking a symbol; the helpers ask it. In a fixed container, one
-        # that is named or is a set of literals, they compare the figure with each member instead of hashing it.
+        # Python would answer `is` and `in` without asking a symbol; the helpers ask it. In a container that is named,
+        # or is a set of literals, they compare the figure with each member instead of hashing it.
         last = node.comparators[-1]
         is_named = isinstance(last, ast.Name | ast.Attribute)
         is_literal = isinstance(last, ast.Set) and not any(
             isinstance(part, ast.Name) for part in ast.walk(last)
         )
+        in_helper = "is_in_named_or_literal" if is_named or is_literal else "is_in"
         self.generic_visit(node)
         if not any(isinstance(op, ast.Is | ast.IsNot | ast.In | ast.NotIn) for op in node.ops):
             return node
         operands = pairwise([node.left, *node.comparators])
         tests = [
-            self._test(node, op, left, right, is_fixed=is_named or is_literal)
+            self._test(node, op, left, right, in_helper=in_helper)
             for op, (left, right) in zip(node.ops, operands, strict=True)
         ]
         if len(tests) == 1:
@@ -225,22 +231,25 @@ class _AsWritten(ast.NodeTransformer):
         return ast.copy_location(ast.BoolOp(ast.And(), tests), node)
 
     def _test(
-        self, at: ast.expr, op: ast.cmpop, left: ast.expr, right: ast.expr, *, is_fixed: bool
+        self, at: ast.expr, op: ast.cmpop, left: ast.expr, right: ast.expr, *, in_helper: str
     ) -> ast.expr:
-        """Return `left op right`, with a helper's call in place of `in` or `is`, located like the node *at*."""
+        """Return `left op right`, located like *at*; `is` becomes a call of `is_same`, and `in` one of *in_helper*."""
         if isinstance(op, ast.In | ast.NotIn):
-            name = "is_in_fixed" if is_fixed else "is_in"
+            name = in_helper
         elif isinstance(op, ast.Is | ast.IsNot):
             name = "is_same"
         else:
             return ast.copy_location(ast.Compare(left, [op], [right]), at)
-        test = _call(name, at, left, right)
+        test = _helper_call(name, left, right, located_at=at)
         if isinstance(op, ast.NotIn | ast.IsNot):
             return ast.copy_location(ast.UnaryOp(ast.Not(), test), at)
         return test
 
     def visit_match_case(self, node: ast.match_case) -> ast.match_case:
-        """A pattern may hold no call, so its floats are left to the pass over the constants."""
+        """Rewrite the guard and the body of a `case`, but in its pattern only `True`, `False` and `None`.
+
+        A pattern may hold no call. Its floats become exact later, when the function's constants are copied.
+        """
         pattern = _TruthPatterns().visit(node.pattern)
         node.pattern = ast.MatchAs()  # a wildcard, while the guard and the body are rewritten
         self.generic_visit(node)

@@ -24,7 +24,7 @@ from typing import Any, NamedTuple
 
 from attrs import frozen
 
-from covenant_rules.formula.days import EXAMPLES, WEEK, type_of
+from covenant_rules.formula.days import EXAMPLE_BY_DAY_TYPE, WEEK, day_type_of
 from covenant_rules.formula.expression import (
     BEYOND_DAYS,
     IDENTITY_TEST,
@@ -71,10 +71,15 @@ def _int(*arguments: Any, **base: int) -> Any:
     value = _number(arguments[0])
     if not isinstance(value, Expression):
         return int(value)
-    # Earlier releases took a path for each value. Where those are few, a rule keeps that formula.
-    paths = required_trace().int_paths
-    if paths is IntPaths.ALWAYS or (paths is IntPaths.WHERE_FEW and _has_few_values(value)):
-        required_trace().has_int_paths = True
+    # The real `int` forks the trace for each value of a symbol. Earlier releases always did so, and where the values
+    # are few, a rule must still get the formula that it got then.
+    trace = required_trace()
+    if trace.int_paths is IntPaths.ALWAYS or (
+        trace.int_paths is IntPaths.WHERE_FEW and _has_few_values(value)
+    ):
+        trace.has_int_paths = (
+            True  # if the paths get too many, the rule is traced again without these
+        )
         return int(value)
     return Expression(value.node, Kind.INTEGER) if value.is_whole else math.trunc(value)
 
@@ -87,17 +92,17 @@ def _has_few_values(value: Expression) -> bool:
 
 
 def _float(value: Any = 0, /) -> Any:
-    """Stand in for `float`: a symbol stays a symbol, and a number stays exact."""
-    value = _number(value)
-    if isinstance(value, Expression):
-        return Expression(value.node)
-    if isinstance(value, Written):
-        return value
-    if isinstance(value, int):
-        return Written.of(value, float(value))
-    if isinstance(value, str) and "/" in value:  # from `str(x)` of an exact number
-        return Written(value)
-    return as_written(float(value))
+    """Stand in for `float`, but lose no digit: a symbol stays a symbol, and a number stays exact."""
+    number = _number(value)
+    if isinstance(number, Expression):
+        return Expression(number.node)  # the same formula, but no longer an int, a bool or a date
+    if isinstance(number, Written):
+        return number
+    if isinstance(number, int):
+        return Written.of(number, source=float(number))  # it prints as "5.0"
+    if isinstance(number, str) and "/" in number:  # from `str(x)` of an exact number
+        return Written(number)
+    return as_written(float(number))
 
 
 def _decimal(value: Any = 0, context: Any = None) -> Any:
@@ -109,22 +114,28 @@ def _decimal(value: Any = 0, context: Any = None) -> Any:
 
 def _fraction(numerator: Any = 0, denominator: Any = None) -> Any:
     """Stand in for `Fraction`: return an exact number, or a symbol if either part is still one."""
-    parts = [_number(part) for part in (numerator, denominator) if part is not None]
-    parts = [_whole_on_its_path(part) for part in parts]
+    numbers = [_number(part) for part in (numerator, denominator) if part is not None]
+    parts = [_real_int_if_few_values(number) for number in numbers]
     if not any(isinstance(part, Expression) for part in parts):
         return Written(*parts)
-    return _float(parts[0]) if denominator is None else parts[0] / parts[1]
+    if denominator is None:
+        return Expression(parts[0].node)  # the same formula, but no longer an int, a bool or a date
+    return parts[0] / parts[1]
 
 
-def _whole_on_its_path(value: Any) -> Any:
-    """Return a symbol for an `int` as the real one of this path, as earlier releases did, if it has few values."""
+def _real_int_if_few_values(value: Any) -> Any:
+    """Return a symbol that stands for an `int` as a real one, by forking the trace, as earlier releases did.
+
+    For `(a > 0) + (b > 0)`, the result is 0, 1 or 2, each on a path of its own. Any other value is returned as it is,
+    and so is a symbol with too many values.
+    """
     if not isinstance(value, Expression) or value.kind is Kind.FRACTION:
         return value
-    if required_trace().int_paths is IntPaths.NEVER:
+    trace = required_trace()
+    if trace.int_paths is IntPaths.NEVER:
         return value
-    # `one_of_few` forks the trace for each value. That is noted, so that the rule can be traced again without.
-    required_trace().has_int_paths = True
-    whole = value.one_of_few()
+    trace.has_int_paths = True  # if the paths get too many, the rule is traced again with `NEVER`
+    whole = value.fork_by_value()
     return value if whole is None else whole
 
 
@@ -139,14 +150,22 @@ def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> obj
     if not isinstance(total, Expression):
         floats = {name: float(value) for name, value in named.items()}
         return timedelta(float(total), *map(float, others), **floats)
-    # Python drops part of a day beside a date, and only there.
+    # Python ignores the half day in `date + timedelta(1.5)`, but keeps it in a sum of durations. One number cannot do
+    # both, so the days must be whole.
     if not _is_declared_whole(total.node):
         raise refusal(UNSUPPORTED, used="timedelta(days=x)", word="timedelta(days=int(x))")
     duration = Expression(total.node, stands_for=timedelta)
-    return duration + _timedelta(0, *others, **named) if others or named else duration
+    if not others and not named:
+        return duration
+    fixed_part = _timedelta(0, *others, **named)  # such as `hours=24`
+    return duration + fixed_part
 
 
 def _is_declared_whole(node: Node) -> bool:
+    """Say whether *node* is whole if each figure has only the decimals that the rule declares.
+
+    `is_whole` is stricter: it trusts no count, since a covenant may give the rule a measure with more decimals.
+    """
     if isinstance(node, Symbol):
         return node.quantity.decimals == 0
     if isinstance(node, Apply) and node.op in _KEEP_WHOLE:
@@ -160,7 +179,7 @@ def _type(*arguments: Any) -> Any:
     if real_type is Expression:
         symbol = arguments[0]
         # A level would be a `str`, so this ends the trace, to start again with its name.
-        symbol.check_not_a_level()
+        symbol.retrace_if_level()
         if symbol.is_truth:
             return bool
         note_fault(TYPE_TEST, used="type()")  # a number has no one type
@@ -178,18 +197,23 @@ def _isinstance(value: Any, kinds: Any) -> bool:
         return isinstance(value, kinds) or isinstance(Fraction(), kinds)
     if not isinstance(value, Expression | Written):
         return isinstance(value, kinds)
-    if type_of(value) is not None and isinstance(EXAMPLES[type_of(value)], kinds):
-        return True  # it stands for a date or a duration
+    day_type = day_type_of(value)  # `date` or `timedelta`, if the figure stands for one
+    if day_type is not None and isinstance(EXAMPLE_BY_DAY_TYPE[day_type], kinds):
+        return True
     accepts = _AcceptedTypes.of(kinds)
     if accepts.ints and (accepts.floats or accepts.fractions):
         return True  # the rule asks whether it is a number at all
     if isinstance(value, Expression):
         return _is_symbol_instance(value, kinds, accepts)
-    # An exact number is a `Fraction`, and also of the type in which it was written, such as `float`. A computed one
-    # also passes for an `int` if it is whole.
-    if hasattr(value, "source"):
-        return accepts.fractions or isinstance(value.source, kinds)
-    return accepts.fractions or (accepts.ints and value.is_integer())
+    return accepts.fractions or _has_written_type(value, kinds, accepts)
+
+
+def _has_written_type(number: Written, kinds: Any, accepts: _AcceptedTypes) -> bool:
+    """Say whether *number* was written as one of *kinds*, as 0.5 is a `float`; a computed whole one is an `int`."""
+    is_computed = not hasattr(number, "source")
+    if is_computed:
+        return accepts.ints and number.is_integer()
+    return isinstance(number.source, kinds)
 
 
 class _AcceptedTypes(NamedTuple):
@@ -210,7 +234,7 @@ class _AcceptedTypes(NamedTuple):
 def _is_symbol_instance(symbol: Expression, kinds: Any, accepts: _AcceptedTypes) -> bool:
     """Answer `isinstance` for a *symbol*, and note a fault if the answer depends on how its number is held."""
     if symbol.names and isinstance("", kinds):  # a level is tested as a text
-        raise symbol.name_wanted()
+        raise symbol.retrace_error()
     if symbol.is_truth:
         return accepts.bools
     # A parameter is surely a `Fraction`, and passes for an `int` if it has no decimals.
@@ -265,12 +289,12 @@ def _always(real: Callable[[Any], bool], *, answer: bool) -> Callable[[object], 
     return lambda value: answer if isinstance(value, Expression) else real(value)
 
 
-def _inexact(real: Callable[..., float], word: str) -> Callable[..., object]:
-    """Return a stand-in for a function such as `math.sqrt`, which refuses a symbol and advises *word*."""
+def _inexact(real: Callable[..., float], *, advice: str) -> Callable[..., object]:
+    """Return a stand-in for a function such as `math.sqrt`, which refuses a symbol with *advice* on what to write."""
 
     def function(*values: object) -> object:
         if any(isinstance(value, Expression) for value in values):
-            raise refusal(UNSUPPORTED, used=f"math.{real.__name__}()", word=word)
+            raise refusal(UNSUPPORTED, used=f"math.{real.__name__}()", word=advice)
         return as_written(real(*values))
 
     return function
@@ -291,7 +315,7 @@ def _mean(values: Iterable[Any]) -> object:
 @cache
 def _stand_ins() -> Mapping[int, object]:
     """Return each stand-in by the `id` of the real object that it replaces."""
-    to_base = "round(logarithm(x, decimals=15) / logarithm({}, decimals=15), 9)"
+    advice_for_base = "round(logarithm(x, decimals=15) / logarithm({}, decimals=15), 9)"
     pairs: list[tuple[object, object]] = [
         (int, _class_like(int, _int)),
         (float, _class_like(float, _float)),
@@ -308,11 +332,11 @@ def _stand_ins() -> Mapping[int, object]:
         (math.fabs, lambda value: abs(_float(value))),
         (math.fsum, lambda values: sum(map(_float, values), Written())),
         (math.pow, lambda base, exponent: _float(base) ** exponent),
-        (math.sqrt, _inexact(math.sqrt, "root(x, 2, decimals=9)")),
-        (math.log, _inexact(math.log, "logarithm(x, decimals=9)")),
-        (math.log1p, _inexact(math.log1p, "logarithm(1 + x, decimals=9)")),
-        (math.log2, _inexact(math.log2, to_base.format(2))),
-        (math.log10, _inexact(math.log10, to_base.format(10))),
+        (math.sqrt, _inexact(math.sqrt, advice="root(x, 2, decimals=9)")),
+        (math.log, _inexact(math.log, advice="logarithm(x, decimals=9)")),
+        (math.log1p, _inexact(math.log1p, advice="logarithm(1 + x, decimals=9)")),
+        (math.log2, _inexact(math.log2, advice=advice_for_base.format(2))),
+        (math.log10, _inexact(math.log10, advice=advice_for_base.format(10))),
         (statistics.mean, _mean),
         (statistics.fmean, _mean),
     ]
@@ -330,32 +354,44 @@ def divisor(value: object) -> object:
 
 
 def formatted(template: str, values: Any) -> str:
-    """Return `template % values`, which would turn a symbol into a float."""
+    """Stand in for `template % values`, which would turn a symbol into a float.
+
+    With a symbol among the values no text is known, so the result is only a placeholder, good for a log. It remembers
+    the first symbol and the template, so that `float("%.2f" % x)` can be refused with the advice `round(x, 2)`.
+    """
     each = values if type(values) is tuple else (values,)
     for value in each:
         if isinstance(value, Expression):
-            return format(value, template)
+            return format(value, template)  # a symbol's placeholder takes any text as its format
     return str(template % values)
 
 
 def is_same(left: Any, right: Any) -> bool:
     """Return `left is right`, where a yes/no figure is `True` or `False`, and a level is the member of an enum."""
     if left is None or right is None:
+        # No figure is ever None, so the test is recorded for a warning that its branch is never taken.
         note_none_test(right if left is None else left)
         return left is right
-    if not isinstance(left, Expression | Level):
-        left, right = right, left  # a figure, if there is one, now stands on the left
-    if isinstance(left, Level):
-        return bool(left == right) if isinstance(right, str | Enum) else left is right
-    if not isinstance(left, Expression) or left is right:
-        return left is right
-    if left.names and isinstance(right, str | Enum):  # a level, so far given as its number
-        raise left.name_wanted()
-    if left.is_truth and (type(right) is bool or (type(right) is Expression and right.is_truth)):
-        return bool(left == right)
-    # A numeric parameter is never `True` or `False`. Whether other numbers are one object is not defined.
-    is_surely_false = type(right) is bool and isinstance(left.node, Symbol)
-    if not is_surely_false and isinstance(right, Expression | int | Fraction):
+    figure, other = (left, right) if isinstance(left, Expression | Level) else (right, left)
+    if isinstance(figure, Level) and isinstance(other, str | Enum):
+        return bool(figure == other)
+    if isinstance(figure, Expression) and figure is not other:
+        return _is_same_as_symbol(figure, other)
+    return figure is other
+
+
+def _is_same_as_symbol(symbol: Expression, other: Any) -> bool:
+    """Return `symbol is other` for two different objects. Only a yes/no can be the same, as in `passed is True`."""
+    is_level = bool(symbol.names)
+    if is_level and isinstance(other, str | Enum):
+        raise symbol.retrace_error()  # the level was given as its number, but is used by name
+    is_other_truth = type(other) is bool or (type(other) is Expression and other.is_truth)
+    if symbol.is_truth and is_other_truth:
+        return bool(symbol == other)
+    if type(other) is bool and isinstance(symbol.node, Symbol):
+        return False  # a numeric parameter is never `True` or `False`
+    if isinstance(other, Expression | int | Fraction):
+        # Python does not define whether two equal numbers are one object, so a real number might answer otherwise.
         note_hazard("is", IDENTITY_TEST)
     return False
 
@@ -381,7 +417,7 @@ def _has_no_hash(value: object) -> bool:
 
 def _is_sought_among_days(item: object, keys: Iterable[object]) -> bool:
     """Say whether a date or a duration is looked up among such values, whose hash no number has."""
-    return type_of(item) is not None and any(map(type_of, keys))
+    return day_type_of(item) is not None and any(map(day_type_of, keys))
 
 
 def is_in(item: Any, container: Any) -> bool:
@@ -392,7 +428,7 @@ def is_in(item: Any, container: Any) -> bool:
     return item in container
 
 
-def is_in_fixed(item: Any, container: Any) -> bool:
+def is_in_named_or_literal(item: Any, container: Any) -> bool:
     """Return `item in container` for a container that is written out or named; any figure is compared with each key."""
     if isinstance(container, AbstractSet | dict) and isinstance(item, Expression | Level):
         return _equals_a_key(item, container)
@@ -415,6 +451,8 @@ def getter(table: dict[Any, Any]) -> Callable[..., object]:
     """Return `table.get`, for which any figure may be the key."""
 
     def get(key: Any, default: object = None, /) -> object:
+        # A hash cannot find these: a symbol with decimals has none, and a figure that stands for a date hashes as a
+        # number. So they are compared with each key.
         if _has_no_hash(key) or _is_sought_among_days(key, table):
             return next((value for known, value in table.items() if key == known), default)
         if isinstance(key, Level):

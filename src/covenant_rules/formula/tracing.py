@@ -111,18 +111,23 @@ def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node
 
     Any other word is noted as a fault, and the trace goes on. Anything else raises FormulaError.
     """
-    level = None if isinstance(value, FigureText) else number_of_level(value, levels)
-    if isinstance(value, Expression) and levels and value.names not in ((), tuple(levels)):
-        value.check_not_a_level()  # a level of another scale counts by its name, not its number
+    if isinstance(value, Expression):
+        is_level_of_other_scale = levels and value.names and value.names != tuple(levels)
+        if is_level_of_other_scale:
+            value.retrace_if_level()  # its number would mean another level here, so its name is needed
+        return _node_of_returned_number(value, traced)
+    # `str(figure)` gives a placeholder, which is a `str` but no word.
+    is_word = isinstance(value, str | Enum) and not isinstance(value, FigureText)
+    level = number_of_level(value, levels) if is_word else None
     # A level's name counts as its rank, but not in a trace as releases before 0.4.0 made it.
     if level is not None and not traced.is_literal:
         return Constant(Fraction(level))
-    if isinstance(value, Expression | Level | Number):
+    if isinstance(value, Level | Number):
         return _node_of_returned_number(value, traced)
     if isinstance(value, Enum) and isinstance(value.value, bool):
         # A member such as `Answer.YES = True`.
         return Constant(Fraction(value.value))
-    if not isinstance(value, str | Enum) or isinstance(value, FigureText):
+    if not is_word:
         raise FormulaError(diagnostic(RETURNS_NO_NUMBER, traced.place, found=type(value).__name__))
     # It is a word that names no level. Zero stands in for it, so that other paths can show their faults too.
     if levels:
@@ -161,22 +166,20 @@ def _place_of(error: Exception) -> Span | None:
 def note_identity_tests(
     traced: Trace, survey: Survey, rewritten: Collection[CodeType], levels: Sequence[str]
 ) -> None:
-    """Note each `is` in code that was not *rewritten*: a hazard beside a number, a suspicion beside an unknown value.
-
-    Python answers `is` without asking a symbol. Recompiled functions call a helper instead, so only the others can go
-    wrong. `test.other` is the constant beside the `is`, or None if it is not known.
+    """Note each `is` that Python answers without asking a symbol; *rewritten* code calls a helper instead.
 
     Raises:
-        FormulaError: it stands beside one of *levels*, which no level given by name ever is.
+        FormulaError: it tests for one of *levels*, as in `grade is Grade.GOOD`, which would never hold.
     """
     for test in survey.identity_tests:
         if test.code in rewritten:
             continue
-        if isinstance(test.other, Number):
+        if isinstance(test.constant, Number):  # as in `passed is True`
             traced.hazards.append(test.hazard)
-        elif number_of_level(test.other, levels) is not None and not traced.is_literal:
+        # A literal trace gives no level by name, and reads the rule as releases before 0.4.0 did.
+        elif number_of_level(test.constant, levels) is not None and not traced.is_literal:
             raise FormulaError(test.hazard)
-        elif test.other is None:
+        elif test.constant is None:  # as in `a is b`, where neither operand is known
             traced.suspicions.append(test.hazard)
 
 

@@ -9,7 +9,7 @@ from fractions import Fraction
 from numbers import Integral
 from typing import Any
 
-from covenant_rules.formula.days import MayBeDays, day_attribute, type_of, with_days
+from covenant_rules.formula.days import MayBeDays, day_attribute, day_type_of, with_days
 from covenant_rules.formula.floats import number_meant
 from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.formula.rounding import RoundingMode, round_exact
@@ -89,8 +89,8 @@ class Written(Fraction, MayBeDays):
 
     def __getattr__(self, name: str) -> object:
         """Give the attributes of the date or duration that the number stands for, if any."""
-        # An unset slot arrives here too, and `type_of` would ask for it again.
-        is_of_days = name not in Written.__slots__ and type_of(self) is not None
+        # An unset slot arrives here too, and `day_type_of` would ask for it again.
+        is_of_days = name not in Written.__slots__ and day_type_of(self) is not None
         attribute = day_attribute(self, name) if is_of_days else None
         if attribute is None:
             raise AttributeError(f"'Fraction' object has no attribute {name!r}")
@@ -127,6 +127,7 @@ class Written(Fraction, MayBeDays):
         return str(self.source) if hasattr(self, "source") else super().__str__()
 
     def __format__(self, spec: str, /) -> str:
+        """Format the `source`, the float or decimal that the author wrote; a computed number as an int or a decimal."""
         if not spec:
             return str(self)
         if hasattr(self, "source"):
