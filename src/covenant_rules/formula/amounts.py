@@ -124,10 +124,11 @@ def _total(parts: list[_Part]) -> Fraction | None:
         return None
     previous_size, last_size = sizes[-2:]
     if not is_duration and last_size == 1:
-        # A last number without a multiplier needs a noun, and at least a thousandth of the unit before it.
-        # In speech, "1 triệu 200" may be 1.2 million.
-        last_amount = total % previous_size
-        if not parts[-1].unit or last_amount * 1000 < previous_size:
+        # Speech leaves out the last multiplier, so "1 triệu 200" and "1 triệu 200 đồng" may both be 1.2 million.
+        # "1 triệu 200.000 đồng" is clear: it has its noun, and is too large to mean a number of thousands.
+        last_amount = total % previous_size  # the earlier parts are whole multiples of that size
+        next_lower_multiplier = Fraction(previous_size, 1000)
+        if not parts[-1].unit or last_amount < next_lower_multiplier:
             return None
     return total / last_size
 

@@ -40,8 +40,11 @@ def round_to_float_precision(number: Fraction, digits: int = RELIABLE_FLOAT_DIGI
     return Fraction(*Decimal(f"{float(number):.{digits}g}").as_integer_ratio())
 
 
-def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction:
+def meant_fraction(number: Fraction, *, is_rate: bool = False) -> Fraction:
     """Return the simple fraction that lies within the noise of *number*, or else *number*.
+
+    With *is_rate*, as for a per cent of two large counts, the fraction may have a larger denominator.
+    The result never passes a number that a person could type, since that could put a better result behind a worse one.
 
     >>> meant_fraction(Fraction(9.35 - 8.55)), meant_fraction(Fraction("0.799999999"))
     (Fraction(4, 5), Fraction(799999999, 1000000000))
@@ -51,17 +54,16 @@ def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction
     # It has so few decimals that a person may have typed it, and is therefore exact.
     if scale % bottom == 0:
         return number
-    nearest = _exact_rate(number) if is_exact_rate else _simple_fraction(top, bottom)
+    nearest = _nearest_rate(number) if is_rate else _simple_fraction(top, bottom)
     if nearest is None:
         return number
-    # A number of at most nine decimals is never moved. If one lies between *number* and `nearest`, the result stops
-    # there, since passing it could put a better result behind a worse one. Both are counted in ninth decimals.
-    typed_below = top * scale // bottom
-    below_nearest = nearest.numerator * scale // nearest.denominator
-    if below_nearest < typed_below:
-        return Fraction(typed_below, scale)
-    if below_nearest > typed_below:
-        return Fraction(typed_below + 1, scale)
+    # If a typed number lies between the two, it is the result. Both are rounded down, in units of the ninth decimal.
+    number_floor = top * scale // bottom
+    nearest_floor = nearest.numerator * scale // nearest.denominator
+    if nearest_floor < number_floor:
+        return Fraction(number_floor, scale)
+    if nearest_floor > number_floor:
+        return Fraction(number_floor + 1, scale)
     return nearest
 
 
@@ -71,28 +73,35 @@ def _simple_fraction(top: int, bottom: int) -> Fraction | None:
     Such a fraction is always a convergent of the continued fraction. Euclid's algorithm gives their denominators
     one by one, and is several times faster in integers than `limit_denominator`.
     """
-    earlier_divisor = 0
-    divisor = 1
+    earlier_denominator = 0
+    denominator = 1
     earlier_remainder = bottom
-    remainder = top % bottom  # the distance from the fraction, times both denominators
-    while divisor <= MAX_DIVISOR:
+    remainder = top % bottom  # the distance from the convergent, times both denominators
+    while denominator <= MAX_DIVISOR:
         # This is `distance <= 1 / NOISE_DIVISOR`, with the denominators multiplied out.
-        if remainder * NOISE_DIVISOR <= bottom * divisor:
-            return Fraction((top * divisor + remainder) // bottom, divisor)
+        if remainder * NOISE_DIVISOR <= bottom * denominator:
+            # `top * denominator` lies the tiny remainder above or below `numerator * bottom`. With the remainder
+            # added it is never below, so rounding down gives the numerator.
+            numerator = (top * denominator + remainder) // bottom
+            return Fraction(numerator, denominator)
         steps = earlier_remainder // remainder
-        next_divisor = earlier_divisor + steps * divisor
+        next_denominator = earlier_denominator + steps * denominator
         next_remainder = earlier_remainder % remainder
-        earlier_divisor = divisor
+        earlier_denominator = denominator
         earlier_remainder = remainder
-        divisor = next_divisor
+        denominator = next_denominator
         remainder = next_remainder
     return None
 
 
-def _exact_rate(number: Fraction) -> Fraction | None:
-    """Return the nearest rate if it is simple and within the noise of *number*, or has the same digits."""
+def _nearest_rate(number: Fraction) -> Fraction | None:
+    """Return the nearest fraction with a denominator up to `MAX_RATE_DIVISOR`, if it is near enough to be meant.
+
+    A simple fraction may be off by the usual noise. Any other must agree with *number* in a float's reliable digits.
+    """
     nearest = number.limit_denominator(MAX_RATE_DIVISOR)
     distance = abs(nearest - number)
-    is_simple = nearest.denominator <= MAX_DIVISOR and distance * NOISE_DIVISOR <= 1
-    has_same_digits = distance * 10 ** (RELIABLE_FLOAT_DIGITS - 1) <= abs(number)
-    return nearest if is_simple or has_same_digits else None
+    if nearest.denominator <= MAX_DIVISOR and distance <= Fraction(1, NOISE_DIVISOR):
+        return nearest
+    last_digit_error = abs(number) / 10 ** (RELIABLE_FLOAT_DIGITS - 1)
+    return nearest if distance <= last_digit_error else None

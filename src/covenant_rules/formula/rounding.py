@@ -69,14 +69,15 @@ def round_exact(value: Fraction, decimals: int, mode: RoundingMode) -> Fraction:
 
 
 def root(value: Fraction, degree: int, decimals: int) -> Fraction:
-    """Return the root of *value*, half up to *decimals*; below zero it is zero, so it is total.
+    """Return the root of *value*, half up to *decimals*. Of a negative value it is zero, so it never fails.
 
     >>> root(Fraction(2), 2, 4)
     Fraction(7071, 5000)
     """
     if value <= 0:
         return Fraction(0)
-    # Count the halves of the last decimal that the root holds; an odd one rounds it up.
+    # The root is first taken in halves of the last decimal, rounded down. For √3 = 1.73… to one decimal, that is
+    # 34 halves of 0.1. An odd count would be a half or more beyond a decimal, and is rounded up.
     scale = 2 * 10**decimals
     halves = _whole_root(value * scale**degree, degree)
     return Fraction((halves + 1) // 2, 10**decimals)

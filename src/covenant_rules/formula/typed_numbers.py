@@ -91,8 +91,8 @@ def thousands_warning(typed: object, number: Fraction, quantity: Quantity) -> Di
     thousands = number * 10**DIGITS_PER_GROUP
     if not quantity.range.contains(thousands):
         return None
-    decimal = f"{match[1]}0"
-    return diagnostic(READ_AS_DECIMAL, value=match[1], grouped=thousands, decimal=decimal)
+    advised = f"{match[1]}0"  # `1.2000` cannot mean thousands
+    return diagnostic(READ_AS_DECIMAL, value=match[1], grouped=thousands, decimal=advised)
 
 
 def has_percent_sign(text: str) -> bool:
@@ -124,8 +124,9 @@ def _choose_reading(
 ) -> Fraction | None:
     """Return the decimal or the thousands, if the measure or the file's *decimal_mark* decides; else None.
 
-    `1.200` may be the decimal 1.2 or the thousands 1200. The measure's range is asked first, then the file's mark,
-    then whether the decimal is possible at all. *factor* converts the typed unit into the measure's.
+    `1.200` is the decimal 1.2 for a per cent up to 100, and the thousands 1200 for a count without limit. For an
+    amount with two decimals it is 1200 in a file whose mark is the comma, and otherwise open.
+    *factor* converts the typed unit into the measure's.
     """
     decimal = min(readings.values(), key=abs)
     thousands = max(readings.values(), key=abs)
@@ -133,27 +134,33 @@ def _choose_reading(
     if decimal == thousands or undone("dot-may-group-thousands"):
         return decimal
     separator = digits[-DIGITS_PER_GROUP - 1]
+    declares_three_decimals = (quantity.decimals or 0) >= DIGITS_PER_GROUP
     # In a larger unit three decimals are natural: 1.200 billion is 1,200 million.
-    takes_three_decimals = (
-        quantity.decimals is None or quantity.decimals >= DIGITS_PER_GROUP or factor > 1
-    )
+    allows_three_decimals = declares_three_decimals or quantity.decimals is None or factor > 1
+
+    # First the range decides, if it rules the thousands out.
     if not quantity.range.contains(thousands * factor):
-        # Nobody pads a count with zeros: there `2.000` is rather two thousand, and too much.
-        is_whole = quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY)
-        return decimal if takes_three_decimals or not is_whole else None
+        is_count_or_money = quantity.unit in (Unit.COUNT, Unit.MONEY)
+        if is_count_or_money and quantity.decimals == 0 and not allows_three_decimals:
+            return (
+                None  # nobody pads a count with zeros: `2.000` is rather two thousand, and too much
+            )
+        return decimal
+
+    # Then the file's mark decides, if it states one.
     if decimal_mark is not None:
         if separator != decimal_mark:
             return thousands
-        return decimal if takes_three_decimals else None
-    # The thousands are in range, and the file states no mark.
+        return decimal if allows_three_decimals else None
+
+    # Last, the measure may rule the decimal out, or expect it.
     is_decimal_impossible = not quantity.range.contains(decimal * factor) or (
         quantity.decimals == 0 and not is_value_of(decimal * factor, quantity)
     )
     if is_decimal_impossible:
         return thousands
-    if separator == "." and (quantity.decimals or 0) >= DIGITS_PER_GROUP and factor == 1:
-        return decimal  # the documented spelling of a measure with three decimals
-    return None
+    is_documented_spelling = declares_three_decimals and separator == "." and factor == 1
+    return decimal if is_documented_spelling else None
 
 
 def _ambiguity_error(
@@ -190,8 +197,11 @@ def _advice(number: Fraction, factor: Fraction, quantity: Quantity) -> Text:
 
 def is_value_of(number: Fraction, quantity: Quantity) -> bool:
     """Say whether *number* is a value of *quantity*."""
-    if quantity.decimals is not None and 10**quantity.decimals % number.denominator:
-        return False  # the wrong reading of most grouped numbers, and wording the error is slow
+    # A shortcut for the commonest refusal, since `check` is slow to word its error.
+    decimals = quantity.decimals
+    has_too_many_decimals = decimals is not None and 10**decimals % number.denominator != 0
+    if has_too_many_decimals:
+        return False
     try:
         quantity.check(number)
     except NumberError:

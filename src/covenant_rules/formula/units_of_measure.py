@@ -154,12 +154,16 @@ def is_unit_of_measure(text: str) -> bool:
 
 
 def stated_unit(text: str) -> str:
-    """Return the unit of a remark such as `Đơn vị tính: triệu đồng`; empty for other text."""
+    """Return the unit of a remark such as `Đơn vị tính: triệu đồng`; empty for other text.
+
+    A foreign currency counts too, although it is never converted, so that its amounts are not taken for đồng.
+    """
     match = _LEAD.fullmatch(text)
     if match is None:
         return ""
-    is_other_currency = _is_other_currency(split_multiplier(match[1])[1])
-    return match[1] if is_other_currency or is_unit_of_measure(match[1]) else ""
+    unit = match[1]
+    _, noun = split_multiplier(unit)
+    return unit if _is_other_currency(noun) or is_unit_of_measure(unit) else ""
 
 
 def split_unit(header: str) -> tuple[str, str]:
@@ -194,18 +198,20 @@ def with_unit(title: str, unit: str) -> str:
 
 
 def money_unit(title: str) -> str:
-    """Return the unit of money that a title or remark states; several stay a list, which fits no measure.
+    """Return the unit of money that a title or remark states, or an empty text.
+
+    Several are joined by commas, which gives a unit that no measure accepts.
 
     >>> money_unit("Biểu 1 (ĐVT: %, tỷ đồng)"), money_unit("Tỷ đồng"), money_unit("Thu 5 tỷ đồng")
     ('tỷ đồng', 'Tỷ đồng', '')
     """
-    # The units follow "Đơn vị tính:" (unit of measure), or stand in brackets, or are the whole text.
-    lead = _LEAD.search(title)
-    listed = lead[1] if lead else split_unit(title)[1] or title
+    if remark := _LEAD.search(title):  # the units follow "Đơn vị tính:" (unit of measure)
+        listed = remark[1]
+    else:
+        _, in_brackets = split_unit(title)
+        listed = in_brackets or title
     units = (unit.strip(" .") for unit in re.split("[,;] | và ", listed))
-    return ", ".join(
-        unit for unit in units if Unit.MONEY in _nouns().matches(split_multiplier(unit)[1])
-    )
+    return ", ".join(unit for unit in units if money_or_count_kind(unit) is Unit.MONEY)
 
 
 def unit_affects_value(unit: str, quantity: Quantity, title: str) -> bool:
