@@ -22,7 +22,8 @@ from attrs import evolve, frozen
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import SWITCH
-from covenant_rules.formula.ranges import EVERY, LARGE
+from covenant_rules.formula.ranges import EVERY
+from covenant_rules.formula.ranges import LARGE as NOT_NEGATIVE
 from covenant_rules.formula.table import Band, Table, regions_of
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol
 
@@ -86,21 +87,20 @@ class _Range:
 def end_formulas(
     roots: Mapping[str, Node], limits: Mapping[Node, Interval], open_names: Collection[str]
 ) -> dict[str, Node]:
-    """Return the ends of *roots*, each open symbol `x` replaced by `x<` and `x>`.
+    """Return the ends of *roots*, each open symbol `x` replaced by its low end `x<` and its high end `x>`.
 
     The ends of a root are named like those of a symbol. They mean nothing where `UNDECIDED` holds.
 
     Args:
         roots: the formulas.
-        limits: the `ranges` of all their nodes, which hold for every report.
+        limits: the `ranges` of all their nodes, which hold for every report. Arguments come before their operators.
         open_names: the symbols that may be missing. One that is known has two equal ends.
     """
     built: dict[Node, _Range] = {}
     open_nodes: set[Node] = set()
     undecided: list[Node] = []
     for node, limit in limits.items():
-        # Each node gets its two ends, after its arguments. One that has the same value in every report is a constant.
-        if limit.exact is not None:
+        if limit.exact is not None:  # it has the same value in every report
             ends = _point(Constant(limit.exact))
         elif isinstance(node, Symbol) and node.name in open_names:
             ends = _Range(_symbol_end(node, LOW_END_SUFFIX), _symbol_end(node, HIGH_END_SUFFIX))
@@ -110,7 +110,7 @@ def end_formulas(
             open_nodes.add(node)
         elif isinstance(node, Apply):  # no argument is open, so each has two equal ends
             ends = _point(evolve(node, args=tuple(built[arg].low.value for arg in node.args)))
-        else:
+        else:  # a symbol that is never missing
             ends = _point(node)
         # An end that has a limit is never unbounded.
         low = ends.low if limit.low is None else _End(ends.low.value)
@@ -155,26 +155,35 @@ def _apply(node: Apply, args: Sequence[_Range], undecided: list[Node]) -> _Range
             return _ratio(first, args[1], if_zero, grain)
         case Op.STEPS:
             figure, threshold, step = args
-            count = _over_positive(_sum(figure, -threshold), step, grain=None)
-            count = _maximum(count, _point(ZERO))
-            # The whole steps of 1 above 0 are the count, rounded down.
-            return _rising(count, lambda value: tree.apply(Op.STEPS, value, ZERO, ONE))
+            excess = _sum(figure, -threshold)
+            count = _maximum(_divided_by_positive(excess, step, grain=None), _point(ZERO))
+            return _apply_to_ends(count, _rounded_down)
         case Op.WHEN:
             condition, then, otherwise = args
             # While the condition may go either way, the range covers both branches.
             unless_sure = _choose(condition.maybe_true(), _hull(then, otherwise), otherwise)
             return _choose(condition.surely_true(), then, unless_sure)
         case Op.ROUND:
-            return _rising(first, lambda value: evolve(node, args=(value,)))
+            return _apply_to_ends(first, lambda value: evolve(node, args=(value,)))
         case Op.TABLE if regions_of(cast("Table", node.data)):
             return _table(cast("Table", node.data), args, undecided)
         case Op.TABLE | Op.ROOT | Op.LOGARITHM:
             # These, and a table too large to split up, are decided only where each argument is one number.
-            undecided.extend(_sum(arg, -arg).maybe_true() for arg in args)
+            undecided.extend(map(_holds_several_numbers, args))
             return _point(evolve(node, args=tuple(arg.low.value for arg in args)))
     # What remains is a condition, 1 or 0. Its low end is 1 if it surely holds, and its high end if it may.
     surely, maybe = _condition(node.op, args)
     return _Range(_End(surely), _End(maybe))
+
+
+def _rounded_down(count: Node) -> Node:
+    """Return a *count* that is not negative, rounded down: that is its number of whole steps of 1 above 0."""
+    return tree.apply(Op.STEPS, count, ZERO, ONE)
+
+
+def _holds_several_numbers(value: _Range) -> Node:
+    """Return the condition that a range is more than a point: two of its numbers may differ by more than zero."""
+    return _sum(value, -value).maybe_true()
 
 
 def _condition(op: Op, args: Sequence[_Range]) -> tuple[Node, Node]:
@@ -236,14 +245,14 @@ def _multiply(a: _Range, b: _Range, undecided: list[Node]) -> _Range:
     products of ends, and undecided where one of those ends is unbounded.
     """
     for value, factor in ((a, b), (b, a), (-a, -b), (-b, -a)):
-        if factor.limit.within(LARGE):  # it is never negative
-            return _scale(value, factor)
+        if factor.limit.within(NOT_NEGATIVE):
+            return _times_not_negative(value, factor)
     undecided.extend(end.unbounded for end in (a.low, a.high, b.low, b.high))
     corners = [_times(*pair).value for pair in product((a.low, a.high), (b.low, b.high))]
     return _Range(_End(tree.minimum(*corners)), _End(tree.maximum(*corners)), a.limit * b.limit)
 
 
-def _scale(value: _Range, factor: _Range) -> _Range:
+def _times_not_negative(value: _Range, factor: _Range) -> _Range:
     """Return the range of *value* times a *factor* that is never negative.
 
     A positive low end is multiplied by the smallest factor, and a negative one by the greatest, since that gives the
@@ -270,7 +279,7 @@ def _ratio(part: _Range, whole: _Range, if_zero: _Range, grain: Fraction | None)
     """
     result = if_zero
     for dividend, divisor in ((part, whole), (-part, -whole)):
-        quotient = _over_positive(dividend, divisor, grain)
+        quotient = _divided_by_positive(dividend, divisor, grain)
         # A divisor with equal ends is known, so its sign is never merely possible.
         if divisor.low != divisor.high:
             result = _choose(divisor.maybe_above(), _hull(result, quotient), result)
@@ -278,22 +287,24 @@ def _ratio(part: _Range, whole: _Range, if_zero: _Range, grain: Fraction | None)
     return result
 
 
-def _over_positive(part: _Range, whole: _Range, grain: Fraction | None) -> _Range:
+def _divided_by_positive(part: _Range, whole: _Range, grain: Fraction | None) -> _Range:
     """Return the range of *part* divided by those values of *whole* that are above zero.
 
     It multiplies by the range of 1 / *whole*. Where the whole reaches down to zero, its least positive value is
     *grain*; without a grain, the reciprocal has no upper end.
     """
-    # A known divisor may count as positive, since callers use the quotient only where it is.
-    is_positive = ONE if whole.low == whole.high else whole.surely_above()
+    # The condition that the whole is above zero. A known whole counts as such: callers use the result only then.
+    surely_positive = ONE if whole.low == whole.high else whole.surely_above()
     # The ends of 1 / whole: the greatest divisor gives the low end, which is 0 if there is no greatest.
     low = tree.when(whole.high.unbounded, ZERO, _inverse(whole.high.value))
     if grain:
-        high = _End(_inverse(tree.when(is_positive, whole.low.value, Constant(grain))))
+        least_divisor = tree.when(surely_positive, whole.low.value, Constant(grain))
+        reciprocal = _Range(_End(low), _End(_inverse(least_divisor)), NOT_NEGATIVE)
     else:
-        low = tree.when(is_positive, low, ZERO)
-        high = _End(_inverse(whole.low.value), _not(is_positive))
-    return _scale(part, _Range(_End(low), high, LARGE))
+        # Where the whole reaches zero, `ranges` takes all numbers from 0 up for the reciprocal, and these must agree.
+        high = _End(_inverse(whole.low.value), unbounded=_not(surely_positive))
+        reciprocal = _Range(_End(tree.when(surely_positive, low, ZERO)), high, NOT_NEGATIVE)
+    return _times_not_negative(part, reciprocal)
 
 
 def _minimum(a: _Range, b: _Range) -> _Range:
@@ -319,7 +330,7 @@ def _inner(op: Op, a: _End, b: _End) -> _End:
     return _End(tree.when(a.unbounded, b.value, value), _all(a.unbounded, b.unbounded))
 
 
-def _rising(value: _Range, function: Callable[[Node], Node]) -> _Range:
+def _apply_to_ends(value: _Range, function: Callable[[Node], Node]) -> _Range:
     """Return the range of a *function* that never falls, by applying it to both ends."""
     low, high = (_End(function(end.value), end.unbounded) for end in (value.low, value.high))
     return _Range(low, high)

@@ -5,7 +5,8 @@ and every other node, such as a figure or a minimum, a numbered *variable*. Each
 that a polynomial is at least zero, or above zero if strict. A claim is proved by showing that its opposite has no
 solution. All answers err on the side of "may be".
 
-A polynomial maps each product of variables to its coefficient: `{(0, 1): 2, (): -5}` is 2·x₀·x₁ − 5.
+The denominator of a quotient, its `bottom`, is positive, so its numerator `top` has its sign. A polynomial maps each
+product of variables to its coefficient: `{(0, 1): 2, (): -5}` is 2·x₀·x₁ − 5.
 """
 
 from __future__ import annotations
@@ -86,8 +87,9 @@ class Quotient:
         """Return the product."""
         top = multiply(self.top, other.top)
         bottom = multiply(self.bottom, other.bottom)
-        if set(bottom) == {()}:  # a constant, which goes into the coefficients of the top
-            return Quotient(add({}, top, 1 / bottom[()]))
+        is_bottom_constant = set(bottom) == {()}
+        if is_bottom_constant:
+            return Quotient({term: coefficient / bottom[()] for term, coefficient in top.items()})
         return Quotient(top, bottom)
 
 
@@ -137,23 +139,27 @@ class Facts:
         It is a proof by contradiction: the facts must leave no room for `greater − smaller < 0`. False means only
         that no proof was found.
         """
-        for node in arrange([greater, smaller]):
-            quotient = self._quotient(node)
-            if node in self.variables:  # conditions that came later may have narrowed it
-                self.inequalities += between(quotient, self.range_of(node))
-        difference = self._quotient(greater).minus(self._quotient(smaller)).top
-        difference = self._without_common_factor(difference)
+        self._add_present_ranges([greater, smaller])
+        numerator = self._quotient(greater).minus(self._quotient(smaller)).top
+        difference = self._without_common_factor(numerator)
         opposite = Inequality.of(negate(difference), strict=True)
         if not self._allows(opposite):
             return True
         # Try again with multiples of the facts: `a < b` also gives `a × c <= b × c` where c >= 0.
         return not self._allows(opposite, *self._products(difference))
 
+    def _add_present_ranges(self, roots: Sequence[Node]) -> None:
+        """Add the range of each variable in *roots* to the facts, since later conditions may have narrowed it."""
+        for node in arrange(roots):
+            quotient = self._quotient(node)
+            if node in self.variables:
+                self.inequalities += limit_inequalities(quotient, self.range_of(node))
+
     def range_of(self, node: Node) -> Interval:
         """Return limits of *node* on this path."""
         if node not in self._ranges:
             quotient = self._quotient(node)
-            limits = self._own_limits(node)
+            limits = self._range_by_intervals(node)
             # Interval arithmetic gave the limits above. Without a divisor, the inequalities may narrow them.
             if quotient.bottom == _ONE:
                 limits = _intersection(limits, self._range_of_polynomial(quotient.top))
@@ -187,9 +193,9 @@ class Facts:
             return self._add(Inequality.of(polynomial)) and self._add(
                 Inequality.of(negate(polynomial))
             )
-        sign = self._only_sign(polynomial)
-        if sign is not None:
-            return self._add(sign)
+        inequality = self._forced_inequality(polynomial)
+        if inequality is not None:
+            return self._add(inequality)
         # "Not zero" is no inequality, so it waits until a later fact rules out one sign.
         self.not_zero = [*self.not_zero, polynomial][-MAX_EXCLUDED:]
         return True
@@ -198,9 +204,11 @@ class Facts:
         """Add *inequality* to the facts; return False if it contradicts them."""
         if not self._allows(inequality):
             return False
+        self.inequalities.append(self._tightened_if_whole(inequality))
         # Of inequalities that differ only in their limit, such as `x >= 1` and `x >= 2`, the strongest is enough.
-        self.inequalities.append(self._tightened(inequality))
-        self.inequalities = strongest_of(self.inequalities) or self.inequalities
+        strongest = strongest_of(self.inequalities)
+        if strongest:  # there are none if no fact has a variable, or if one without any is false
+            self.inequalities = strongest
         return self._settle_signs(inequality.variables)
 
     def _settle_signs(self, changed: frozenset[int]) -> bool:
@@ -211,29 +219,28 @@ class Facts:
         for polynomial in self.not_zero:
             if changed.isdisjoint(variables_of(polynomial)):
                 continue
-            sign = self._only_sign(polynomial)
-            if sign is not None:
-                # `_add` calls this method again, so the loop need not go on over the changed list.
+            inequality = self._forced_inequality(polynomial)
+            if inequality is not None:
                 self.not_zero.remove(polynomial)
-                return self._add(sign)
+                return self._add(inequality)  # this calls back here for the remaining polynomials
         return True
 
-    def _only_sign(self, polynomial: Polynomial) -> Inequality | None:
-        """Return the sign that is left to *polynomial*, which is not zero, where the other is impossible."""
+    def _forced_inequality(self, polynomial: Polynomial) -> Inequality | None:
+        """Return `polynomial > 0` or `polynomial < 0` if the facts rule out the other; it is known not to be zero."""
         above = Inequality.of(polynomial, strict=True)
         below = Inequality.of(negate(polynomial), strict=True)
         if not self._allows(above):
             return below
         return None if self._allows(below) else above
 
-    def _tightened(self, inequality: Inequality) -> Inequality:
+    def _tightened_if_whole(self, inequality: Inequality) -> Inequality:
         if inequality.variables <= self.whole:
             return inequality.on_whole_numbers()
         return inequality
 
     def _allows(self, inequality: Inequality, *derived: Inequality) -> bool:
         """Say whether *inequality* may hold together with the facts and those *derived* from them."""
-        return eliminate(self._system([self._tightened(inequality), *derived])) is not None
+        return eliminate(self._system([self._tightened_if_whole(inequality), *derived])) is not None
 
     def _system(self, claims: Sequence[Inequality]) -> list[Inequality]:
         """Return *claims* with the facts that bear on them, and the limits of each product of variables.
@@ -246,7 +253,9 @@ class Facts:
         system = [*claims, *connected(self.inequalities, variables)[:most]]
         products = {term for inequality in system for term in inequality.terms if len(term) > 1}
         for product in sorted(products):
-            system += between(Quotient({product: Fraction(1)}), self._range_of_product(product))
+            system += limit_inequalities(
+                Quotient({product: Fraction(1)}), self._range_of_product(product)
+            )
         return system
 
     def _range_of_product(self, product: Monomial) -> Interval:
@@ -281,11 +290,14 @@ class Facts:
         return not self._allows(Inequality.of({(variable,): Fraction(-1)}, strict=True))
 
     def _without_common_factor(self, polynomial: Polynomial) -> Polynomial:
-        """Divide by the variables that are in every term and never negative, such as the standard points."""
+        """Divide by the variables that are in every term and never negative, such as the standard points.
+
+        To prove `points × a − points × b >= 0`, it is enough to prove `a − b >= 0`, even if the points may be zero.
+        """
         for variable in sorted(variables_of(polynomial)):
             if all(variable in term for term in polynomial) and self._is_never_negative(variable):
                 polynomial = {
-                    cofactor(term, (variable,)) or (): value for term, value in polynomial.items()
+                    _without_factor(term, variable): value for term, value in polynomial.items()
                 }
         return polynomial
 
@@ -353,12 +365,11 @@ class Facts:
 
     def _divided(self, part: Quotient, whole: Quotient) -> Quotient | None:
         """Return *part* / *whole* with a positive bottom, or None if the sign of *whole* is not known."""
-        # The divisor has the sign of its top. It is positive if the facts rule out `top <= 0`.
-        is_positive = not self._allows(Inequality.of(negate(whole.top)))
-        if is_positive:
-            return part.times(Quotient(whole.bottom, whole.top)) if whole.top else None
-        is_negative = not self._allows(Inequality.of(whole.top))
-        if is_negative:
+        may_be_zero_or_less = self._allows(Inequality.of(negate(whole.top)))
+        if not may_be_zero_or_less:
+            return part.times(Quotient(whole.bottom, whole.top))
+        may_be_zero_or_more = self._allows(Inequality.of(whole.top))
+        if not may_be_zero_or_more:
             return part.times(Quotient(negate(whole.bottom), negate(whole.top)))
         return None
 
@@ -372,13 +383,13 @@ class Facts:
             return quotient
         limits = _plain_range(node)
         self.limits[variable] = limits
-        self.inequalities += between(quotient, limits)
+        self.inequalities += limit_inequalities(quotient, limits)
         if isinstance(node, Apply):
             args = [self._quotient(arg) for arg in node.args]
             self.inequalities += _relations(node, quotient, args)
         return quotient
 
-    def _own_limits(self, node: Node) -> Interval:
+    def _range_by_intervals(self, node: Node) -> Interval:
         """Return the range of *node* by interval arithmetic, from the ranges of its arguments on this path."""
         if isinstance(node, Symbol):
             return node.quantity.range
@@ -388,6 +399,11 @@ class Facts:
             return range_of_operator(node, [self.range_of(arg) for arg in node.args])
         except CovenantError:
             return EVERY  # the proof of the whole formula reports a divisor that may be zero
+
+
+def _without_factor(term: Monomial, variable: int) -> Monomial:
+    position = term.index(variable)
+    return term[:position] + term[position + 1 :]
 
 
 def _plain_range(node: Node) -> Interval:
@@ -403,7 +419,7 @@ def _intersection(first: Interval, second: Interval) -> Interval:
     return Interval(interval.maximum(both).low, interval.minimum(both).high)
 
 
-def between(value: Quotient, limits: Interval) -> Iterator[Inequality]:
+def limit_inequalities(value: Quotient, limits: Interval) -> Iterator[Inequality]:
     """Yield the inequalities that hold *value* to *limits*."""
     if limits.low is not None:
         yield Inequality.of(value.minus(_number(limits.low)).top)
@@ -412,7 +428,10 @@ def between(value: Quotient, limits: Interval) -> Iterator[Inequality]:
 
 
 def _relations(node: Apply, result: Quotient, args: Sequence[Quotient]) -> Iterator[Inequality]:
-    """Yield the inequalities between the *result* of a minimum, a maximum or a rounding and its arguments."""
+    """Yield the inequalities between the *result* of a minimum, a maximum or a rounding and its arguments.
+
+    `Inequality.of(x.top)` says `x >= 0`. So for a minimum, each argument less the result is at least zero.
+    """
     if node.op is Op.MINIMUM:
         yield from (Inequality.of(arg.minus(result).top) for arg in args)
     elif node.op is Op.MAXIMUM:

@@ -185,8 +185,11 @@ class Interval:
         """
         if not isinstance(other, Interval):
             return _computed(operator.truediv, self, other)
-        if self.low is not None and self.high is not None and other.low and other.high:  # noqa: SIM102
-            if self.low.numerator >= 0 and other.low.numerator > 0:  # as in most ratios
+        # A shortcut for most ratios: if no end is open or negative, and no divisor zero, two quotients are enough.
+        if self.low is not None and self.high is not None and other.low and other.high:
+            # A fraction has the sign of its numerator, which is quicker to compare.
+            has_no_negative_end = self.low.numerator >= 0 and other.low.numerator > 0
+            if has_no_negative_end:
                 return Interval(self.low / other.high, self.high / other.low)
         if other.contains(NOTHING):
             raise ZeroDivisionError

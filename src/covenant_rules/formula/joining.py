@@ -56,13 +56,12 @@ def _as_extreme(condition: Node, then: Node, otherwise: Node) -> Node | None:
     if not isinstance(condition, Apply) or condition.op not in (Op.AT_LEAST, Op.MORE):
         return None
     greater, smaller = condition.args
-    # The `special` branch must be the `general` one with `limit` in place of `value`.
-    # Either branch may be the general one, and either side of the comparison the value.
+    # The `general` branch is `f(value)`, and the `special` one must be `f(limit)`. With the value x and the limit 5:
     for general, special, value, limit, op in (
-        (otherwise, then, greater, smaller, Op.MINIMUM),
-        (otherwise, then, smaller, greater, Op.MAXIMUM),
-        (then, otherwise, greater, smaller, Op.MAXIMUM),
-        (then, otherwise, smaller, greater, Op.MINIMUM),
+        (otherwise, then, greater, smaller, Op.MINIMUM),  # f(5) if x > 5 else f(x)
+        (otherwise, then, smaller, greater, Op.MAXIMUM),  # f(5) if 5 > x else f(x)
+        (then, otherwise, greater, smaller, Op.MAXIMUM),  # f(x) if x > 5 else f(5)
+        (then, otherwise, smaller, greater, Op.MINIMUM),  # f(x) if 5 > x else f(5)
     ):
         # Only something that varies, and that the general branch uses, can be held to a limit.
         if isinstance(value, Constant) or value not in tree.arrange([general]):

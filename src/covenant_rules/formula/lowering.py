@@ -88,21 +88,30 @@ def lower_to_program(roots: Mapping[str, Node], columns: Mapping[str, Shape | Fr
 
 
 def _column_ranges(columns: Mapping[str, Shape | Fraction]) -> dict[str, Interval]:
+    """Return the range of each column, from its `Shape`, or from the one value that all its rows have."""
     column_ranges = {}
     for name, shape in columns.items():
+        has_row_denominators = name + DENOMINATOR_SUFFIX in columns
         if not isinstance(shape, Shape):
             column_ranges[name] = Interval.point(shape)
-        elif name + DENOMINATOR_SUFFIX in columns:
-            # A row's own denominator may bring its number as near to 0 as it likes.
-            column_ranges[name] = shape.limits or hull((shape.range, Interval.of(0, 0)))
-        else:
+        elif not has_row_denominators:
             column_ranges[name] = shape.range
+        elif shape.limits is not None:  # the caller vouches for this range of the quotients
+            column_ranges[name] = shape.limits
+        else:
+            # Only the numerators are bounded, and a large denominator brings a number as near to 0 as it likes.
+            column_ranges[name] = hull((shape.range, Interval.of(0, 0)))
     return column_ranges
 
 
-def _floor(value: Fraction, unit: Fraction, times: int = 1) -> int:
-    """Return `times × value / unit`, rounded down."""
-    return times * value.numerator * unit.denominator // (value.denominator * unit.numerator)
+def _floor(value: Fraction, *, over: Fraction, times: int = 1) -> int:
+    """Return `times × value / over`, rounded down."""
+    return times * value.numerator * over.denominator // (value.denominator * over.numerator)
+
+
+def _ceiling(value: Fraction, *, over: Fraction, times: int = 1) -> int:
+    """Return `times × value / over`, rounded up."""
+    return -(-times * value.numerator * over.denominator // (value.denominator * over.numerator))
 
 
 def _without(steps: Sequence[int], others: Sequence[int]) -> tuple[int, ...]:
@@ -118,8 +127,10 @@ class _Lowering:
     """Adds the steps for each operator to the builder `steps`, whose `value` of a step is None unless it is constant.
 
     Attributes:
+        columns: for each symbol the shape of its column, or its value in all rows.
+        inputs: the step that reads the numerators of each column.
         required: the conditions without which a row has no result.
-        beyond: whether the formulas hold a function that no step can compute.
+        needs_fractions: whether the formulas hold a function that no step can compute.
     """
 
     def __init__(self, columns: Mapping[str, Shape | Fraction]) -> None:
@@ -157,11 +168,12 @@ class _Lowering:
     def narrow(self, value: Ratio, limit: Interval) -> None:
         """Tighten the bounds of a number's `top` to the range *limit* that is proved of the number."""
         if not value.divisors and limit.low is not None and limit.high is not None:
-            low = -_floor(-limit.low, value.factor)  # rounded up
-            high = _floor(limit.high, value.factor)
+            low = _ceiling(limit.low, over=value.factor)
+            high = _floor(limit.high, over=value.factor)
             self.steps.narrow(value.top, low, high)
 
     def constant(self, value: Fraction) -> Ratio:
+        """Return *value* as a `Ratio`. Its factor must be above zero, so the top holds the sign: 1, −1 or 0."""
         if value.numerator > 0:
             return Ratio(value, self.steps.constant(1))
         if value.numerator < 0:
@@ -169,6 +181,7 @@ class _Lowering:
         return Ratio(_ONE, self.steps.constant(0))
 
     def column(self, name: str) -> Ratio:
+        """Return the number of the symbol *name*: its column over its scale, and over any column of denominators."""
         shape = self.columns[name]
         if isinstance(shape, Fraction):  # all rows have this value
             return self.constant(shape)
@@ -214,8 +227,8 @@ class _Lowering:
 
     def combine(self, code: Code, *values: Ratio) -> Ratio:
         """Return the sum, difference, minimum or maximum of *values*, computed over a common denominator."""
-        tops, as_ratio = self.common_denominator(*values)
-        return as_ratio(reduce(partial(self.steps.apply, code), tops))
+        tops, ratio_with_top = self.common_denominator(*values)
+        return ratio_with_top(reduce(partial(self.steps.apply, code), tops))
 
     def combine_many(self, code: Code, values: Sequence[Ratio]) -> Ratio:
         """Return the sum or an extreme of many numbers: those with the same divisors first, then two by two.
@@ -271,29 +284,31 @@ class _Lowering:
         """
         shift = self.constant(Fraction(10**decimals))
         minus_one = self.constant(Fraction(-1))
-        value = self.multiply(value, shift)
-        opposite = self.multiply(value, minus_one)
+        shifted = self.multiply(value, shift)
+        opposite = self.multiply(shifted, minus_one)
         is_never_negative = limit.low is not None and limit.low >= 0
         match mode:
             case RoundingMode.FLOOR:
-                whole = self.floor(value)
+                whole = self.floor(shifted)
             case RoundingMode.CEILING:
                 whole = self.multiply(self.floor(opposite), minus_one)
             case RoundingMode.HALF_EVEN:
-                whole = self.nearest_even(value)
+                whole = self.nearest_even(shifted)
             case RoundingMode.HALF_UP if is_never_negative:
-                whole = self.floor(self.combine(Code.ADD, value, self.constant(Fraction(1, 2))))
+                whole = self.floor(self.combine(Code.ADD, shifted, self.constant(Fraction(1, 2))))
             case RoundingMode.DOWN if is_never_negative:
-                whole = self.floor(value)
+                whole = self.floor(shifted)
             case _:
                 # HALF_UP or DOWN of either sign: round the absolute value, and restore the sign.
                 offset = Fraction(1, 2) if mode is RoundingMode.HALF_UP else Fraction(0)
                 addend = self.constant(offset)
-                size = self.combine(Code.MAXIMUM, value, opposite)
-                size = self.floor(self.combine(Code.ADD, size, addend))
+                absolute = self.combine(Code.MAXIMUM, shifted, opposite)
+                size = self.floor(self.combine(Code.ADD, absolute, addend))
                 # The result's limits bound its absolute value too, which keeps later steps small.
-                self.narrow(size, hull((limit, -limit)) * Interval.point(shift.factor))
-                is_not_negative = self.at_least(value, self.zero)
+                limit_of_either_sign = hull((limit, -limit))
+                shifted_limit = limit_of_either_sign * Interval.point(shift.factor)
+                self.narrow(size, shifted_limit)
+                is_not_negative = self.at_least(shifted, self.zero)
                 whole = self.select(is_not_negative, size, self.multiply(size, minus_one))
         return self.multiply(whole, self.constant(Fraction(1, 10**decimals)))
 
@@ -322,17 +337,17 @@ class _Lowering:
         """Return the condition `a >= b`.
 
         Against a constant, the other side's `top` is compared with a whole number, and need not be scaled.
-        That works if neither side has divisors, or if the constant is zero.
+        So `top / 10 >= 2.55` becomes `top >= 26`. That works if neither side has divisors, or if the constant is zero,
+        since divisors are positive and change no sign.
         """
         a_constant = self.steps.value(a.top)
         b_constant = self.steps.value(b.top)
         has_divisors = bool(a.divisors or b.divisors)
         if b_constant is not None and (b_constant == 0 or not has_divisors):
-            # `factor × top >= constant` is `top >= constant / factor`, and a whole top allows rounding that limit.
-            least = -_floor(b.factor, a.factor, -b_constant)  # rounded up
+            least = _ceiling(b.factor, times=b_constant, over=a.factor)
             return self.steps.apply(Code.AT_LEAST, a.top, self.steps.constant(least))
         if a_constant is not None and (a_constant == 0 or not has_divisors):
-            most = _floor(a.factor, b.factor, a_constant)
+            most = _floor(a.factor, times=a_constant, over=b.factor)
             return self.steps.apply(Code.AT_LEAST, self.steps.constant(most), b.top)
         tops, _ = self.common_denominator(a, b)
         return self.steps.apply(Code.AT_LEAST, *tops)
@@ -352,11 +367,12 @@ class _Lowering:
         return value.top if low >= 0 and high <= 1 else self.negated(self.equal(value, self.zero))
 
     def select(self, condition: int, then: Ratio, otherwise: Ratio) -> Ratio:
+        """Return `then if condition else otherwise`. Over a common denominator, only the top has to be selected."""
         constant = self.steps.value(condition)
         if constant is not None:
             return then if constant else otherwise
-        tops, as_ratio = self.common_denominator(then, otherwise)
-        return as_ratio(self.steps.apply(Code.SELECT, condition, *tops))
+        tops, ratio_with_top = self.common_denominator(then, otherwise)
+        return ratio_with_top(self.steps.apply(Code.SELECT, condition, *tops))
 
     def inside(self, band: Band, value: Ratio) -> int:
         """Return the condition that *value* is in the band: not beyond either limit."""

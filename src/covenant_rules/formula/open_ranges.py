@@ -39,16 +39,19 @@ def point_interval(pair: Pair) -> Interval:
     return Interval(number, number)
 
 
-class _Open:
-    """The range of an open node, and the symbols with which it may rise and may fall, as a bit for each place."""
+class _OpenRange:
+    """The range of an open node, and the missing figures with which it may rise and may fall.
 
-    __slots__ = ("_range", "bounds", "falls", "rises")
+    `rises_with` and `falls_with` are bit masks, in which `1 << place` stands for the figure at that place.
+    """
 
-    def __init__(self, bounds: Bounds, rises: int, falls: int) -> None:
+    __slots__ = ("_range", "bounds", "falls_with", "rises_with")
+
+    def __init__(self, bounds: Bounds, rises_with: int, falls_with: int) -> None:
         self.bounds = bounds
         self._range: Interval | None = None
-        self.rises = rises
-        self.falls = falls
+        self.rises_with = rises_with
+        self.falls_with = falls_with
 
     @property
     def range(self) -> Interval:
@@ -62,7 +65,7 @@ class OpenRanges:
 
     def __init__(self, calculation: Calculation) -> None:
         self.calculation = calculation
-        self.remembered: dict[tuple[object, ...], _Open] = {}
+        self.remembered: dict[tuple[object, ...], _OpenRange] = {}
 
     def ranges_at(
         self,
@@ -87,44 +90,47 @@ class OpenRanges:
         places: Sequence[int],
         numbers: Sequence[Pair | None],
         narrowed: Mapping[str, Interval],
-    ) -> dict[int, _Open]:
-        """Return the range and directions of each open node that bears on *places*, from the cache if possible.
+    ) -> dict[int, _OpenRange]:
+        """Return the range of each open node that bears on *places*, from the cache that all units share if possible.
 
-        *numbers* has the value of each node, or None if it depends on a missing figure. A direction says with which
-        missing figures the node rises or falls. The cache is shared by all units.
+        Each range also says with which missing figures it rises and falls, as bit masks of their places.
         """
         remembered = self.remembered
         if len(remembered) > MAX_REMEMBERED:
             remembered.clear()
         nodes = self.calculation.nodes
-        states: dict[int, _Open] = {}
+        states: dict[int, _OpenRange] = {}
         for place, argument_places in self.calculation.open_under(places, numbers):
             node = nodes[place]
             if isinstance(node, Apply):
-                # The same node with the same arguments has the same range, so these are the cache's key.
+                # Each argument is its number, or else its open range. With the node, they are the cache's key.
                 args = [numbers[arg] or states[arg] for arg in argument_places]
                 key: tuple[object, ...] = (place, *args)
                 if isinstance(node.data, Table):
                     # Figures that fall in the same rows of a table can share one entry.
                     key = (place, *_table_key(node.data, args))
-                states[place] = remembered.get(key) or remembered.setdefault(
-                    key, _apply(node, args)
-                )
+                state = remembered.get(key)
+                if state is None:
+                    state = remembered.setdefault(key, _apply(node, args))
+                states[place] = state
             elif isinstance(node, Symbol):  # a missing figure, which rises with itself alone
                 limits = narrowed.get(node.name)
                 key = (place, limits)
-                states[place] = remembered.get(key) or remembered.setdefault(
-                    key, _Open(as_bounds(limits or node.quantity.range), rises=1 << place, falls=0)
-                )
+                state = remembered.get(key)
+                if state is None:
+                    bounds = as_bounds(limits or node.quantity.range)
+                    figure = _OpenRange(bounds, rises_with=1 << place, falls_with=0)
+                    state = remembered.setdefault(key, figure)
+                states[place] = state
         return states
 
-    def _may_be_narrower(self, state: _Open, states: Mapping[int, _Open]) -> bool:
+    def _may_be_narrower(self, state: _OpenRange, states: Mapping[int, _OpenRange]) -> bool:
         """Return whether a node both rises and falls with some symbols, which have few enough values to try.
 
         Interval arithmetic overstates such a range: for `x` in 0..1 it gives `x − x` as −1..1. Trying the values
         gives the true one.
         """
-        turning = state.rises & state.falls
+        turning = state.rises_with & state.falls_with
         if not turning or is_exact(state.bounds):
             return False
         limits = {}
@@ -135,32 +141,39 @@ class OpenRanges:
         return can_be_tried(limits)
 
 
-def _table_key(table: Table, args: Sequence[Pair | _Open]) -> tuple[object, ...]:
+def _table_key(table: Table, args: Sequence[Pair | _OpenRange]) -> tuple[object, ...]:
     """Return what the range of a table depends on: of known figures, only which rows they still allow."""
-    allowed = -1  # a bit for each row, and at first all are set
+    allowed_rows = -1  # a bit for each row, and at first all are set
+    open_args: list[_OpenRange | None] = []
     for column, arg in enumerate(args):
-        if not isinstance(arg, _Open):
-            allowed &= rows_allowing(table, column, Fraction(*arg))
-    return allowed, *(isinstance(arg, _Open) and arg for arg in args)
+        if isinstance(arg, _OpenRange):
+            open_args.append(arg)
+        else:
+            open_args.append(None)
+            allowed_rows &= rows_allowing(table, column, Fraction(*arg))
+    return allowed_rows, *open_args
 
 
-def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
-    """Return the range and directions of an operator, from arguments that are numbers or open themselves."""
-    if node.op is Op.WHEN and len(args) == 1 and isinstance(args[0], _Open):
-        return args[0]  # the branch that was chosen
-    if node.op is Op.LABEL and isinstance(args[0], _Open):
+def _apply(node: Apply, args: Sequence[Pair | _OpenRange]) -> _OpenRange:
+    """Return the range of an operator, and the missing figures with which it may rise and may fall.
+
+    Each of *args* is a number or an open range. A `WHEN` whose condition is known gets only its chosen branch.
+    """
+    if node.op is Op.WHEN and len(args) == 1 and isinstance(args[0], _OpenRange):
         return args[0]
-    limits = [arg.bounds if isinstance(arg, _Open) else (arg, arg) for arg in args]
-    # Collect the missing figures with which the result may rise, and may fall; each figure is one bit.
-    rises = 0
-    falls = 0
+    if node.op is Op.LABEL and isinstance(args[0], _OpenRange):
+        return args[0]
+    limits = [arg.bounds if isinstance(arg, _OpenRange) else (arg, arg) for arg in args]
+    # These are bit masks with a bit for each missing figure, so `|=` adds the figures of an argument.
+    rises_with = 0
+    falls_with = 0
     for number, arg in enumerate(args):
-        if isinstance(arg, _Open):
+        if isinstance(arg, _OpenRange):
             direction = direction_in_argument(node, number, limits)
             if direction in (RISING, UNKNOWN):
-                rises |= arg.rises
-                falls |= arg.falls
+                rises_with |= arg.rises_with
+                falls_with |= arg.falls_with
             if direction in (FALLING, UNKNOWN):  # as with what is subtracted: directions swap
-                rises |= arg.falls
-                falls |= arg.rises
-    return _Open(bounds_of_operator(node, limits), rises, falls)
+                rises_with |= arg.falls_with
+                falls_with |= arg.rises_with
+    return _OpenRange(bounds_of_operator(node, limits), rises_with, falls_with)

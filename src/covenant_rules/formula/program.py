@@ -196,7 +196,10 @@ class Builder:
         *,
         needs_fractions: bool,
     ) -> Program:
-        """Return the program of *results*, without the steps that none of them needs."""
+        """Return the program of *results*, without the steps that none of them needs.
+
+        The *required* steps stay too: they are conditions without which a row has no result.
+        """
         needed = {*required, *(number for pair in results.values() for number in pair)}
         steps = dict(enumerate(self._steps))
         for number in reversed(steps):  # arguments were built before what uses them

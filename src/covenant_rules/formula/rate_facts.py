@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from attrs import define, evolve, field
 
-from covenant_rules.formula.facts import Facts, Quotient, between
+from covenant_rules.formula.facts import Facts, Quotient, limit_inequalities
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Node, Op, arrange, symbols
 
 
@@ -43,16 +43,20 @@ class RateFacts(Facts):
         return super().proves_at_least(greater, smaller)
 
     def _arithmetic(self, node: Node) -> Quotient | None:
-        """Return a division by one of the *divisors* as its part times the variable `1 / whole`."""
+        """Return a division by one of the *divisors* as its part times the variable `1 / whole`.
+
+        Its range is added to the facts. None means that the whole node has to be a variable.
+        """
         if not isinstance(node, Apply) or _divisor_of(node) not in self.divisors:
             return super()._arithmetic(node)
         part, whole, *if_zero = node.args
-        if if_zero not in ([], [ZERO]):  # the product would be 0 where the whole is, and so differ
+        # Where the whole is zero, the product is 0. It cannot stand for a ratio that has another value there.
+        if if_zero not in ([], [ZERO]):
             return None
         reciprocal = self._variable(Apply(Op.RATIO, (ONE, whole, ZERO)))
         rate = self._quotient(part).times(reciprocal)
         # The product has lost what interval arithmetic knows of the division, so that is added as facts.
-        self.inequalities += between(rate, self._own_limits(node))
+        self.inequalities += limit_inequalities(rate, self._range_by_intervals(node))
         return rate
 
 

@@ -36,7 +36,8 @@ def is_less(left: Pair, right: Pair) -> bool:
     """Say whether one number, or end of a range, lies below another."""
     left_top, left_bottom = left
     right_top, right_bottom = right
-    if not left_bottom and not right_bottom:  # both are open
+    # An open end is −1/0 or 1/0, for −∞ or +∞. Multiplying crosswise fails only if both are such.
+    if left_bottom == 0 and right_bottom == 0:
         return left_top < right_top
     return left_top * right_bottom < right_top * left_bottom
 

@@ -78,11 +78,14 @@ def _idle_figures(
 
 
 def _constant_if_fixed(node: Node) -> Node:
-    """Return the only value of an operation on figures and numbers, such as `share > 100`, if it has but one."""
+    """Return *node* as a constant if it has only one value, as `share > 100` has; else an equal node.
+
+    It is applied to a formula from the leaves up, so the arguments have had their turn. A table is never replaced.
+    """
     if not isinstance(node, Apply) or node.op is Op.TABLE:
         return node
     with suppress(CovenantError, ZeroDivisionError):  # the proofs report a zero divisor
-        # With an operation among its arguments, the node is only rebuilt, which folds constant ones.
+        # Only an operation directly on figures and numbers is judged by its range.
         if any(isinstance(arg, Apply) for arg in node.args):
             return tree.apply(node.op, *node.args, data=node.data)
         limits = range_of(node)

@@ -62,7 +62,8 @@ def compile_formulas(
 ) -> Function:
     """Return the function of *roots*, each of whose symbols is among *inputs* or *constants*.
 
-    The first inputs, one for each of the *readers*, are its `cells`. The others are its `pairs`.
+    Each of the *readers* turns a raw value into a pair. The first inputs, one for each reader, are the function's
+    `cells`, and the others its `pairs`.
 
     Raises:
         UnsupportedFormulaError: steps over whole numbers cannot compute them.
@@ -76,12 +77,11 @@ def compile_formulas(
     shapes: dict[str, Shape | Fraction] = dict(constants)
     for symbol in inputs:
         shapes[symbol.name] = _shape(symbol.quantity)
-        # Such an input has no fixed denominator, so its own is a further column.
         if symbol.quantity.grain is None:
-            shapes[symbol.name + DENOMINATOR_SUFFIX] = Shape((1, LARGEST))
+            # It has no fixed denominator, so the program gets its own, which is at least 1, as a second input.
+            shapes[symbol.name + DENOMINATOR_SUFFIX] = Shape(numerator_bounds=(1, LARGEST))
     program = lower_to_program({str(number): root for number, root in enumerate(roots)}, shapes)
-    # It holds a root or a logarithm.
-    if program.needs_fractions:
+    if program.needs_fractions:  # as for a square root or a logarithm
         raise UnsupportedFormulaError
     source = _function_source(program, inputs, cell_count=len(readers))
     namespace: dict[str, Any] = {"floor": floor, "reduced": _reduced, "readers": readers}
@@ -114,14 +114,16 @@ def _shape(quantity: Quantity) -> Shape:
     high = quantity.high
     if quantity.grain is None:
         is_never_negative = low is not None and low >= 0
-        return Shape((0 if is_never_negative else -LARGEST, LARGEST), limits=quantity.range)
+        # Over an unknown denominator, the quantity's limits tell only the numerator's sign. So they are given apart.
+        least = 0 if is_never_negative else -LARGEST
+        return Shape(numerator_bounds=(least, LARGEST), limits=quantity.range)
     scale = quantity.grain.denominator
     least = -LARGEST if low is None else ceil(low * scale)
     most = LARGEST if high is None else floor(high * scale)
     # No allowed value lies between the quantity's limits.
     if least > most:
         raise UnsupportedFormulaError
-    return Shape((least, most), scale)
+    return Shape(numerator_bounds=(least, most), scale=scale)
 
 
 def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
@@ -151,7 +153,10 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
     """Yield an `if` that takes an int, and an `elif` that takes a float, where they are surely valid.
 
     The arguments are the names of variables in the generated code. These lines are shortcuts: a value that neither
-    takes goes on to the slower reader.
+    takes goes on to the slower reader. For 0 to 50 with one decimal, they store tenths:
+
+        if type(c) is int and 0 <= c <= 50: n = c * 10
+        elif type(c) is float and 0.0 <= c <= 50.0 and (n := floor(c * 10.0 + 0.5)) / 10 == c: pass
     """
     decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
     power = 10**decimals
@@ -165,7 +170,7 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
         # Somebody may have written 0.95 for 95 %, which the reader judges.
         is_float += f" and ({cell} >= 1.0 or {cell} <= 0.0)"
     # Writing a number out and parsing it takes ten times as long. Within the reliable digits, a float
-    # that equals a whole number over a power of ten stands for just that decimal.
+    # that equals a whole number over a power of ten stands for just that decimal. The test stores that number in *top*.
     is_float += f" and ({top} := floor({cell} * {power}.0 + 0.5)) / {power} == {cell}"
     # The value must be a multiple of the step.
     if quantity.step is not None:
@@ -178,16 +183,20 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
         yield f"elif {is_float}: {top}, {bottom} = reduced({top}, {power})"
     else:
         scale = quantity.grain.denominator
-        rescale = "pass" if scale == power else f"{top} = {top} * {scale} // {power}"
+        is_scaled_already = scale == power
+        rescale = "pass" if is_scaled_already else f"{top} = {top} * {scale} // {power}"
         yield f"if {is_int}: {top} = {cell} * {scale}"
         yield f"elif {is_float}: {rescale}"
 
 
 def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
-    """Yield the lines that bring a pair to its shape, and return None if it is no value of *quantity*.
+    """Yield the lines that bring a pair to its shape, and make the function give up if it is no value of *quantity*.
 
-    *top* and *bottom* name the variables of its numerator and denominator. If values come in steps of 0.1, the lines
-    turn 5/2 into 25 tenths, and refuse 1/3. Without such a step, they only check the limits.
+    *top* and *bottom* name the variables of its numerator and denominator. For 0 to 50 with one decimal, these lines
+    turn 5/2 into 25 tenths, and refuse 1/3. Their numbers are really written in hexadecimal.
+
+        n = n * 10 // d
+        if not (0 <= n <= 500 and not 10 % d): return None
     """
     shape = _shape(quantity)
     least, most = map(hex, shape.numerator_bounds)  # Python reads no decimal of thousands of digits
@@ -202,7 +211,7 @@ def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
         if high is not None:
             conditions.append(f"{top} * {high.denominator:#x} <= {bottom} * {high.numerator:#x}")
     else:
-        # The bottom must divide the grain's denominator, and its numerator the scaled top.
+        # The bottom must divide the scale. With a grain such as 3/10, the scaled top must be a multiple of 3 too.
         if shape.scale == 1:
             conditions.append(f"{bottom} == 1")
         else:
@@ -237,12 +246,16 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
 
 
 def _count_uses(program: Program, patterns: Mapping[int, str]) -> Counter[int]:
-    """Return how often the text of each step is needed, counting generously where a pattern repeats an argument."""
+    """Return how often the text of each step would be written, so that a repeated one can get a variable.
+
+    *patterns* has the format string of each step. That of a minimum, `({0} if {0} < {1} else {1})`, has more fields
+    than arguments, and its arguments count twice.
+    """
     uses = Counter(number for pair in program.results.values() for number in pair)
     uses.update(program.required)
     for number, step in program.steps.items():
         uses.update(step.args)
-        repeats_arguments = patterns[number].count("{") > len(step.args)  # as `a if a < b else b`
+        repeats_arguments = patterns[number].count("{") > len(step.args)
         if repeats_arguments:
             uses.update(step.args)
     return uses

@@ -169,11 +169,7 @@ def _result_quantity(op: Op, operands: Sequence[_Step]) -> Quantity:
     A choice among dates is a date, and so is a date plus or minus some days. The difference of two is a number.
     """
     candidates = operands[1:] if op is Op.WHEN else operands  # without the condition
-    in_words = [
-        operand.quantity
-        for operand in candidates
-        if operand.quantity.unit in (Unit.DATE, Unit.LEVEL)
-    ]
+    in_words = _dates_and_levels(candidates)
     match op:
         # These return one of their operands.
         case Op.MINIMUM | Op.MAXIMUM | Op.WHEN | Op.LABEL if in_words:
@@ -186,6 +182,10 @@ def _result_quantity(op: Op, operands: Sequence[_Step]) -> Quantity:
             is_first = in_words[0] is operands[0].quantity
             return in_words[0] if op is Op.ADD or is_first else ANY
     return ANY
+
+
+def _dates_and_levels(steps: Sequence[_Step]) -> list[Quantity]:
+    return [step.quantity for step in steps if step.quantity.unit in (Unit.DATE, Unit.LEVEL)]
 
 
 def _is_negated_day(step: _Step) -> bool:
@@ -220,8 +220,10 @@ def _operand_text(step: _Step, language: Language) -> str:
     if isinstance(step.node, Apply) and step.node.op in CONDITIONS:
         return _truth(step.value, language)
     if _is_negated_day(step):
+        # A sum subtracts a date by adding −1 times it. That is shown as the date after a minus, not as a day number.
         _, day = step.operands
         return f"-{day.value_text(language)}"
+    # Only the result of a step is marked as rounded.
     return step.value_text(language).removeprefix("≈ ")
 
 
@@ -262,7 +264,8 @@ def _step_text(step: _Step, language: Language) -> str:
 def _operands_as_shown(op: Op, operands: Sequence[_Step]) -> Sequence[_Step]:
     """Return *operands* so that a number compared with a date shows as a date, and a subtracted date stands last."""
     if op in COMPARING:
-        quantity = _result_quantity(Op.MAXIMUM, operands)
+        in_words = _dates_and_levels(operands)
+        quantity = in_words[-1] if in_words else ANY
         return [
             step if step.quantity.unit in UNITS_IN_WORDS else step._replace(quantity=quantity)
             for step in operands
@@ -354,8 +357,9 @@ def canonical_text(root: Node) -> str:
         match node:
             case Constant(value):
                 lines.append(f"= {value}")
-            case Symbol(name, q):
-                parts = (q.unit, q.low, q.high, q.decimals, q.step, *map(repr, q.names))
+            case Symbol(name, quantity):
+                limits = (quantity.low, quantity.high, quantity.decimals, quantity.step)
+                parts = (quantity.unit, *limits, *map(repr, quantity.names))
                 lines.append(f"? {name} {' '.join(map(str, parts))}")
             case Apply(op, args, data):
                 data_text = "" if data is None else f" [{_data_text(data)}]"
