@@ -48,10 +48,9 @@ def truncated_list(items: Sequence[Text], separator: str, more: Text, room: int)
     """
     text = Text.joined(separator, items)
     # Each item takes a character at least, so there is no need to try more than *room* of them.
-    most_kept = min(len(items), max(room, 2)) - 1
-    # Drop items from the end until the text fits in both languages.
-    for count in range(most_kept, 0, -1):
-        if max(len(text.vi), len(text.en)) <= room:
-            break
+    count = min(len(items), max(room, 2))
+    # Drop items from the end until the text fits in both languages, or only one is left.
+    while count > 1 and max(len(text.vi), len(text.en)) > room:
+        count -= 1
         text = Text.joined(separator, [*items[:count], more.filled(len(items) - count)])
     return text

@@ -120,25 +120,22 @@ def former_sentence_arguments(args: Arguments, keywords: Keywords) -> Arguments:
 
 
 def former_scorecard(args: Arguments, keywords: Keywords) -> Arguments:
-    """Translate an old call of `Scorecard`: its keyword `exact`, and its order of positional arguments.
-
-    After the shared arguments, today's order is `ties`, `vetoes`, `open_vetoes`, `missing`, `because`, and `filled`
-    is a required keyword. The old order had no `ties`, and ended with `filled`.
-    """
+    """Translate an old call of `Scorecard`: its keyword `exact`, and its order of positional arguments."""
     if "exact" in keywords:
         keywords["unrounded"] = keywords.pop("exact")
-    old_order = ("vetoes", "open_vetoes", "missing", "because", "filled")
-    # Read the further arguments in the old order, and see whether anything shows that this order was meant.
-    as_old_call = dict(zip(old_order, args[_SHARED_OF_SCORECARD:], strict=False))
-    is_old_call = (
-        "filled" not in keywords
-        # Today's `ties` stand in this position, and are no strings.
-        or any(isinstance(veto, str) for veto in as_old_call.get("vetoes", ()))
-        # Today's `missing` stands in this one, and is a sequence.
-        or not isinstance(as_old_call.get("because", ()), tuple | list)
-    )
-    if not is_old_call:
+    further_args = args[_SHARED_OF_SCORECARD:]
+    # Today's call always gives `filled` as a keyword.
+    if "filled" in keywords and _fits_todays_scorecard(further_args):
         return args
-    keywords.update(as_old_call)
+    old_order = ("vetoes", "open_vetoes", "missing", "because", "filled")
+    keywords.update(zip(old_order, further_args, strict=False))
     keywords.setdefault("filled", None)
     return args[:_SHARED_OF_SCORECARD]
+
+
+def _fits_todays_scorecard(further_args: Arguments) -> bool:
+    """Say whether the arguments after the shared ones have the types of today's order, which starts with `ties`."""
+    arguments = dict(zip(("ties", "vetoes", "open_vetoes", "missing"), further_args, strict=False))
+    if any(isinstance(tie, str) for tie in arguments.get("ties", ())):
+        return False  # these are the vetoes of an old call
+    return isinstance(arguments.get("missing", ()), tuple | list)

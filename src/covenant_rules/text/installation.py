@@ -76,17 +76,12 @@ def _origin() -> Mapping[str, Any]:
 
 
 def _requirement(sector: str, origin: Mapping[str, Any]) -> str | None:
-    """Return the URL or path from which pip can install *sector*, or None if it cannot be found.
-
-    The sectors are on no package index, so they are sought where this library was installed from, its *origin*. In a
-    repository, a source archive or a folder, they lie under `plugins/`.
-    """
+    """Return the URL or path from which pip can install *sector*, or None if it cannot be found."""
     if "url" not in origin:
         return None
     url: str = origin["url"]
     folder = Path(origin.get("subdirectory", ""), "plugins", f"covenant-rules-{sector}")
 
-    # From a repository: the sector at the same commit.
     if "vcs_info" in origin:
         revision = origin["vcs_info"]
         return f"{revision['vcs']}+{url}@{revision['commit_id']}#subdirectory={folder.as_posix()}"
