@@ -58,12 +58,12 @@ def workings_of(
     evidence: UnitEvidence,
     period: str | None,
     language: Language,
-    passed: Collection[str],
+    counted_line_ids: Collection[str],
 ) -> Iterator[str]:
     """Yield a working for each computed figure and each line whose points do not go without saying.
 
-    A line may count only on a condition, such as a bonus only at full points. Unless its id is among those
-    that *passed*, that condition follows in brackets, since the unit may not get what the working arrives at.
+    A line may count only on a condition, such as a bonus only at full points. Unless it is among the
+    *counted_line_ids*, that condition follows in brackets, since the unit may not get what the working arrives at.
     """
     covenant = evidence.covenant
     lines = [line for line in criterion.lines if _counts(line, evidence, period)]
@@ -72,7 +72,8 @@ def workings_of(
         yield from _workings_of_sums(lines, evidence, period, language)
     for line in lines:
         if text := _headed_working(line, criterion, evidence, period, language):
-            gate = "" if line.id in passed else Method(criterion, covenant, language).gate(line)
+            is_counted = line.id in counted_line_ids
+            gate = "" if is_counted else Method(criterion, covenant, language).gate(line)
             yield f"{text} ({gate})" if gate else text
 
 
@@ -99,7 +100,7 @@ def _veto_text(line_id: str, evidence: UnitEvidence, language: Language) -> str:
             values = _values(rule, evidence, period)
             if values and value_at(line.formula, evidence, period):  # it strikes in this period
                 figures = _figures_text(rule, values, evidence, period, language)
-                case = _working(line, evidence, period, language, follows_figures=True)
+                case = _working(line, evidence, period, language, figures_just_printed=True)
                 texts.append(f"{figures} ({case})" if case else figures)
     return "; ".join(texts) or line_titles(covenant, [line_id]).in_(language)
 
@@ -187,8 +188,8 @@ def _headed_working(
     has_all_measures = all(set(other.measures) <= set(line.measures) for other in others)
     # The working may call its figure just "the result" if that is clear:
     # the heading will name the figure, or the other lines use no other.
-    is_result = shares_its_effect or has_all_measures
-    text = _working(line, evidence, period, language, is_result=is_result)
+    may_say_result = shares_its_effect or has_all_measures
+    text = _working(line, evidence, period, language, may_say_result=may_say_result)
     if not text:
         return ""
     heading = say(f"clauses.working_{line.effect}", language)
@@ -239,14 +240,13 @@ def _working(
     language: Language,
     *,
     gives: Quantity | None = None,
-    is_result: bool = False,
-    follows_figures: bool = False,
+    may_say_result: bool = False,
+    figures_just_printed: bool = False,
 ) -> str:
     """Return how *line* gives the unit its points, such as "30 × 4,000 / 5,000 = 24"; "" if that needs no telling.
 
     For a line that computes a figure rather than points, *gives* is the kind of that figure.
-    With *is_result*, the line's only figure is called "the result". If the working *follows_figures*,
-    which the caller has just printed, that figure goes unnamed.
+    The two flags decide what the working calls the line's only figure: "the result", or nothing at all.
     """
     covenant = evidence.covenant
     rule = line_clause_of(covenant, line)
@@ -254,7 +254,9 @@ def _working(
     if values is None and value_at(line.formula, evidence, period) is None:
         # The points are open, so all that can be told is which figures of the bloc they wait for.
         return "; ".join(_awaited_bloc_figures(rule, evidence, period, language))
-    if not values or _goes_without_saying(line, rule, values):
+    if not values:  # the rule has no figures, or one is open or outside its limits
+        return ""
+    if _goes_without_saying(line, rule, values):
         return ""
     is_bonus_per_cent_of_target = line.rule.id == RELATIVE_BONUS and line.effect is Effect.BONUS
     if is_bonus_per_cent_of_target and line.settings.get(TARGET) == 0:
@@ -262,16 +264,21 @@ def _working(
         return say("clauses.zero_target_no_bonus", language)
 
     names, printed = _names_and_printed_figures(
-        rule, evidence, period, language, is_result=is_result, follows_figures=follows_figures
+        rule,
+        evidence,
+        period,
+        language,
+        may_say_result=may_say_result,
+        figures_just_printed=figures_just_printed,
     )
-    # A share without a title is called by its numbers, such as 38/858.
-    # Unless a cap changes it, that name is also the division that gives its value.
-    divisions = [
-        symbol
-        for symbol, source in rule.figures.items()
-        if names.get(symbol) == _division(source, evidence, period, language)
-        and values[symbol] == value_at(source.node, evidence, period)
-    ]
+    # Find the shares that can be printed as an equation, such as "38/858 ≈ 4.43 %".
+    divisions = []
+    for symbol, source in rule.figures.items():
+        in_numbers = _share_in_numbers(source, evidence, period, language)
+        is_named_by_numbers = names.get(symbol) == in_numbers
+        # Where a cap changes the share, that equation would be false.
+        if is_named_by_numbers and values[symbol] == value_at(source.node, evidence, period):
+            divisions.append(symbol)
 
     # All that is left to choose is how the working rounds the number that it arrives at.
     working = partial(
@@ -281,8 +288,8 @@ def _working(
         points = points_of(rule.clause, values)
         return _working_with_rounding(working, points, line.round_to, covenant.rounding, language)
     if gives is not None:  # a figure, to which the covenant's rounding of points does not apply
-        return working(round_without_crossing, gives).text()
-    return working(partial(_printed_points, line.points, covenant.rounding)).text()
+        return working(rounded=round_without_crossing, gives=gives).text()
+    return working(rounded=partial(_printed_points, line.points, covenant.rounding)).text()
 
 
 def _names_and_printed_figures(
@@ -291,20 +298,24 @@ def _names_and_printed_figures(
     period: str | None,
     language: Language,
     *,
-    is_result: bool,
-    follows_figures: bool,
+    may_say_result: bool,
+    figures_just_printed: bool,
 ) -> tuple[dict[Symbol, str], list[Symbol]]:
-    """Return what a working calls each figure, and the figures whose values the reader has just been given."""
+    """Return what a working calls each figure, and the figures whose values the reader has just been given.
+
+    Usually the criterion's sentence gave them. With *may_say_result*, a rule's only figure is then "the result".
+    A veto is instead told right after a list of all its figures, which are *figures_just_printed*.
+    """
     names = {
         symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
     }
     only_figure = rule.subject  # None if the rule has several
-    if follows_figures:  # all were printed right before, so the only one needs no name
+    if figures_just_printed:  # as in "“Debts”: 4 (3 or more: vetoed)"
         if only_figure is not None:
             del names[only_figure]
         return names, list(rule.figures)
     printed = list(_figures_in_sentence(rule, evidence, period))
-    if only_figure is not None and is_result and only_figure in printed:
+    if only_figure is not None and may_say_result and only_figure in printed:
         names[only_figure] = say("clauses.result", language)
     return names, printed
 
@@ -347,22 +358,23 @@ def _awaited_bloc_figures(
 def _name(source: Source, evidence: UnitEvidence, period: str | None, language: Language) -> str:
     """Return the name of a figure; a share without a title goes by its numbers, which the sentence has given."""
     names = FigureNames(evidence.covenant, language, in_full=False)
-    return _division(source, evidence, period, language) or names.name(source)
+    return _share_in_numbers(source, evidence, period, language) or names.name(source)
 
 
-def _division(
+def _share_in_numbers(
     source: Source, evidence: UnitEvidence, period: str | None, language: Language
 ) -> str:
     """Return a share without a title in numbers, `38/858` or `(30 + 2 × 4) / 858`; "" for any other figure."""
     names = FigureNames(evidence.covenant, language, in_full=False)
     if source.making is None or source.making.kind != "ratio" or names.title(source):
         return ""
-    part, whole = (value_at(part.clamped, evidence, period) for part in source.making.parts)
+    dividend, divisor = source.making.parts
+    part = value_at(dividend.clamped, evidence, period)
+    whole = value_at(divisor.clamped, evidence, period)
     if part is None or not whole:  # a figure is missing, or the whole is 0
         return ""
-    divisor = format_number(whole, language)
+    whole_text = format_number(whole, language)
     # A part that is itself a sum is spelt out, unless a cap may make it less than its terms.
-    dividend = source.making.parts[0]
     if dividend.making is not None and dividend.making.kind == "sum" and not dividend.is_capped:
         values = [value_at(term.clamped, evidence, period) for term in dividend.making.parts]
         terms = [
@@ -371,8 +383,8 @@ def _division(
             if value is not None and value >= 0
         ]
         if len(terms) == len(values):  # all are known, and none has a minus of its own
-            return f"({names.weighted(terms, dividend.making.numbers)}) / {divisor}"
-    return f"{format_number(part, language)}/{divisor}"
+            return f"({names.weighted(terms, dividend.making.numbers)}) / {whole_text}"
+    return f"{format_number(part, language)}/{whole_text}"
 
 
 def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fraction]) -> bool:
@@ -388,15 +400,17 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
     figure, *other_figures = rule.figures
     is_mark = line.rule.id == GRADED and isinstance(clause, Amount)
     # The only figure is at an end of its range, such as 100 % on time, or no case at all.
-    is_at_an_end = not other_figures and values[figure] in (
-        figure.quantity.low,
-        figure.quantity.high,
-    )
+    ends = (figure.quantity.low, figure.quantity.high)
+    is_at_an_end = not other_figures and values[figure] in ends
     is_perfect = line.effect is Effect.AWARD and points == line.points and is_at_an_end
     costs_nothing = line.effect in (Effect.PENALTY, Effect.VETO) and points == 0
     if is_mark or is_perfect or costs_nothing:
         return True
-    if isinstance(clause, Each) and clause.start is None and not value_of(clause.figure, values):
+    if (
+        isinstance(clause, Each)
+        and clause.threshold is None
+        and not value_of(clause.figure, values)
+    ):
         return True  # so much for each case, and there is none
     if not other_figures and has_named_values(figure.quantity):
         return True  # a level, or yes or no

@@ -37,8 +37,8 @@ class _Path:
     result: Node
 
 
-def as_chain(formula: Node, fold: Fold) -> Node:
-    """Return a formula of equal value with fewer cases, or else *formula*; *fold* works out constant parts.
+def as_chain(formula: Node, fold_constants: Fold) -> Node:
+    """Return a formula of equal value with fewer cases, or else *formula*.
 
     It turns nested choices into one if-elif-else, which reads as a flat list of cases: `when(a, when(b, 10, 5), 5)`
     becomes `when(a and b, 10, 5)`.
@@ -48,33 +48,37 @@ def as_chain(formula: Node, fold: Fold) -> Node:
         # It has no nested cases, or is too large or intricate to take apart.
         return formula
     if formula.op is Op.WHEN:
-        return _choice_as_chain(formula, choices, fold)
-    return _arithmetic_as_chain(formula, choices, fold)
+        return _choice_as_chain(formula, choices, fold_constants)
+    return _arithmetic_as_chain(formula, choices, fold_constants)
 
 
-def _choice_as_chain(choice: Apply, choices: Sequence[Apply], fold: Fold) -> Node:
-    """Return an if-then-else as a flat list of cases, or unchanged if that would be no easier to read."""
+def _choice_as_chain(choice: Apply, choices: Sequence[Apply], fold_constants: Fold) -> Node:
+    """Return an if-then-else as a flat list of cases, or unchanged if that would be no easier to read.
+
+    *choices* are all the choices in it, itself included.
+    """
     if not _is_nested(choice):  # the first case is flat already, so go on with the rest
         condition, result, rest = choice.args
-        return _with_first_case(condition, result, as_chain(rest, fold))
-    by_level = _level_by_level(choice, fold)
+        return _with_first_case(condition, result, as_chain(rest, fold_constants))
+    by_level = _chain_by_named_level(choice, fold_constants)
     if by_level is not None:
         return by_level
-    chain = _chain_of(choice, choices, fold)
+    chain = _chain_of(choice, choices, fold_constants)
     return chain if _count_of_choices(chain) < _count_of_choices(choice) else choice
 
 
-def _arithmetic_as_chain(formula: Apply, choices: Sequence[Apply], fold: Fold) -> Node:
-    """Return arithmetic on choices, such as their sum, as one chain if that is shorter; else flatten each operand."""
+def _arithmetic_as_chain(formula: Apply, choices: Sequence[Apply], fold_constants: Fold) -> Node:
+    """Return arithmetic on choices, such as their sum, as one chain if shorter; else make a chain of each operand."""
     operands_with_choices = [arg for arg in formula.args if _choices_in(arg)]
     if len(operands_with_choices) > 1:
-        chain = _chain_of(formula, choices, fold)
+        chain = _chain_of(formula, choices, fold_constants)
         if _count_of_choices(chain) < _count_of_choices(formula):
             return chain
-    return Apply(formula.op, tuple(as_chain(arg, fold) for arg in formula.args), formula.data)
+    operands = tuple(as_chain(arg, fold_constants) for arg in formula.args)
+    return Apply(formula.op, operands, formula.data)
 
 
-def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
+def _chain_by_named_level(formula: Apply, fold_constants: Fold) -> Node | None:
     """Return a case for each named level, if *formula* first chooses a level and two levels have tests of their own.
 
     An example is a limit for towns and another for the countryside. Cases that are grouped by their result would
@@ -88,7 +92,7 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
     cases: dict[Node, list[Node]] = {}
     for value in map(tree.constant, range(len(level.quantity.names))):
         try:
-            result = rewrite(tree.substitute(formula, {level.name: value}), fold)
+            result = rewrite(tree.substitute(formula, {level.name: value}), fold_constants)
         except ZeroDivisionError:
             return None
         cases.setdefault(result, []).append(tree.apply(Op.EQUAL, level, value))
@@ -96,9 +100,9 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
         return None
     # Build the if-elif-else from its end; the last result is the `else`.
     *earlier, last = cases
-    chain = as_chain(last, fold)
+    chain = as_chain(last, fold_constants)
     for result in reversed(earlier):
-        chain = tree.when(tree.any_of(*cases[result]), as_chain(result, fold), chain)
+        chain = tree.when(tree.any_of(*cases[result]), as_chain(result, fold_constants), chain)
     return chain
 
 
@@ -158,7 +162,7 @@ def _tests_of(choices: Iterable[Apply]) -> Iterator[Node]:
         yield from _tests_in(condition)
 
 
-def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
+def _chain_of(formula: Node, choices: Sequence[Apply], fold_constants: Fold) -> Node:
     """Return *formula* as a chain with one case for each of its results, or unchanged if it is too large."""
     tests = list(dict.fromkeys(_tests_of(choices)))
     figures = symbols(formula)
@@ -166,16 +170,16 @@ def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
         return formula
     # Conditions will list their tests in the order of the figures.
     tests.sort(key=lambda test: sorted(map(figures.index, symbols(test))))
-    paths = _all_paths(formula, tests, fold)
+    paths = _all_paths(formula, tests, fold_constants)
     return _chain_by_result(paths, tests) if paths else formula
 
 
-def _all_paths(formula: Node, tests: Sequence[Node], fold: Fold) -> list[_Path]:
+def _all_paths(formula: Node, tests: Sequence[Node], fold_constants: Fold) -> list[_Path]:
     """Return every way through *formula*; none if there are too many, or if one of them divides by zero."""
     try:
         # Take one more than the limit, to see whether there are too many.
         unfolded = islice(_paths(formula, tests, answers={}, facts=Facts()), MOST_PATHS + 1)
-        paths = [_Path(path.answers, rewrite(path.result, fold)) for path in unfolded]
+        paths = [_Path(path.answers, rewrite(path.result, fold_constants)) for path in unfolded]
     except ZeroDivisionError:
         return []
     return paths if len(paths) <= MOST_PATHS else []
@@ -282,11 +286,15 @@ def _alternatives_for(result: Node, paths: Sequence[_Path]) -> list[Answers]:
 
 
 def _fewest_answers(wanted: Sequence[Answers], others: Sequence[Answers]) -> Answers:
-    """Return a few answers of the first *wanted* path that cover many more of them, and rule out all *others*."""
+    """Return a short condition that holds on the first *wanted* path, and on none of the *others*.
+
+    It is a subset of that path's answers, chosen so that it also holds on many of the further wanted paths.
+    """
 
     def rules_out_others(answers: Answers) -> bool:
+        """Say whether each of the other paths answers at least one of these tests the opposite way."""
         opposites = {(test, not holds) for test, holds in answers.items()}
-        return not any(opposites.isdisjoint(other.items()) for other in others)
+        return all(not opposites.isdisjoint(other.items()) for other in others)
 
     # First keep only what the path shares with each further one, as long as that is enough.
     answers, *further = wanted

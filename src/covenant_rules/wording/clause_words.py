@@ -134,7 +134,8 @@ class ClauseWords:
         while len(meanings) < len(self._letters):
             part, letter = list(self._letters.items())[len(meanings)]
             meanings.append(self._meaning(part, letter))
-        # Only now is it known which figures stand in a formula, and so need their numbers.
+        # A figure that was explained early may since have appeared in a formula. It then needs a remark such as
+        # "counting 100 % as 100", so the figures are worded once more.
         for index, (part, letter) in enumerate(self._letters.items()):
             if isinstance(part, Symbol):
                 meanings[index] = self._meaning(part, letter)
@@ -153,7 +154,7 @@ class ClauseWords:
             return self._say("the_day" if node.quantity.unit is Unit.DATE else "result")
         if isinstance(node, Symbol):
             return self._letter(node) if node in self._repeated else self.names[node]
-        return self._formula(node)
+        return self._arithmetic_text(node)
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"clauses.{key}", self.language, *values)
@@ -184,16 +185,18 @@ class ClauseWords:
         is_apart = isinstance(inner, Cases | Limit)
         has_only_cap = limit.least is None
         if has_only_cap and adds_to_base(inner):
-            suffix = "_in_all"  # "up to 10 points in all"
-        elif has_only_cap and isinstance(inner, Each) and inner.start:
-            suffix = "_of_steps"  # "up to 5 points"
+            # As in "6 points. Each full 10 above 100 earns 1 point more, up to 10 points in all".
+            suffix = "_in_all"
+        elif has_only_cap and isinstance(inner, Each) and inner.threshold is not None:
+            # As in "each 1 case above 3 adds 1 point, up to 5 points".
+            suffix = "_of_steps"
         elif is_apart and gives is None and self.effect in (Effect.BONUS, Effect.PENALTY):
             # Apart from its amount, a limit could be taken for that of the whole criterion.
             suffix = f"_{self.effect}"
         else:
-            suffix = ""
+            suffix = ""  # "at most 5 points", "never below 0 points"
         limits = ", ".join(
-            self._say(key + suffix, self._size(end, gives))
+            self._say(key + suffix, self._rate_or_limit(end, gives))
             for key, end in (("floor", limit.least), ("most", limit.most))
             if end is not None
         )
@@ -227,15 +230,16 @@ class ClauseWords:
             return ""
         return self.standard.name(node.value, self.effect, self.language)
 
-    def _size(self, node: Node, gives: Quantity | None) -> str:
+    def _rate_or_limit(self, node: Node, gives: Quantity | None) -> str:
         """Return a limit or a rate: "5 points", "as many points as …", or a value of what the rule *gives*."""
         if gives is not None:
             return self.operand(node, gives)
         if isinstance(node, Constant):
             return self._in_standard_points(node) or self.operand(node, POINTS)
-        # A core rule's setting that each unit registers.
-        if self.rule.is_stated and self.rule.registered_setting(node):
-            return self.operand(node)  # its noun, such as "the registered points", says so already
+        is_core_rule = self.rule.is_stated
+        if is_core_rule and self.rule.registered_setting(node):
+            # The name of such a setting, such as "the registered points", says already that it is points.
+            return self.operand(node)
         return self._say("points_of", self.operand(node))
 
     def _value(self, node: Node, gives: Quantity) -> str:
@@ -244,7 +248,7 @@ class ClauseWords:
             return self.operand(node, gives)
         if has_named_values(gives):
             return self._say("formula_value", self._level(node, gives))
-        return self._say("formula_value", self._formula(node))
+        return self._say("formula_value", self._arithmetic_text(node))
 
     def _level(self, node: Node, levels: Quantity) -> str:
         """Return a node whose value is one of the named *levels*: as a name, a figure, a letter or arithmetic."""
@@ -261,128 +265,126 @@ class ClauseWords:
             self._levels[node] = levels  # so that the letter's meaning names levels too
             return self._letter(node)
         # It is computed as a number, so the reader is told which number each level is.
-        return self._numbered(self._formula(node), levels)
+        return self._numbered(self._arithmetic_text(node), levels)
 
     def _amount(self, node: Node, gives: Quantity | None) -> str:
-        """Return an amount with its effect, such as "10 points", "minus 2 points" or "bonus = 2 × result".
-
-        *gives* is the quantity that the clause computes, or None for points. Where rows with different points share
-        one wording, a number that equals the standard points is called by that name.
-        """
-        if gives is not None:
-            # The rule computes a figure, such as a level, and no points.
+        """Return an amount with its effect, such as "10 points", "minus 2 points" or "bonus = 2 × result"."""
+        if gives is not None:  # the rule computes a figure, such as a level, and no points
             return self._value(node, gives)
-        if size := self._in_standard_points(node):
-            return self._say(self.effect, size)
         if isinstance(node, Constant):
+            if by_name := self._in_standard_points(node):  # "plus 5 % of the standard points"
+                return self._say(self.effect, by_name)
             return amount_text(node.value, self.effect, self.language)
-        if (
-            isinstance(node, Apply)
-            and node.op is Op.MULTIPLY
-            and self.effect is Effect.AWARD
-            and self._in_standard_points(node.args[0])
-        ):
-            # "standard points × …" instead of "30 × …"
-            node = Apply(Op.MULTIPLY, (STANDARD_POINTS, node.args[1]))
-        if isinstance(node, Apply) and node.op is Op.ROUND:  # "points = …, rounded to …"
-            return self._say(f"formula_{self.effect}", self._operation(node))
         if node == self.rule.subject and quantity_of(node).unit is Unit.POINTS:
             return self._say(f"given_{self.effect}")  # "the points that were given"
-        return self._say(f"formula_{self.effect}", self._formula(node))
+        if isinstance(node, Apply) and node.op is Op.ROUND:
+            formula = self._operator_in_words(node)  # "result / 3, rounded to a whole number, …"
+        else:
+            formula = self._arithmetic_text(self._with_standard_points_named(node))
+        return self._say(f"formula_{self.effect}", formula)  # "points = …", "bonus = …"
+
+    def _with_standard_points_named(self, node: Node) -> Node:
+        """Return a scoring line's `30 × …` as `standard points × …`, where the 30 is to be called by that name."""
+        if self.effect is Effect.AWARD and isinstance(node, Apply) and node.op is Op.MULTIPLY:
+            points, factor = node.args
+            if self._in_standard_points(points):
+                return Apply(Op.MULTIPLY, (STANDARD_POINTS, factor))
+        return node
 
     def _each(self, each: Each, gives: Quantity | None) -> str:
         """Return steps after any base that they add to or are taken from: "20 points, 2 points less for each case"."""
         quantity = quantity_of(each.figure)
-        if each.start is None:  # counted from zero
+        if each.threshold is None:  # counted from zero
             text = self._steps("each", each, gives)
         else:  # "each 1 percentage point above 90 % adds 2 points"
             key = "each_below" if each.is_downwards else "each_above"
             if quantity.unit is Unit.DATE:
                 key += "_day"  # "after" or "before"
             elif each.is_relative:  # "each 1 % of the target by which the result exceeds it …"
-                key += "_target" if self.rule.registered_setting(each.start) else "_relative"
-            text = self._steps(key, each, gives, self.operand(each.start, quantity))
-        if each.base == ZERO and not each.is_taken:  # there is no base to name
-            return text
-        if each.start is None:
-            return f"{self._amount(each.base, gives)}, {text}"
+                key += "_target" if self.rule.registered_setting(each.threshold) else "_relative"
+            text = self._steps(key, each, gives, self.operand(each.threshold, quantity))
+        if each.base_points == ZERO and not each.is_subtracted:
+            return text  # there is no base to name
+        if each.threshold is None:
+            return f"{self._amount(each.base_points, gives)}, {text}"
         # "6 points. Each full 10 above 100 earns 0.5 points more"
-        return self._sentences(self._amount(each.base, gives), text)
+        return self._sentences(self._amount(each.base_points, gives), text)
 
-    def _steps(self, key: str, each: Each, gives: Quantity | None, start: str = "") -> str:
-        """Return the sentence *key* with what one step gives, its size and its *start*: "plus 2 points for each case".
+    def _steps(self, key: str, each: Each, gives: Quantity | None, threshold: str = "") -> str:
+        """Return the sentence *key* on what one step gives, such as "plus 2 points for each case".
 
-        Where a figure can lie between two steps, it says whether a part of a step counts.
+        Its three gaps are the gain ("plus 2 points"), the step ("case") and any *threshold* from which steps count.
         """
-        rate = self._size(each.rate, gives)
-        if each.is_of_base:  # "10 % of those points"
+        if each.rate_is_per_cent_of_base:  # "10 % of those points"
             rate = self._say("of_base", self.operand(each.rate, PERCENT))
+        else:
+            rate = self._rate_or_limit(each.rate, gives)
         gain = self._say(self._verb_key(each), rate)
-        if self._counts_cases(each):
-            return self._say(key, gain, self._counted_noun(each.figure), start)
-        step = self._step(each, quantity_of(each.figure))
+        if self._counts_undeclared_cases(each):
+            return self._say(key, gain, self._counted_noun(each.figure), threshold)
+        step = self._step_size(each)
         if not _has_part_steps(each):
-            return self._say(key, gain, step, start)
-        if each.is_whole:  # "… for each full 5 days"
-            return self._say(key, gain, self._say("whole_step", step), start)
+            return self._say(key, gain, step, threshold)
+        # The figure can lie between two steps, so the words say whether a part of a step counts.
+        if each.whole_steps_only:  # "… for each full 5 days"
+            return self._say(key, gain, self._say("whole_step", step), threshold)
         # "…, a part of a step counting in proportion"
-        return self._say("part_steps", self._say(key, gain, step, start))
+        return self._say("part_steps", self._say(key, gain, step, threshold))
 
     def _verb_key(self, each: Each) -> str:
-        """Return the key of the words around the points of one step.
+        """Return the key of the words around the points of one step, such as "2 points less".
 
-        Only a penalty "deducts" and only a bonus "adds", since caps and tie-breakers count those alone.
+        Most keys depend on the effect: a scoring line "earns", a bonus "adds" and a penalty "deducts".
+        The verbs are kept apart because caps and tie-breakers count only bonuses and penalties.
         """
-        if each.is_taken:
-            return "less"  # "2 points less"
-        if each.base != ZERO:
-            return f"more_{self.effect}"  # "adds 2 points more"
-        if each.start is not None:
-            return f"step_{self.effect}"  # "adds 2 points"
-        return "earns" if self.effect is Effect.AWARD else str(self.effect)  # "plus 2 points"
+        if each.is_subtracted:  # "20 points, 2 points less for each case"
+            return "less"
+        if each.base_points != ZERO:  # "6 points. Each 10 above 100 earns 2 points more"
+            return f"more_{self.effect}"
+        if each.threshold is not None:  # "each 10 above 100 adds 2 points"
+            return f"step_{self.effect}"
+        # "2 points for each case", "plus 2 points for each case"
+        return "earns" if self.effect is Effect.AWARD else str(self.effect)
 
-    def _counts_cases(self, each: Each) -> bool:
-        """Say whether each step is one case: the rule's parameter `count`, where no measure declares another unit.
+    def _counts_undeclared_cases(self, each: Each) -> bool:
+        """Say whether the rule gives so much for each of its `count`, for which the covenant declares no measure.
 
-        A figure without a declared measure is a plain number with a placeholder for its limit. Its words then say
-        "for each case" instead of "for each unit of measure".
+        Such a figure has no unit, but its words are to be "for each case", not "for each unit of measure".
         """
         line = self.rule.line
-        if line is None or each.step != ONE or each.start is not None or each.is_whole:
+        counts_one_by_one = each.step == ONE and each.threshold is None
+        if line is None or not counts_one_by_one or each.whole_steps_only:
             return False
         count = line.sources.get("count")
+        # An undeclared figure is a plain number, whose upper limit is only a placeholder.
         return (
             count is not None
             and count.quantity.unit is Unit.NUMBER
             and has_placeholder_limit(count.quantity)
         )
 
-    def _step(self, each: Each, quantity: Quantity) -> str:
-        """Return the size of one step of a figure in *quantity*, to follow "each": "case", "5 percentage points"."""
+    def _step_size(self, each: Each) -> str:
+        """Return the size of one step, to follow "each": "case", "2 levels", "5 percentage points"."""
+        quantity = quantity_of(each.figure)
         if not isinstance(each.step, Constant):
-            return self._open_step(each, quantity)
-        if each.is_relative:  # a per cent of the start
+            return self._variable_step_size(each, quantity)
+        if each.is_relative:  # "each 1 % of the target"
             return self.operand(each.step, PERCENT)
-        if each.step == ONE and quantity.unit is Unit.COUNT:
-            # "for each case", but "each 1 case above 3"
-            noun = self._counted_noun(each.figure)
-            return noun if each.start is None else f"1 {noun}"
         if quantity.unit is Unit.LEVEL:
             key = key_for_count("sentences.levels", each.step.value)
             return say(key, self.language, format_number(each.step.value, self.language))
-        is_one_from_zero = each.step == ONE and each.start is None
-        # Rates differ by percentage points, and dates by days.
-        if quantity.unit is Unit.PERCENT:
-            quantity = Quantity(Unit.PERCENTAGE_POINT)
-        elif quantity.unit is Unit.DATE:
-            quantity = DAYS
-        elif is_one_from_zero and quantity.unit in UNPRINTED_UNITS:
-            return self._say("unit")  # "for each unit of measure"
-        elif is_one_from_zero and quantity.unit is Unit.DAY:
-            return self._say("day")
-        return self.operand(each.step, ANY if quantity.unit in UNITS_IN_WORDS else quantity)
+        if each.step == ONE and quantity.unit is Unit.COUNT:
+            # "for each case", but "each 1 case above 3"
+            noun = self._counted_noun(each.figure)
+            return noun if each.threshold is None else f"1 {noun}"
+        if each.step == ONE and each.threshold is None:
+            if quantity.unit is Unit.DAY:
+                return self._say("day")  # "for each day"
+            if quantity.unit in UNPRINTED_UNITS and quantity.unit is not Unit.DATE:
+                return self._say("unit")  # "for each unit of measure"
+        return self.operand(each.step, _quantity_of_step(quantity))
 
-    def _open_step(self, each: Each, quantity: Quantity) -> str:
+    def _variable_step_size(self, each: Each, quantity: Quantity) -> str:
         """Return a step that is no fixed number, such as "registered step in percentage points"."""
         size = self._say("step_of", self.operand(each.step))
         if self.rule.registered_setting(each.step):
@@ -409,8 +411,8 @@ class ClauseWords:
         # The subject goes unnamed only where every case is about it.
         figures = {part.figure for case in printed for part in simple_parts(case.condition)}
         subject = self.rule.subject if not is_inner and figures == {self.rule.subject} else None
-        if subject is not None and (text := self._met_or_missed(printed, gives)):
-            return text
+        if subject is not None and (two_sentences := self._met_or_missed(printed, gives)):
+            return two_sentences
         # Offices list levels with the most points first. Cases that overlap must keep their order.
         is_by_level = subject is not None and subject.quantity.unit is Unit.LEVEL
         if is_by_level and self.effect is not Effect.PENALTY and not cases.overlap:
@@ -437,7 +439,7 @@ class ClauseWords:
             return ""
         # The first case must be "at least" or "at most" the target, and the only other one its opposite.
         others = [case.condition for case in cases[1:]]
-        if met.side not in (Side.FROM, Side.TO) or others != [negated(met)]:
+        if met.side not in (Side.AT_LEAST, Side.AT_MOST) or others != [negated(met)]:
             return ""
         first = self._say(
             f"met_{met.side}", self.operand(met.other), self._outcome(cases[0], gives)
@@ -452,12 +454,12 @@ class ClauseWords:
         each = case.clause
         if (
             isinstance(each, Each)
-            and each.start is not None
+            and each.threshold is not None
             and adds_to_base(each)
-            and case.condition == compared(each.figure, Side.ABOVE, each.start)
+            and case.condition == compared(each.figure, Side.ABOVE, each.threshold)
         ):
             # After "more than 3:" comes "5 points, and each … above that level earns 1 point more".
-            return self._steps("each_further", each, gives, self._amount(each.base, gives))
+            return self._steps("each_further", each, gives, self._amount(each.base_points, gives))
         return self._clause(case.clause, gives, is_inner=True)
 
     def _note_repeated(self, cases: Sequence[Case]) -> None:
@@ -486,7 +488,7 @@ class ClauseWords:
             # The figure is named once: "“Grade” is good or fair"
             figure = next(simple_parts(condition)).figure
             names = self._say("or").join(
-                self._condition(member, figure) for member in condition.members
+                self._condition(member, subject=figure) for member in condition.members
             )
             return names if figure == subject else self._say("is", self.operand(figure), names)
         if isinstance(condition, Joined):
@@ -514,36 +516,37 @@ class ClauseWords:
             else:
                 yield f"({text})"
 
-    def _formula(self, node: Node) -> str:
-        """Return arithmetic such as "30 × result / target"; titles give way to letters unless it is short."""
-        # Its shape is the arithmetic with "#" for each part that is no number, such as " × # / #".
-        shape = arithmetic(node, lambda part: "" if isinstance(part, Constant) else "#", _divides)
-        is_short = "(" not in shape and shape.count("#") <= MOST_TITLES
-        # Some figures have a short word, such as "target". The others need their title, or else a letter.
+    def _arithmetic_text(self, node: Node) -> str:
+        """Return arithmetic such as "30 × result / target", or "2 × (a − b)" with letters for its figures."""
+        # Some figures have a short name, such as "target". The others all go by their titles, or all by letters.
         short_names = {symbol: self._short_name(symbol) for symbol in symbols(node)}
-        titled = [symbol for symbol, name in short_names.items() if not name]
-        # Titles and letters are not mixed.
-        has_titles = is_short and not any(symbol in self._letters for symbol in titled)
+        others = [symbol for symbol, name in short_names.items() if not name]
+        has_letters = any(symbol in self._letters for symbol in others)
+        uses_titles = self.has_short_names or (_has_room_for_titles(node) and not has_letters)
 
         def part_text(part: Node) -> str:
-            # Only a core rule *is_stated*, so that its numbers have units; elsewhere 90 % is just 90.
+            if isinstance(part, Symbol):
+                return self._figure_in_formula(part, short_names[part], uses_titles=uses_titles)
             if isinstance(part, Constant):
-                is_per_cent = self.rule.is_stated and part.quantity.unit is Unit.PERCENT
+                # Only the numbers of a core rule have units. In any other rule, 90 % is just 90.
+                is_core_rule = self.rule.is_stated
+                is_per_cent = is_core_rule and part.quantity.unit is Unit.PERCENT
                 return self.operand(part, PERCENT if is_per_cent else ANY)
-            if not isinstance(part, Symbol):  # an operator without a sign, or what would nest
-                return self._letter(part)
-            # Noted so that the meaning of its letter can say how it counts, such as 100 % as 100.
-            self._in_formulas.add(part)
-            is_subject = part == self.rule.subject
-            if is_subject and part.quantity.unit is Unit.PERCENT and not self.rule.is_stated:
-                return self._say("percentage")
-            goes_by_name = short_names[part] or has_titles or self.has_short_names
-            # A remark on how a figure counts has no room in a formula, so it goes with the meaning of a letter.
-            if self._remark_is_needed(part) or not goes_by_name:
-                return self._letter(part)
-            return short_names[part] or self.operand(part)
+            return self._letter(part)  # an operator without a sign, or what would nest
 
-        return arithmetic(node, part_text, _divides)
+        return arithmetic(node, part_text, _is_plain_division)
+
+    def _figure_in_formula(self, figure: Symbol, short_name: str, *, uses_titles: bool) -> str:
+        """Return what stands for a figure in arithmetic, and note that it stands there."""
+        self._in_formulas.add(figure)
+        if self._remark_is_needed(figure):
+            if figure == self.rule.subject and figure.quantity.unit is Unit.PERCENT:
+                return self._say("percentage")  # "the percentage" needs no further remark
+            # A remark such as "counting no as 0, yes as 1" has room only in the meaning of a letter.
+            return self._letter(figure)
+        if short_name:
+            return short_name
+        return self.operand(figure) if uses_titles else self._letter(figure)
 
     def _short_name(self, symbol: Symbol) -> str:
         """Return the word for a figure that needs no letter in a formula, such as "target"; else ""."""
@@ -556,7 +559,8 @@ class ClauseWords:
     def _remark_is_needed(self, symbol: Symbol) -> bool:
         """Say whether a formula must explain which number a figure is: a level, a yes, or a per cent as 90 or 0.9."""
         if symbol.quantity.unit is Unit.PERCENT:
-            return not self.rule.is_stated
+            is_core_rule = self.rule.is_stated  # its formula prints the per cent signs
+            return not is_core_rule
         return symbol.quantity.unit in (Unit.LEVEL, Unit.YES_NO)
 
     def _letter(self, part: Node | Condition) -> str:
@@ -573,14 +577,14 @@ class ClauseWords:
         if isinstance(part, Symbol):
             return self._say("letter", letter, self._with_remark(part))
         assert isinstance(part, Apply)
-        if is_arithmetic(part, _divides):
-            return f"{letter} = {self._formula(part)}"
+        if is_arithmetic(part, _is_plain_division):
+            return f"{letter} = {self._arithmetic_text(part)}"
         if part.op in BRANCHING:
             cases = self._clause(branches(part), self._levels.get(part, ANY), is_inner=True)
             return self._say("letter_by_cases", letter, cases)
-        return self._say("letter", letter, self._operation(part))
+        return self._say("letter", letter, self._operator_in_words(part))
 
-    def _operation(self, node: Apply) -> str:
+    def _operator_in_words(self, node: Apply) -> str:
         """Return an operator that has no sign in words, such as "the least of a and 5"."""
         if signed := under_absolute_value(node):
             return self._say("absolute", self.operand(signed))
@@ -600,17 +604,17 @@ class ClauseWords:
 
     def _operands(self, node: Apply) -> Iterator[str]:
         """Yield the arguments of an operator in words. A number has no unit, unless it is a date beside a date."""
-        beside = next((quantity_of(arg) for arg in node.args if not isinstance(arg, Constant)), ANY)
-        if beside.unit is not Unit.DATE:
-            beside = ANY
+        figures = [arg for arg in node.args if not isinstance(arg, Constant)]
+        figure_quantity = quantity_of(figures[0]) if figures else ANY
         for arg in node.args:
             if isinstance(arg, Constant):
-                is_date = quantity_of(arg, beside).unit is Unit.DATE
-                yield self.operand(arg, beside if is_date else ANY)
+                # Beside a date, a number may be another date, or a number of days.
+                quantity = quantity_of(arg, beside=figure_quantity)
+                yield self.operand(arg, quantity if quantity.unit is Unit.DATE else ANY)
             elif node.op is Op.RATIO and isinstance(arg, Apply):
                 yield self._letter(arg)  # its words "a / b" have no brackets
             else:
-                yield self._formula(arg)
+                yield self._arithmetic_text(arg)
 
     def _with_remark(self, symbol: Symbol) -> str:
         """Return the name of a figure, with a remark such as "counting 100 % as 100" if a formula needs it."""
@@ -697,16 +701,34 @@ def _lists_levels(condition: Joined) -> bool:
     return figure is not None and has_named_values(quantity_of(figure))
 
 
-def _divides(ratio: Apply) -> bool:
+def _is_plain_division(ratio: Apply) -> bool:
     """Say whether a ratio is a plain division, because its divisor is never 0 where it counts."""
     return ratio.data == GUARDED
+
+
+def _has_room_for_titles(formula: Node) -> bool:
+    """Say whether arithmetic stays readable with the titles of its figures: it has few, and no brackets."""
+    # Print it with "#" for each part that is no number: `30 * a / b` gives " × # / #".
+    outline = arithmetic(
+        formula, lambda part: "" if isinstance(part, Constant) else "#", _is_plain_division
+    )
+    return "(" not in outline and outline.count("#") <= MOST_TITLES
+
+
+def _quantity_of_step(figure: Quantity) -> Quantity:
+    """Return the quantity of a step of a *figure*: rates differ by percentage points, and dates by days."""
+    if figure.unit is Unit.PERCENT:
+        return Quantity(Unit.PERCENTAGE_POINT)
+    if figure.unit is Unit.DATE:
+        return DAYS
+    return ANY if figure.unit in UNITS_IN_WORDS else figure
 
 
 def _has_part_steps(each: Each) -> bool:
     """Say whether a figure can lie between two steps; it cannot if steps of 1 count whole numbers from a whole one."""
     if each.is_relative or each.step != ONE or quantity_of(each.figure).grain != 1:
         return True
-    # A whole figure is counted in steps of 1, so only a start that is not whole can leave part of a step.
-    if isinstance(each.start, Constant):
-        return each.start.value.denominator != 1
-    return each.start is not None and quantity_of(each.start).grain != 1
+    # A whole figure is counted in steps of 1, so only a threshold that is not whole can leave part of a step.
+    if isinstance(each.threshold, Constant):
+        return each.threshold.value.denominator != 1
+    return each.threshold is not None and quantity_of(each.threshold).grain != 1

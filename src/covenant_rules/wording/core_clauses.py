@@ -10,7 +10,7 @@ A *clause* is an `Amount`, so much for `Each` step, a `Limit`, `Cases` of which 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 
 from attrs import evolve
@@ -29,7 +29,7 @@ from covenant_rules.wording.clauses import (
     Each,
     Limit,
     first_of,
-    limited,
+    limited_if_needed,
     quotient,
     table_cases,
     unless,
@@ -62,7 +62,7 @@ def _can_be(figure: Node, side: Side, limit: Node) -> bool:
 
 
 def _meets(actual: Node, target: Node, better: str) -> Condition:
-    return compared(actual, Side.FROM if better == "higher" else Side.TO, target)
+    return compared(actual, Side.AT_LEAST if better == "higher" else Side.AT_MOST, target)
 
 
 def _share(points: Node, actual: Node, base: Node) -> Clause:
@@ -92,13 +92,13 @@ def _achievement(actual: Node, target: Node, points: Node) -> Clause:
     clause = _proportional(actual, target, "stop", points)
     if not _can_be(actual, Side.BELOW, ZERO):
         return clause  # it meets a target of zero anyway
-    return unless(compared(target, Side.TO, ZERO), clause, Amount(points))
+    return unless(compared(target, Side.AT_MOST, ZERO), clause, instead=Amount(points))
 
 
 def _reduction(actual: Node, target: Node, points: Node) -> Clause:
     """Return the full points up to the target, and above it points × (2 − actual / target), down to 0."""
     share = Amount(_times(points, _minus(TWO, quotient(actual, target))))
-    return _either(_meets(actual, target, "lower"), points, limited(share, least=ZERO))
+    return _either(_meets(actual, target, "lower"), points, limited_if_needed(share, least=ZERO))
 
 
 def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
@@ -107,9 +107,9 @@ def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
         # It is not known which end is higher, so one formula with limits serves both.
         share = quotient(_minus(actual, worst), _minus(best, worst))
         usual = Limit(Amount(_times(points, share)), least=ZERO, most=points)
-        if isinstance(best, Constant):  # a condition names the open end first
-            return unless(compared(worst, Side.EQUAL, best), usual)
-        return unless(compared(best, Side.EQUAL, worst), usual)
+        if isinstance(best, Constant):  # the end that is no fixed number is named first
+            return unless(compared(worst, Side.EQUAL, best), usual, instead=NOTHING)
+        return unless(compared(best, Side.EQUAL, worst), usual, instead=NOTHING)
     if worst == best:
         return NOTHING
     if best.value > worst.value:
@@ -129,50 +129,62 @@ def _target_met(actual: Node, target: Node, better: str, points: Node) -> Clause
 
 
 def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Clause:
-    """Return the full points for meeting the target; a miss costs the share of them by which it misses."""
-    if _can_be(target, Side.BELOW, ZERO):  # points × (1 − miss / |target|)
+    """Return the full points for meeting the target; a miss earns points × (1 − miss / |target|), down to 0.
+
+    Where the target cannot be negative, that formula is printed in a shorter form.
+    """
+    if _can_be(target, Side.BELOW, ZERO):
         miss = _minus(target, actual) if better == "higher" else _minus(actual, target)
-        size = tree.maximum(target, tree.subtract(ZERO, target))
-        missed = limited(Amount(_times(points, _minus(ONE, quotient(miss, size)))), least=ZERO)
-    elif better == "higher":
+        absolute_target = tree.maximum(target, tree.subtract(ZERO, target))
+        share = _minus(ONE, quotient(miss, absolute_target))
+        missed = limited_if_needed(Amount(_times(points, share)), least=ZERO)
+    elif better == "higher":  # 1 − (target − actual) / target is actual / target
         missed = _share(points, actual, target)
-    else:
-        missed = Limit(Amount(_times(points, _minus(TWO, quotient(actual, target)))), least=ZERO)
-    # A miss cannot be measured as a share of a target of 0, so it earns nothing.
-    has_no_share = compared(target, Side.EQUAL, ZERO)
-    return _met_or_missed(actual, target, better, points, missed, has_no_share)
+    else:  # 1 − (actual − target) / target is 2 − actual / target, always printed with its floor
+        share = _minus(TWO, quotient(actual, target))
+        missed = Limit(Amount(_times(points, share)), least=ZERO)
+    zero_target = compared(target, Side.EQUAL, ZERO)
+    return _met_or_missed(actual, target, better, points, missed, zero_target)
 
 
 def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clause:
-    """Return the full points for meeting the target, and else points × actual / target, or its inverse for `lower`."""
+    """Return the full points for meeting the target, and else points × actual / target, or its inverse for `lower`.
+
+    Missing a target of 0 or less earns nothing, of which the words say no more than is needed.
+    """
     missed = _share(points, actual, target)
     if better == "lower":
         missed = Amount(_times(points, quotient(target, actual)))
-    # Missing a target of 0 or less earns nothing; "or less" is said only if it can happen.
-    side = Side.TO if _can_be(target, Side.BELOW, ZERO) else Side.EQUAL
-    has_no_share = compared(target, side, ZERO)
-    if better == "lower" and side is Side.EQUAL and has_no_share != ALWAYS:
-        has_no_share = NEVER  # points × 0 / actual is nothing anyway
-    return _met_or_missed(actual, target, better, points, missed, has_no_share)
+    is_fixed_at_zero = compared(target, Side.EQUAL, ZERO) == ALWAYS
+    if _can_be(target, Side.BELOW, ZERO):  # "a miss earns nothing if the target is 0 or less"
+        zero_target = compared(target, Side.AT_MOST, ZERO)
+    elif is_fixed_at_zero:  # the rule is then all or nothing, and has no formula
+        zero_target = ALWAYS
+    elif better == "lower":  # points × 0 / actual is nothing anyway
+        zero_target = NEVER
+    else:  # "missing a target of 0 earns nothing"
+        zero_target = compared(target, Side.EQUAL, ZERO)
+    return _met_or_missed(actual, target, better, points, missed, zero_target)
 
 
 def _met_or_missed(
-    actual: Node, target: Node, better: str, points: Node, missed: Clause, has_no_share: Condition
+    actual: Node, target: Node, better: str, points: Node, missed: Clause, zero_target: Condition
 ) -> Clause:
     """Return *points* for meeting the target, and else the clause *missed*.
 
-    *has_no_share* is the condition, such as a target of 0, under which a miss earns nothing since no proportion can
-    be taken. It becomes a corner case only if it can happen together with a miss.
+    *zero_target* is the condition that the target is 0, or for some rules 0 or less. No share of such a target can be
+    taken, so missing it earns nothing. That becomes a corner case only if it can happen.
     """
     is_met = _meets(actual, target, better)
     # The covenant fixes such a target, so it is all or nothing.
-    if has_no_share == ALWAYS:
+    if zero_target == ALWAYS:
         return _either(is_met, points, NOTHING)
     usual = _either(is_met, points, missed)
+    # Where more is better, a result that is never negative cannot miss a target of 0 or less.
     always_meets_zero = better == "higher" and not _can_be(actual, Side.BELOW, ZERO)
-    if has_no_share == NEVER or always_meets_zero:
+    if zero_target == NEVER or always_meets_zero:
         return usual
-    return CornerCase(usual, has_no_share, miss=negated(is_met))
+    return CornerCase(usual, zero_target, miss=negated(is_met))
 
 
 def _against_leader(
@@ -187,20 +199,22 @@ def _against_leader(
     rate = _times(quotient(actual, target), HUNDRED_PERCENT)
     share_of_best = quotient(_minus(rate, HUNDRED_PERCENT), _minus(best_rate, HUNDRED_PERCENT))
     excess = _times(half, share_of_best)
-    has_no_target = compared(target, Side.TO, ZERO)
-    nobody_has_a_result = joined([has_no_target, compared(best_result, Side.TO, ZERO)], is_all=True)
+    has_no_target = compared(target, Side.AT_MOST, ZERO)
+    nobody_has_a_result = joined(
+        [has_no_target, compared(best_result, Side.AT_MOST, ZERO)], is_all=True
+    )
     cases = [
         Case(nobody_has_a_result, NOTHING),
-        Case(has_no_target, limited(_share(points, actual, best_result), most=points)),
+        Case(has_no_target, limited_if_needed(_share(points, actual, best_result), most=points)),
         Case(compared(actual, Side.BELOW, target), _share(half, actual, target)),
         # Nobody exceeds a target.
-        Case(compared(best_rate, Side.TO, HUNDRED_PERCENT), Amount(half)),
+        Case(compared(best_rate, Side.AT_MOST, HUNDRED_PERCENT), Amount(half)),
     ]
     return first_of(cases, Limit(Amount(Apply(Op.ADD, (half, excess))), most=points))
 
 
 def without_work(
-    clause: Clause, work: list[Node], actual: Node, leader: Mapping[str, Node] | None
+    clause: Clause, work: Sequence[Node], actual: Node, leader: Mapping[str, Node] | None
 ) -> Clause:
     """Return *clause* with the case of a unit that had nothing to do: the figures of its *work* are all 0.
 
@@ -208,14 +222,14 @@ def without_work(
     nothing. For the rule `against_leader`, *leader* holds the settings; the unit then gets nothing without a target,
     and only half the points for meeting one.
     """
-    has_none = [compared(amount, Side.EQUAL, ZERO) for amount in work]
+    has_no_work = [compared(amount, Side.EQUAL, ZERO) for amount in work]
     if leader is None:
-        return unless(joined(has_none, is_all=True), clause)
+        return unless(joined(has_no_work, is_all=True), clause, instead=NOTHING)
     target = leader["target"]
     half = Amount(tree.apply(Op.DIVIDE, leader["points"], TWO))
     cases = [
-        Case(joined([*has_none, compared(target, Side.TO, ZERO)], is_all=True), NOTHING),
-        Case(joined([*has_none, _meets(actual, target, "higher")], is_all=True), half),
+        Case(joined([*has_no_work, compared(target, Side.AT_MOST, ZERO)], is_all=True), NOTHING),
+        Case(joined([*has_no_work, _meets(actual, target, "higher")], is_all=True), half),
     ]
     return first_of(cases, clause)
 
@@ -235,11 +249,11 @@ def _banded_share(value: Node, table: Table, target: Node) -> Clause:
             return NOTHING
         share = Amount(_times(points, quotient(value, target)))
         if points.value < 0:
-            return limited(share, least=points, most=ZERO)
-        return limited(share, least=ZERO, most=points)
+            return limited_if_needed(share, least=points, most=ZERO)
+        return limited_if_needed(share, least=ZERO, most=points)
 
     bands = table_cases(table, [value])
-    if not isinstance(bands, Cases):
+    if not isinstance(bands, Cases):  # one band holds every possible value
         return share_of_band(bands)
     cases = tuple(Case(case.condition, share_of_band(case.clause)) for case in bands.cases)
     return evolve(bands, cases=cases)
@@ -264,12 +278,14 @@ def _none_allowed(count: Node, points: Node) -> Clause:
 def _declining(count: Node, each: Node, points: Node) -> Clause:
     """Return the full points less *each* for every case, down to 0; a negative count adds nothing."""
     most = points if _can_be(count, Side.BELOW, ZERO) else None
-    return Limit(Each(count, each, base=points, is_taken=True), least=ZERO, most=most)
+    return Limit(Each(count, each, base_points=points, is_subtracted=True), least=ZERO, most=most)
 
 
 def _stepped(value: Node, over: Node, first: Node, step: Node, each: Node) -> Clause:
     """Return *first* as soon as the value is above *over*, and *each* for every whole step above it."""
-    steps = Each(value, rate=each, step=step, start=over, base=first, is_whole=True)
+    steps = Each(
+        value, rate=each, step=step, threshold=over, base_points=first, whole_steps_only=True
+    )
     if first == ZERO:
         return steps
     return first_of([Case(compared(value, Side.ABOVE, over), steps)], NOTHING)
@@ -287,7 +303,7 @@ def _base_and_steps(  # noqa: PLR0913, PLR0917  (the parameters of its rule)
 ) -> Clause:
     """Return *base*, and *each* for every step beyond the threshold, up to *most* in all."""
     steps = _exceed_points(value, threshold, step, each, better, steps_of)
-    return Limit(evolve(steps, base=base), most=most)
+    return Limit(evolve(steps, base_points=base), most=most)
 
 
 def _exceed_points(
@@ -299,9 +315,9 @@ def _exceed_points(
         actual,
         rate=each,
         step=per,
-        start=target,
+        threshold=target,
         is_downwards=is_downwards,
-        is_whole=steps_of == "whole",
+        whole_steps_only=steps_of == "whole",
     )
 
 
@@ -310,13 +326,11 @@ def _exceed_relative(
 ) -> Clause:
     """Return *each* for every *per* per cent of the target by which the result beats it; 0 for a target of 0."""
     steps = evolve(_exceed_points(actual, target, per, each, better, steps_of), is_relative=True)
-    if (
-        better == "lower"
-        and not isinstance(target, Constant)
-        and not _can_be(actual, Side.BELOW, ZERO)
-    ):
+    if isinstance(target, Constant):  # the covenant fixes it, so only one of the two cases is left
+        return NOTHING if target.value == 0 else steps
+    if better == "lower" and not _can_be(actual, Side.BELOW, ZERO):
         return steps  # no result beats a ceiling of 0, so that case needs no words
-    return unless(compared(target, Side.EQUAL, ZERO), steps)
+    return unless(compared(target, Side.EQUAL, ZERO), steps, instead=NOTHING)
 
 
 def _grid(row: Node, column: Node, table: Table) -> Clause:
@@ -340,7 +354,10 @@ def _graded(given: Node, step: Node, points: Node) -> Clause:  # noqa: ARG001  (
 
 
 def _percent_deduction(count: Node, each: Node, points: Node) -> Clause:
-    return Limit(Each(count, each, base=points, is_taken=True, is_of_base=True), least=ZERO)
+    return Limit(
+        Each(count, each, base_points=points, is_subtracted=True, rate_is_per_cent_of_base=True),
+        least=ZERO,
+    )
 
 
 def _percentage(value: Node, points: Node) -> Clause:

@@ -62,11 +62,12 @@ class Equations:
     def _say(self, key: str, *values: object) -> str:
         return say(f"clauses.{key}", self.language, *values)
 
-    def without_idle_parts(self, node: Node) -> Node:
-        """Return *node* without a factor of 1, or a limit or a long term of 0 that changes nothing for this unit."""
+    def without_needless_parts(self, node: Node) -> Node:
+        """Return *node* without a factor of 1, a term of 0 or a limit, where that changes nothing for this unit."""
         match node:
-            case Apply(Op.MULTIPLY, (Apply(Op.SUBTRACT | Op.RATIO) as steps, Constant(1))):
-                return steps  # "75 − 70" for 1 point a step, not "(75 − 70) × 1"
+            # At 1 point each, a count that is worked out is the points: "75 − 70", not "(75 − 70) × 1".
+            case Apply(Op.MULTIPLY, (Apply(Op.SUBTRACT | Op.RATIO) as count, Constant(1))):
+                return count
         if not isinstance(node, Apply) or node.op not in (Op.MINIMUM, Op.MAXIMUM, Op.ADD):
             return node
         try:
@@ -74,24 +75,15 @@ class Equations:
         except ZeroDivisionError:  # it lies in a branch that is not taken
             return node
         if node.op is Op.ADD:
-            # All terms are 0, so none is dropped: something must remain to be shown.
-            if not any(values):
-                return node
-            # A term of 0 is dropped only if it would take steps of its own to work out.
-            terms = [
-                term
-                for term, value in zip(node.args, values, strict=True)
-                if value or not _needs_steps(term)
-            ]
-            return terms[0] if len(terms) == 1 else Apply(Op.ADD, tuple(terms))
+            return _without_laborious_zeros(node, values)
         # `min(x, 10)` is just x while x stays within the limit.
         figures = [arg for arg in node.args if not isinstance(arg, Constant)]
         if len(figures) == 1 and value_of(figures[0], self.known) == value_of(node, self.known):
             return figures[0]
         return node
 
-    def divides(self, ratio: Apply) -> bool:
-        """Return whether the denominator of *ratio* is not zero for this unit."""
+    def has_nonzero_divisor(self, ratio: Apply) -> bool:
+        """Return whether *ratio* is a plain division for this unit, and so is printed with a sign."""
         return value_of(ratio.args[1], self.known) != 0
 
     def equation(self, formula: Node, rounded: Rounded) -> str:
@@ -102,49 +94,48 @@ class Equations:
             parts.append(part)
             return format_number(value_of(part, self.known), self.language)
 
-        # A first printing only finds the parts, which depend on the lengths of the texts.
-        arithmetic(formula, collect, self.divides)
+        # Print it once just to collect its parts. A bracket that prints too long becomes a part too.
+        arithmetic(formula, collect, self.has_nonzero_divisor)
         for part in parts:
             self.add_steps(part)
         # Print the parts with enough decimals for a reader who redoes the arithmetic to get the same result.
         result = rounded(value_of(formula, self.known))
-        printed, result_as_printed = self._as_printed(
-            formula, parts, lambda value: rounded(value) == result
-        )
+        printed_values, readers_result = self._with_enough_decimals(parts, formula, rounded, result)
 
         def number(part: Node) -> str:
-            return format_number(value_of(part, printed), self.language, exactly=True)
+            return format_number(value_of(part, printed_values), self.language, exactly=True)
 
-        sign = "=" if result_as_printed == result else ABOUT
+        sign = "=" if readers_result == result else ABOUT
         result_text = format_number(result, self.language, exactly=True)
-        return f"{arithmetic(formula, number, self.divides)} {sign} {result_text}"
+        return f"{arithmetic(formula, number, self.has_nonzero_divisor)} {sign} {result_text}"
 
-    def _as_printed(
-        self, formula: Node, parts: list[Node], is_right: Callable[[Fraction], bool]
+    def _with_enough_decimals(
+        self, parts: list[Node], formula: Node, rounded: Rounded, result: Fraction
     ) -> tuple[dict[Node, Fraction], Fraction]:
-        """Return *parts* in the fewest decimals with which the result of *formula* *is_right*, and that result.
+        """Return the values to print for *parts*, and what a reader gets who computes *formula* from them.
 
-        If no number of decimals will do, the parts stay exact.
+        They have the fewest decimals with which the reader's number, once *rounded*, is the *result*.
+        If no number of decimals will do, they stay exact.
         """
         exact: dict[Node, Fraction] = {
             part: value_of(part, self.known) for part in parts if not isinstance(part, Constant)
         }
         for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
             printed = {part: _to_decimals(value, decimals) for part, value in exact.items()}
-            values = dict(printed)  # `value_of` adds each node that it computes
+            readers_values = dict(printed)  # `value_of` adds each node that it computes
             try:
-                result = value_of(formula, values)
+                readers_result = value_of(formula, readers_values)
             except ZeroDivisionError:
                 continue
-            computed = (node for node in values if node not in printed and isinstance(node, Apply))
             # Rounding must not turn a divisor into 0, or one that is 0 into something.
-            divides_alike = all(
-                self.divides(node) == bool(value_of(node.args[1], values))
+            computed = [node for node in readers_values if node not in printed]
+            keeps_divisors = all(
+                self.has_nonzero_divisor(node) == (value_of(node.args[1], readers_values) != 0)
                 for node in computed
-                if node.op is Op.RATIO
+                if isinstance(node, Apply) and node.op is Op.RATIO
             )
-            if divides_alike and is_right(result):
-                return printed, result
+            if keeps_divisors and rounded(readers_result) == result:
+                return printed, readers_result
         return exact, value_of(formula, self.known)
 
     def add_steps(self, part: Node) -> None:
@@ -165,7 +156,7 @@ class Equations:
             negative = format_number(self.known[signed], self.language, exactly=True)
             size = format_number(-self.known[signed], self.language, exactly=True)
             step = self._say("is", self._say("absolute", negative), size)
-        elif is_arithmetic(part, self.divides):
+        elif is_arithmetic(part, self.has_nonzero_divisor):
             step = self.equation(part, shortened)
         elif part.op in BRANCHING:
             step = self.word_choice(part)
@@ -180,33 +171,36 @@ class Equations:
     def _whole_steps(self, node: Apply) -> str:
         """Return how many whole steps a figure lies above a start: "(97 − 90) / 2 = 3.5, or 3 full steps"."""
         figure, start, step = node.args
-        count = figure if start == ZERO else Apply(Op.SUBTRACT, (figure, start))
-        if step != ONE:
-            count = quotient(count, step)
+        distance = figure if start == ZERO else Apply(Op.SUBTRACT, (figure, start))
+        formula = distance if step == ONE else quotient(distance, step)
         whole = value_of(node, self.known)
-        # The count must not be rounded onto a whole number: 3.999 is 3 full steps.
-        if is_arithmetic(count, self.divides):
-            text = self.equation(count, lambda value: shortened(value, whole, whole + 1))
-        else:
-            self.add_steps(count)
-            printed = shortened(value_of(count, self.known), whole, whole + 1)
-            text = format_number(printed, self.language, exactly=True)
+
+        def rounded(count: Fraction) -> Fraction:
+            """Round *count*, but not onto a whole number: 3.999 is 3 full steps, and must not read 4."""
+            return shortened(count, whole, whole + 1)
+
+        if is_arithmetic(formula, self.has_nonzero_divisor):
+            text = self.equation(formula, rounded)
+        else:  # a bare figure, or an operator such as a minimum, which is worked out before
+            self.add_steps(formula)
+            count = rounded(value_of(formula, self.known))
+            text = format_number(count, self.language, exactly=True)
         # Nothing is cut off, so "or 3 full steps" would repeat the number.
-        if value_of(count, self.known) == whole:
+        if value_of(formula, self.known) == whole:
             return text
         key = key_for_count("whole_count", whole) if whole else "no_whole_step"
         return self._say(key, text, format_number(whole, self.language))
 
     def _operation(self, node: Apply) -> str:
         """Return an operator that has no sign with its result, such as "the least of 3 and 5, which gives 3"."""
-        # Inner operators get their steps first. Arithmetic is worked out by `_operands` below.
+        # Inner operators get their steps first. Arithmetic is worked out by `_operand_texts` below.
         for arg in node.args:
-            if not is_arithmetic(arg, self.divides):
+            if not is_arithmetic(arg, self.has_nonzero_divisor):
                 self.add_steps(arg)
         value = value_of(node, self.known)
         result = shortened(value)
         date_quantity = next((quantity_of(arg) for arg in node.args if is_day(arg)), ANY)
-        operands = self._operands(node, result, date_quantity)
+        operands = self._operand_texts(node, result, date_quantity)
         result_text = format_figure(result, date_quantity if is_day(node) else ANY, self.language)
         # One figure under a fixed limit or a rounding has shorter words.
         figures = [arg for arg in node.args if not isinstance(arg, Constant)]
@@ -217,32 +211,32 @@ class Equations:
                 return operand
             if node.op is not Op.ROUND:  # "7, counted as at most 5"
                 return self._say(f"held_{node.op}", operand, result_text)
-        if node.op is Op.SUBTRACT and not is_day(node):  # two dates: "FIRST to LAST is 3 days"
+        # A difference comes here only if it has a date. Unless it is a date itself, it is the days between two.
+        if node.op is Op.SUBTRACT and not is_day(node):  # "FIRST to LAST is 3 days"
             days = format_figure(result, DAYS, self.language)
             return self._say("days_counted" if value >= 0 else "days_before", *operands, days)
         return self._say("gives", operation_text(node, operands, self.language), result_text)
 
-    def _operands(self, node: Apply, result: Fraction, date_quantity: Quantity) -> list[str]:
-        """Return the arguments of an operator as dates or bare numbers, in decimals that give its *result*.
+    def _operand_texts(self, node: Apply, result: Fraction, date_quantity: Quantity) -> list[str]:
+        """Return the arguments of an operator as bare numbers or dates, in enough decimals to give its *result*.
 
-        Arithmetic in the only argument that is no constant stands in its place. With several, each becomes a step.
+        *date_quantity* is that of any date among them, by which a constant may be a date too.
         """
-        printed, _ = self._as_printed(
-            node, list(node.args), lambda other: shortened(other) == result
-        )
+        printed_values, _ = self._with_enough_decimals(list(node.args), node, shortened, result)
         figure_count = sum(not isinstance(arg, Constant) for arg in node.args)
         operands = []
         for arg in node.args:
-            value = value_of(arg, printed)
-            quantity = quantity_of(arg, date_quantity)
+            value = value_of(arg, printed_values)
+            quantity = quantity_of(arg, beside=date_quantity)
             if quantity.unit is not Unit.DATE:
                 quantity = ANY
             text = format_figure(value, quantity, self.language, exactly=True)
-            if is_arithmetic(arg, self.divides):
+            if is_arithmetic(arg, self.has_nonzero_divisor):
                 equation = self.equation(arg, partial(_rounded_like, value))
                 if figure_count == 1:
+                    # It is worked out in place, as in "2 × 4 = 8, counted as at most 5".
                     text = equation
-                else:
+                else:  # each of several is worked out in a step before
                     self.steps.append(equation)
             operands.append(text)
         return operands
@@ -252,12 +246,27 @@ def equation_text(
     formula: Node, known: dict[Node, Fraction], rounding: Rounding, language: Language
 ) -> str:
     """Return arithmetic without choices, and its result as an account prints points."""
+
+    def as_points(points: Fraction) -> Fraction:
+        # The range of a single number is always exact, which its type does not show.
+        return printed_points(Interval.point(points), rounding).exact or Fraction(0)
+
+    # The formula has no choices, so `word_choice` is never called.
     equations = Equations(known, language, word_choice=repr)
-    last = equations.equation(
-        formula,
-        lambda points: printed_points(Interval.point(points), rounding).exact or Fraction(0),
-    )
+    last = equations.equation(formula, as_points)
     return "; ".join([*equations.steps, last])
+
+
+def _without_laborious_zeros(total: Apply, values: list[Fraction]) -> Node:
+    """Return a sum without those terms whose *values* are 0, and which would take steps of their own to work out."""
+    if not any(values):  # something must remain to be shown
+        return total
+    terms = [
+        term
+        for term, value in zip(total.args, values, strict=True)
+        if value or not _needs_steps(term)
+    ]
+    return terms[0] if len(terms) == 1 else Apply(Op.ADD, tuple(terms))
 
 
 def _needs_steps(term: Node) -> bool:

@@ -16,7 +16,7 @@ from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.setting_units import printed_quantity
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.formula.quantity import ANY, Quantity
-from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
+from covenant_rules.formula.tree import Apply, Constant, Symbol
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.clause_words import ClauseWords
 from covenant_rules.wording.figure_names import FigureNames, walk_computed_measures
@@ -44,8 +44,8 @@ def figure_texts(
         name = f"“{bare_title(figure.title.in_(language))}”"
         line = figure.application
         if line is None:  # "“Cases” is the sum “Minor” + “Serious”"
-            making = FigureNames(covenant, language).making(figure.source)
-            yield say("clauses.figure_is", language, name, making)
+            definition = FigureNames(covenant, language).definition(figure.source)
+            yield say("clauses.figure_is", language, name, definition)
         elif terms := terms_text(line, open_settings(line, covenant, language), language):
             # A rule computes it, and its author has put the rule into words.
             yield f"{name}: {terms}"
@@ -84,8 +84,9 @@ def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Lan
     texts = {}
     for setting in line.rule.settings:
         # An open setting comes from *settings*, and a fixed one from the line. A table fills no gap.
-        bound: Fraction | Node | object = settings.get(setting.name, line.bound.get(setting.name))
-        value = bound.value if isinstance(bound, Constant) else bound
+        in_line = line.bound.get(setting.name)
+        fixed = in_line.value if isinstance(in_line, Constant) else in_line
+        value = settings.get(setting.name, fixed)
         if isinstance(value, Fraction):
             quantity = printed_quantity(line, setting)
             texts[setting.name] = format_figure(value, quantity, language)

@@ -2,7 +2,7 @@
 
 A `Source` is a figure: its `node` is the formula, and its `making` says how the covenant wrote a computed one.
 That has a `kind` such as `ratio` or `sum`, its `parts`, and `numbers`: the weights of a sum, or what a ratio counts as
-where its whole is 0. A unit with such a whole has *no cases*.
+where its whole is 0.
 
 A symbol's name splits into a *role* and a *key*: None and ("late",) for the unit's own figure, `BLOC` and
 ("mean", "late") for the bloc's mean of it, `TARGET` and (line, setting) for what a unit registers.
@@ -30,7 +30,8 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.arithmetic import TIMES, listed
 from covenant_rules.wording.conditions import PERCENT
 
-UNNAMED = "figure/"  # before the number of a figure that only a comparison with the bloc has
+# A formula that is written inside a comparison with the bloc has no id of its own, and gets one such as `figure/1`.
+UNNAMED = "figure/"
 _LISTS = {"least": "lowest_of", "greatest": "highest_of"}
 
 
@@ -61,9 +62,9 @@ class FigureNames:
     def name(self, source: Source) -> str:
         """Return a figure as it stands in a sentence."""
         title = self.title(source)
-        return f"“{title}”" if title else self.making(source)
+        return f"“{title}”" if title else self.definition(source)
 
-    def making(self, source: Source) -> str:
+    def definition(self, source: Source) -> str:
         """Return how a figure is made of others, such as "“Solved” in per cent of “Received”"."""
         if isinstance(source.node, Symbol):
             return self._of_symbol(source.node)
@@ -101,7 +102,7 @@ class FigureNames:
         if making.kind == "sum" and set(making.numbers) == {1}:
             return say("sentences.sum", self.language)
         if making.kind in ("sum", "days") or making.kind.startswith("jury_"):
-            return self.making(source)
+            return self.definition(source)
         key = f"made_{making.kind}"
         return self._say(key if key in words("clauses") else "result")
 
@@ -123,25 +124,35 @@ class FigureNames:
         measure = key[-1]
         name = f"“{bare_title(measure_title(self.covenant, measure).in_(self.language))}”"
         if role is Role.BLOC:
-            return self._of_bloc(symbol, statistic=key[0], measure=measure, name=name)
+            return self._of_bloc(symbol, statistic=key[0], measure=measure, title=name)
         return name
 
-    def _of_bloc(self, symbol: Symbol, statistic: str, measure: str, name: str) -> str:
-        """Return "the bloc's mean in “Revenue”"; *statistic* is `mean`, and *name* the measure's quoted title."""
+    def _of_bloc(self, symbol: Symbol, statistic: str, measure: str, title: str) -> str:
+        """Return "the bloc's mean in “Revenue”"; *statistic* is `mean`, and *title* the measure's quoted title."""
+        statistic_name = bloc_figure_name(symbol, self.language)  # "the bloc's mean"
+        inline = self._inline_formula(measure)
+        if inline is None or inline.making is None:
+            return self._statistic_in(statistic, statistic_name, title)
+        # The rule `against_leader` makes two such formulas itself, which have fixed words, such as
+        # "the bloc's highest result in per cent of its unit's target".
+        if inline.making.kind in LEADER_SETTINGS:
+            return self._say(inline.making.kind)
+        if self._is_subject_without_zero_wholes(inline, statistic):
+            # "the bloc's highest result among divisors other than 0"
+            return self._say("bloc_with_cases", statistic_name)
+        # "the bloc's mean in “Solved” in per cent of “Received”"
+        return self._statistic_in(statistic, statistic_name, self.definition(inline))
+
+    def _inline_formula(self, measure: str) -> Source | None:
+        """Return the formula of *measure* if it is written inside a comparison with the bloc, and so has no title."""
         computed = self.covenant.computed.get(measure)
-        # A formula that stands right inside the comparison with the bloc has no title, and goes by its making.
-        making = computed.source.making if computed and computed.id.startswith(UNNAMED) else None
-        if making is not None and making.kind in LEADER_SETTINGS:
-            return self._say(making.kind)  # `against_leader` has fixed words for its two
-        text = bloc_figure_name(symbol, self.language)
-        # Such a formula is described in place of a title, or in short if it is nearly the sentence's own figure.
-        if computed is not None and making is not None:
-            if self._is_subject_among_units_with_cases(computed.source, statistic):
-                return self._say("bloc_with_cases", text)  # "… among divisors other than 0"
-            name = self.making(computed.source)
-        # "The bloc's mean" is enough if it is of the figure that the sentence has named already.
-        if not self._is_name_of_subject(name):
-            text = self._say("bloc_in", text, name)
+        return computed.source if computed and computed.id.startswith(UNNAMED) else None
+
+    def _statistic_in(self, statistic: str, statistic_name: str, figure_name: str) -> str:
+        """Return "the bloc's mean in FIGURE", or just "the bloc's mean" if the sentence has named that figure."""
+        text = statistic_name
+        if not self._is_name_of_subject(figure_name):
+            text = self._say("bloc_in", statistic_name, figure_name)
         if self.in_full and statistic.startswith("rank"):
             return self._say(statistic, text)  # "… (1 plus the number of units with …)"
         return text
@@ -160,28 +171,32 @@ class FigureNames:
             return self._say("number_registered_as", setting)
         return self._say("registered_target")
 
-    def _is_subject_among_units_with_cases(self, share: Source, statistic: str) -> bool:
-        """Say whether *share* is the subject, except that a unit without cases cannot be the bloc's best in it.
+    def _is_subject_without_zero_wholes(self, figure: Source, statistic: str) -> bool:
+        """Say whether *figure* is the subject, changed so that a unit with 0 of 0 cannot be the bloc's best.
 
-        The subject is the figure that the sentence is about, such as solved of received cases. A unit that received
-        none must not set the bloc's best with its 0 of 0, so the bloc's figure is a variant of the subject.
+        The subject may be solved of received cases, where 0 of 0 counts as 100 %. A unit that received no cases must
+        not lead the bloc with that, so the compiler changes the share in one of two ways.
         """
-        if share.making is not None and share.making.kind == WITH_WORK:  # such units are left out
-            return share.making.parts[0] == self.subject
-        subject = self.subject.making if self.subject else None
-        if subject is None or subject.kind != "ratio" or share.making == subject:
+        # Either it wraps the subject in a figure that leaves out the units without work.
+        if figure.making is not None and figure.making.kind == WITH_WORK:
+            return figure.making.parts[0] == self.subject
+        # Or it takes the same ratio, but counts 0 of 0 as the worst value.
+        ratio = self.subject.making if self.subject else None
+        if ratio is None or ratio.kind != "ratio":
             return False
-        # Or it is the same ratio, but counts as the worst value where its whole is 0.
-        worst = {"maximum": share.quantity.low, "minimum": share.quantity.high}.get(statistic)
-        return worst is not None and share.making == evolve(subject, numbers=(worst,))
+        worst = {"maximum": figure.quantity.low, "minimum": figure.quantity.high}.get(statistic)
+        is_changed = figure.making != ratio
+        return is_changed and worst is not None and figure.making == evolve(ratio, numbers=(worst,))
 
     def _ratio(self, making: Making, names: list[str]) -> str:
         """Return "A in per cent of B", with what a B of 0 means unless the general terms say so."""
         text = self._say("ratio", *names)
         # A short name leaves the case of zero out, and so does a ratio whose whole is never zero.
-        if not (self.in_full and may_lack_cases(making)):
+        if not (self.in_full and whole_can_be_zero(making)):
             return text
-        if not making.numbers:  # its rule has a case of its own for zero
+        if not making.numbers:
+            # It has no value for a B of 0, since its rule treats that case apart. If the general terms give such
+            # a value, "(not looked at if its divisor is 0)" says that they do not apply here.
             return text if self.usual_if_zero is None else self._say("not_if_zero", text)
         if_zero = making.numbers[0]
         if if_zero == self.usual_if_zero:
@@ -211,7 +226,7 @@ class FigureNames:
         return self._say("jury", name, marks, lowest)
 
 
-def may_lack_cases(making: Making) -> bool:
+def whole_can_be_zero(making: Making) -> bool:
     """Say whether a figure is a ratio whose whole can be zero."""
     return making.kind == "ratio" and range_of(making.parts[1].node).contains(Fraction(0))
 
@@ -257,11 +272,13 @@ def walk_computed_measures(sources: Iterable[Source], covenant: Covenant) -> Ite
 
 def _inputs_of_rule(figure: Computed, covenant: Covenant) -> Iterator[Source]:
     """Yield the figures of the rule that computes *figure*, if one does, and its settings that are computed."""
-    if figure.application is None:
+    line = figure.application  # the rule with its figures and settings
+    if line is None:
         return
-    yield from figure.application.sources.values()
+    yield from line.sources.values()
     computed = _computed_by_node(covenant)
-    for setting in figure.application.bound.values():
+    settings = line.bound.values()
+    for setting in settings:
         if isinstance(setting, Node) and setting in computed:
             yield computed[setting].source
 

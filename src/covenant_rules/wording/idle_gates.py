@@ -34,7 +34,9 @@ def has_idle_gate(criterion: Criterion, targets: Targets, rounding: Rounding) ->
 
 def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -> bool:
     """Return whether meeting the target of *award* earns all the standard points."""
-    is_target_rule = any(rule.startswith(f"{award.rule.id}@") for rule in RULE_BY_BELOW.values())
+    # These are the core rules that give full points for meeting a target, with versions: `core.target_met@1`.
+    target_rules = RULE_BY_BELOW.values()
+    is_target_rule = any(rule.startswith(f"{award.rule.id}@") for rule in target_rules)
     if not is_target_rule:
         return False
     # A cap, a rounding of its own or limited days in force may keep the line below its points.
@@ -48,18 +50,19 @@ def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -
 
 
 def _have_one_figure(award: Line, bonus: Line) -> bool:
-    """Say whether both lines read one figure; for the bonus, a ratio may count as its worst where its whole is 0."""
-    scored = award.sources["actual"]
-    beaten = bonus.sources["actual"]
-    if scored == beaten:
+    """Say whether both lines read the same figure, apart from what a ratio counts as at 0 of 0."""
+    award_figure = award.sources["actual"]
+    bonus_figure = bonus.sources["actual"]
+    if award_figure == bonus_figure:
         return True
-    # So that 0 of 0 earns no bonus, the bonus may read the same ratio with its worst value for that case.
-    worst = scored.quantity.low if award.bound["better"] == "higher" else scored.quantity.high
-    if scored.making is None or scored.making.kind != "ratio" or worst is None:
+    # The award may count 0 of 0 as 100 %. So that this earns no bonus, the bonus counts it as the worst value.
+    ratio = award_figure.making  # how the covenant computes the figure
+    allowed = award_figure.quantity
+    worst = allowed.low if award.bound["better"] == "higher" else allowed.high
+    if ratio is None or ratio.kind != "ratio" or worst is None:
         return False
-    return beaten.quantity == scored.quantity and beaten.making == evolve(
-        scored.making, numbers=(worst,)
-    )
+    ratio_with_worst_at_zero = evolve(ratio, numbers=(worst,))
+    return bonus_figure.quantity == allowed and bonus_figure.making == ratio_with_worst_at_zero
 
 
 def _have_one_target(award: Line, bonus: Line, targets: Targets) -> bool:
@@ -71,7 +74,13 @@ def _have_one_target(award: Line, bonus: Line, targets: Targets) -> bool:
     # At least one target is a known number: fixed by the covenant, or registered.
     if award_target is not None or bonus_target is not None:
         return award_target == bonus_target
-    if all((Role.TARGET, (line.id, TARGET)) in line.roles for line in (award, bonus)):
+    if _leaves_target_to_units(award) and _leaves_target_to_units(bonus):
         # Both are still to be registered. An indicator's lines share one target; others have one each.
         return award.is_of_indicator
     return award.bound[TARGET] == bonus.bound[TARGET]  # such as the same reported plan
+
+
+def _leaves_target_to_units(line: Line) -> bool:
+    """Say whether the formula of *line* has a variable for the target that each unit registers."""
+    line_and_setting = (line.id, TARGET)
+    return (Role.TARGET, line_and_setting) in line.roles

@@ -94,14 +94,15 @@ class Indicator:
 
     @property
     def is_index(self) -> bool:
-        """Whether the result is given on a fixed base, so that only its per cent means something."""
-        base, _ = self.reference_and_due_share
+        """Whether the result is an index, such as 105 where the plan or the period before is always 100."""
+        base, _due_share = self.reference_and_due_share
         is_amount_with_base = (
             self.basis in (Basis.PLAN, Basis.BEFORE) and self.quantity.unit is not Unit.PERCENT
         )
         if not is_amount_with_base or not isinstance(base, Symbol):
             return False
-        return base.quantity.range.exact in INDEX_BASES  # its limits allow just that one value
+        only_allowed_value = base.quantity.range.exact  # None if the base can have several
+        return only_allowed_value in INDEX_BASES
 
 
 def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, ...]:
@@ -110,13 +111,18 @@ def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, .
     In order: results beside a plan or an earlier figure, results with a target, shares that the rule computes,
     sums, and any parameter that is left. *figures* are those of the line's clauses, which include such shares.
     """
+    # A rule's author may word how it scores (`terms`), and how a unit's results read (`wording`).
     has_only_terms = line.rule.terms is not None and line.rule.wording is None
-    if has_only_terms or line.rule.id == LEADER_RULE:
-        # The account lists their figures one by one, and the rule's words follow.
+    compares_with_bloc_leader = line.rule.id == LEADER_RULE
+    if has_only_terms or compares_with_bloc_leader:
+        # The account lists the figures of such a rule one by one, and its words on how it scores follow.
         return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
     # Each of the reader's methods marks the parameters that it uses as covered, so their order matters.
     reader = _Reader(line)
-    indicators = [*reader.pairs(), *(_with_wholes(target, figures) for target in reader.targets())]
+    indicators = list(reader.pairs())
+    for target in reader.targets():
+        wholes = _divisors_in(target.result, figures)
+        indicators.append(evolve(target, wholes=wholes))
     indicators += reader.shares(figures)
     indicators += reader.sums()
     for name, source in line.sources.items():
@@ -125,20 +131,23 @@ def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, .
     return tuple(dict.fromkeys(indicators))
 
 
-def _with_wholes(indicator: Indicator, figures: Collection[Source]) -> Indicator:
-    """Return *indicator* with the wholes of those shares in it that have no value at zero.
+def _divisors_in(result: Node, figures: Collection[Source]) -> tuple[Node, ...]:
+    """Return the wholes of those shares in *result* that have no value at 0 of 0, such as the cases received.
 
-    The whole of a share is its divisor, such as the cases received. A ratio without `numbers` states no value for 0
-    of 0, since the rule treats that case apart.
+    Where such a whole is 0, the rule treats the case apart, so an account must not compare the result with a target.
     """
     wholes = []
-    used = set(symbols(indicator.result))
+    measures_of_result = set(symbols(result))
     for figure in figures:
-        making = figure.making
-        is_guarded = making is not None and making.kind == "ratio" and not making.numbers
-        if making is not None and is_guarded and used.issuperset(symbols(figure.node)):
-            wholes.append(making.parts[1].node)
-    return evolve(indicator, wholes=tuple(wholes))
+        share = figure.making
+        if share is None or share.kind != "ratio":
+            continue
+        has_value_at_zero = bool(share.numbers)
+        is_in_result = measures_of_result.issuperset(symbols(figure.node))
+        if is_in_result and not has_value_at_zero:
+            _part, whole = share.parts
+            wholes.append(whole.node)
+    return tuple(wholes)
 
 
 def is_sum(node: Node) -> bool:
@@ -159,7 +168,7 @@ class _Reader:
         choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
         formula = line.rule.reading.formula(choices)
         self.line = line
-        self.evidence = {name: source.node for name, source in line.sources.items()}
+        self.figure_formulas = {name: source.node for name, source in line.sources.items()}
         self.operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
         gains = line.effect in (Effect.AWARD, Effect.BONUS)
         self.directions = directions_in(formula, 1 if gains else -1)
@@ -207,15 +216,19 @@ class _Reader:
             if target.setting not in TARGET_NAMES or target.comparison.operation is None:
                 continue
             result = target.comparison.unclamped_result
-            if result is None or (_is_weighted(result) and not _divides(result)):
-                continue  # twice a mark is no result that anybody has
+            if result is None:
+                continue
+            # In `2 * mark >= target`, the doubled mark is only a step of the rule, and nothing that a unit achieved.
+            if _is_weighted(result) and not _divides(result):
+                continue
             setting = self.symbols[target.setting]
             is_divisor = any(
                 operation.op in DIVISION_OPS and setting in symbols(operation.args[1])
                 for operation in self.operations
             )
+            self.covered.update(symbol.name for symbol in symbols(result))
             yield Indicator(
-                self._over_measures(result),
+                tree.substitute(result, self.figure_formulas),
                 target.quantity,
                 Basis.TARGET,
                 target.node,
@@ -227,45 +240,42 @@ class _Reader:
             )
 
     def shares(self, figures: Collection[Source]) -> Iterator[Indicator]:
-        """Yield the shares among *figures* that the rule computes itself, unless all their measures are covered."""
+        """Yield the shares that the rule computes itself, such as `done / due`, if they tell of a further measure.
+
+        *figures* has the line's parameters, and these shares.
+        """
         sources = self.line.sources
-        covered_measures = {
-            symbol for name in self.covered for symbol in symbols(sources[name].node)
-        }
+        # Only pairs and targets count here, so two shares of the same measures are both yielded.
+        measures_told = {symbol for name in self.covered for symbol in symbols(sources[name].node)}
         for figure in figures:
-            making = figure.making
-            # It is no computed share, or the line was given it as a parameter.
-            if making is None or figure in sources.values():
+            share = figure.making
+            is_parameter = figure in sources.values()
+            if share is None or is_parameter or measures_told.issuperset(symbols(figure.node)):
                 continue
-            if not covered_measures.issuperset(symbols(figure.node)):
-                self.covered.update(name for name in sources if sources[name] in making.parts)
-                has_zero = bool(making.numbers)
-                yield Indicator(
-                    figure.node,
-                    PERCENT,
-                    clamped_result=figure.clamped,
-                    has_value_if_whole_is_zero=has_zero,
-                )
+            self.covered.update(name for name in sources if sources[name] in share.parts)
+            yield Indicator(
+                figure.node,
+                PERCENT,
+                clamped_result=figure.clamped,
+                has_value_if_whole_is_zero=bool(share.numbers),
+            )
 
     def sums(self) -> Iterator[Indicator]:
         """Yield the sums of counts, or of money, whose parameters nothing else covers, the outermost first."""
-        for operation in reversed(self.operations):
-            if not is_sum(operation) or not self._is_evidence(operation):
+        for operation in reversed(self.operations):  # they are listed from the inside out
+            if not is_sum(operation) or not self._has_only_figures(operation):
                 continue
             names = [symbol.name for symbol in symbols(operation)]
             quantities = [self.line.sources[name].quantity for name in names]
             units = {quantity.unit for quantity in quantities}
             if self.covered.isdisjoint(names) and units in ({Unit.COUNT}, {Unit.MONEY}):
-                yield Indicator(self._over_measures(operation), quantities[0])
+                self.covered.update(names)
+                yield Indicator(tree.substitute(operation, self.figure_formulas), quantities[0])
 
-    def _is_evidence(self, node: Node) -> bool:
+    def _has_only_figures(self, node: Node) -> bool:
+        """Say whether *node* uses figures of the line, and no setting."""
         names = {symbol.name for symbol in symbols(node)}
-        return bool(names) and names <= self.evidence.keys()
-
-    def _over_measures(self, node: Node) -> Node:
-        """Return a formula over parameters as one over their measures, and mark those parameters as covered."""
-        self.covered |= {symbol.name for symbol in symbols(node)}
-        return tree.substitute(node, self.evidence)
+        return bool(names) and names <= self.figure_formulas.keys()
 
 
 def _is_weighted(part: Node) -> bool:

@@ -1,6 +1,6 @@
 """Turn one line of a covenant into *clauses*, the form in which an office states a rule.
 
-A clause is an `Amount`, so much for `Each` step, a `Limit`, `Cases`, or a rare `CornerCase`. A core rule *states* its
+A clause is an `Amount`, so much for `Each` step, a `Limit`, `Cases`, or a rare `CornerCase`. A core rule has its
 clauses in `core_clauses.py`; those of any other rule are worked out from its formula.
 
 In a clause, each figure and each setting that is no fixed number is a `Symbol`. *figures* maps that to its `Source`,
@@ -22,6 +22,7 @@ from covenant_rules.compiled.switches import Role, split_variable_name, switch_s
 from covenant_rules.formula import tree
 from covenant_rules.formula.decimals import decimals_of
 from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.terms import NO_MAXIMUM
@@ -57,7 +58,7 @@ class LineClause:
     Attributes:
         figures: what each symbol of the clause stands for.
         subject: the one figure that the rule is about, if there is one.
-        is_stated: whether the rule stated the clause itself, so that its numbers have their units.
+        is_stated: whether the clause was written out for a core rule, so that its numbers have their units.
         line: None for a rule that no covenant applies.
     """
 
@@ -81,26 +82,15 @@ class LineClause:
         return key[-1] if role is Role.TARGET else ""
 
     @property
-    def needs_cases(self) -> bool:
-        """Whether the subject is a share that surely gives no points where its whole is 0, as with 0 of 0 cases.
-
-        The subject is the rule's one figure, such as solved of received cases. The rule is tried with the value that
-        this share has for 0 of 0.
-        """
-        making = self.subject_source.making if self.subject_source else None
-        if self.subject is None or making is None or making.kind != "ratio" or not making.numbers:
+    def gives_nothing_if_whole_is_zero(self) -> bool:
+        """Whether the subject is a share, such as solved of received cases, that surely earns nothing at 0 of 0."""
+        share = self.subject_source.making if self.subject_source else None
+        if self.subject is None or share is None or share.kind != "ratio" or not share.numbers:
             return False
-        value_at_zero = making.numbers[0]
-        known: dict[Node, Fraction] = {self.subject: value_at_zero}
-        *_, innermost = clauses_in(self.clause)
-        if isinstance(innermost, Each) and isinstance(innermost.start, Symbol):
-            # Steps from a target that is not yet known give most where that target is easiest.
-            targets = innermost.start.quantity
-            easiest = targets.high if innermost.is_downwards else targets.low
-            if easiest is not None:
-                known.setdefault(innermost.start, easiest)
-        # With any figure still unknown, nothing is sure.
-        return len(known) == len(self.figures) and not points_of(self.clause, known)
+        # Try the rule with what the covenant counts 0 of 0 as, which is the one number of a ratio.
+        known = {**_easiest_target(self.clause), self.subject: share.numbers[0]}
+        has_unknown_figure = len(known) != len(self.figures)
+        return not has_unknown_figure and points_of(self.clause, known) == 0
 
     @cached_property
     def indicators(self) -> tuple[Indicator, ...]:
@@ -114,7 +104,8 @@ class LineClause:
 
     @cached_property
     def comparisons(self) -> list[InBand | FigureComparison]:
-        """Every comparison of its usual cases, and that of each figure with the start of its steps."""
+        """The comparisons that decide the points, such as `rate >= 90`, but not those of corner cases."""
+        # As arithmetic, "2 points for each case above 3" shows its comparison `cases > 3`.
         clauses = [
             clause.as_arithmetic if isinstance(clause, Each) else clause
             for clause in clauses_in(self.clause)
@@ -136,13 +127,12 @@ def line_clause(
 
     With *is_target_told*, the paper prints the target elsewhere, so the words only call it "the target".
     """
-    # Give each figure and each open setting a symbol; the calls below enter them in `figures`.
+    # Each figure, and each setting that is no fixed number, gets a symbol and is added to `figures`.
     figures: dict[Symbol, Source] = {}
-    evidence = {name: _symbol(name, source, figures) for name, source in line.sources.items()}
-    results = list(figures)  # the figures that are no settings
+    evidence = {name: _add_figure(name, source, figures) for name, source in line.sources.items()}
     settings = _settings(line, targets, figures)
     if is_target_told:
-        settings[TARGET] = _as_open_target(line, settings[TARGET], figures)
+        settings[TARGET] = _as_registered_target(line, settings[TARGET], figures)
 
     # A core rule has clauses written by hand. Those of any other are worked out from its formula.
     core_clause = _handwritten_clause(line)
@@ -152,16 +142,18 @@ def line_clause(
         figures = {symbol: figures[symbol] for symbol in symbols(formula)}
         results = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
-    elif line.rule.takes_every_evidence:  # a table of decisions, with a figure for each column
-        clause = core_clause(*settings.values(), **evidence)
     else:
-        clause = core_clause(**evidence, **settings)
+        results = list(dict.fromkeys(evidence.values()))
+        if line.rule.takes_every_evidence:  # a table of decisions, with a figure for each column
+            clause = core_clause(*settings.values(), **evidence)
+        else:
+            clause = core_clause(**evidence, **settings)
 
     if line.work:  # the figures that are all 0 for a unit that had nothing to do
-        work = [_symbol(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
-        clause = without_work(clause, work, results[0], _leader_numbers(line, settings))
+        work = [_add_figure(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
+        clause = without_work(clause, work, results[0], _settings_if_leader_rule(line, settings))
     return LineClause(
-        _with_maximum_of(line, clause),
+        _with_cap_of_line(line, clause),
         FrozenDict(figures),
         subject=results[0] if len(results) == 1 else None,
         is_stated=core_clause is not None,
@@ -176,7 +168,7 @@ def _handwritten_clause(line: Line) -> Callable[..., Clause] | None:
     return CORE_CLAUSES.get(line.rule.id)
 
 
-def _leader_numbers(
+def _settings_if_leader_rule(
     line: Line, settings: Mapping[str, Node | Table | str]
 ) -> dict[str, Node] | None:
     """Return the target and points that the leader's rule needs to word the case of a unit with nothing to do.
@@ -188,7 +180,7 @@ def _leader_numbers(
     return {name: node for name, node in settings.items() if isinstance(node, Node)}
 
 
-def _with_maximum_of(line: Line, clause: Clause) -> Clause:
+def _with_cap_of_line(line: Line, clause: Clause) -> Clause:
     """Return *clause* with the maximum that the covenant really sets for *line*."""
     if line.rule.id == GRADED and line.points == NO_MAXIMUM and isinstance(clause, Limit):
         clause = clause.clause  # that limit is a placeholder: the office's table has no maximum
@@ -223,13 +215,14 @@ def _clause_cache(_covenant: Covenant) -> dict[tuple[str, Node], LineClause]:
     return {}
 
 
-def _symbol(name: str, source: Source, figures: dict[Symbol, Source]) -> Node:
+def _add_figure(name: str, source: Source, figures: dict[Symbol, Source]) -> Symbol:
     """Return the symbol for *source*, and enter it among *figures* unless the same figure is there."""
     for symbol, known in figures.items():
         if known == source:
             return symbol
     quantity = source.quantity
-    if quantity.decimals is None:  # a sum of counts has no parts of a case either
+    if quantity.decimals is None:
+        # The figure declares no decimals, but its formula may show them: a sum of counts is a whole number.
         quantity = evolve(quantity, decimals=decimals_of(source.clamped))
     symbol = Symbol(name, quantity)
     figures[symbol] = source
@@ -239,44 +232,65 @@ def _symbol(name: str, source: Source, figures: dict[Symbol, Source]) -> Node:
 def _settings(
     line: Line, targets: Targets, figures: dict[Symbol, Source]
 ) -> dict[str, Node | Table | str]:
-    """Return the settings of *line*: a number with its unit, or a symbol that is entered among *figures*."""
-    settings: dict[str, Node | Table | str] = {}
-    for parameter in line.rule.settings:
-        # What the covenant gave: a number, a figure, a formula, or a table or a word, which stay as they are.
-        bound = line.bound[parameter.name]
-        quantity = printed_quantity(line, parameter)
-        if isinstance(bound, Symbol):
-            _, key = split_variable_name(bound.name)
-            if key in targets:  # the unit has registered it
-                bound = Constant(targets[line.id, parameter.name])
-        if isinstance(bound, Constant):
-            bound = Constant(bound.value, quantity)
-        elif isinstance(bound, Symbol):  # still to be registered, or a figure such as a plan
-            bound = _symbol(parameter.name, Source(bound, bound.quantity), figures)
-        elif isinstance(bound, Node):  # computed from figures
-            limits = range_of(bound)
-            quantity = evolve(quantity, low=limits.low, high=limits.high, decimals=None, step=None)
-            bound = _symbol(parameter.name, Source(bound, quantity), figures)
-        settings[parameter.name] = bound
+    """Return the settings of *line* as its clauses take them; each that is a symbol is added to *figures*."""
+    settings = {
+        setting.name: _setting(line, setting, targets, figures) for setting in line.rule.settings
+    }
     if line.rule.takes_points:
         settings[POINTS_SETTING] = line.bound[POINTS_SETTING]
     return settings
 
 
-def _as_open_target(
-    line: Line, target: Node | Table | str, figures: dict[Symbol, Source]
-) -> Symbol:
-    """Return a symbol with the values of *target*, entered among *figures* as one that units register.
+def _setting(
+    line: Line, setting: Parameter, targets: Targets, figures: dict[Symbol, Source]
+) -> Node | Table | str:
+    """Return a known number with its unit, and any other number as a symbol that is added to *figures*."""
+    value = line.bound[setting.name]
+    quantity = printed_quantity(line, setting)
+    if isinstance(value, Constant):
+        return Constant(value.value, quantity)
+    if isinstance(value, Symbol):
+        _, line_and_setting = split_variable_name(value.name)
+        if line_and_setting in targets:  # the unit has registered it
+            return Constant(targets[line.id, setting.name], quantity)
+        # It is still to be registered, or is a figure such as a plan.
+        return _add_figure(setting.name, Source(value, value.quantity), figures)
+    if isinstance(value, Node):  # it is computed from figures
+        limits = range_of(value)
+        computed = evolve(quantity, low=limits.low, high=limits.high, decimals=None, step=None)
+        return _add_figure(setting.name, Source(value, computed), figures)
+    return value  # a table, or a word such as `higher`
 
-    The words then say "the target" instead of its number, which the paper prints elsewhere. A fixed target becomes a
-    symbol that can have only that one value.
+
+def _as_registered_target(
+    line: Line, value: Node | Table | str, figures: dict[Symbol, Source]
+) -> Symbol:
+    """Return a symbol for the *value* of a line's target, and add it to *figures* as if each unit registered it.
+
+    The words then say "the target" instead of its number, which the paper prints elsewhere.
     """
-    if isinstance(target, Constant):
-        target = Symbol(TARGET, target.quantity.within(target.value, target.value))
-    assert isinstance(target, Symbol)
-    registered = switch_symbol(Role.TARGET, line.id, TARGET, quantity=target.quantity)
-    figures[target] = Source(registered, target.quantity)
-    return target
+    if isinstance(value, Constant):  # a fixed 90 becomes a symbol that can only be 90
+        symbol = Symbol(TARGET, value.quantity.within(value.value, value.value))
+    else:
+        assert isinstance(value, Symbol)
+        symbol = value
+    # The words know a registered target by this variable of the engine.
+    variable = switch_symbol(Role.TARGET, line.id, TARGET, quantity=symbol.quantity)
+    figures[symbol] = Source(variable, symbol.quantity)
+    return symbol
+
+
+def _easiest_target(clause: Clause) -> dict[Node, Fraction]:
+    """Return `{target: value}` with the value that earns most, if *clause* counts steps from an unknown target.
+
+    For a bonus above a target that units register between 50 and 100, that value is 50. Any other clause gives `{}`.
+    """
+    *_, innermost = clauses_in(clause)
+    if not isinstance(innermost, Each) or not isinstance(innermost.threshold, Symbol):
+        return {}
+    allowed = innermost.threshold.quantity
+    easiest = allowed.high if innermost.is_downwards else allowed.low
+    return {} if easiest is None else {innermost.threshold: easiest}
 
 
 def _same_sign(formula: Node) -> Node:

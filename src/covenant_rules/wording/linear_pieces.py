@@ -131,7 +131,7 @@ def _compared_pairs(node: Apply) -> Iterable[tuple[Node, Node]]:
     """Return the pairs of formulas at whose crossing *node* may turn or jump."""
     if node.op in COMPARING:
         return combinations(node.args, 2)
-    # A condition is true where it is not 0.
+    # A condition is true where it is not 0, so it is compared with 0.
     if node.op is Op.WHEN:
         return [(node.args[0], constant(0))]
     if node.op in (Op.ALL, Op.ANY, Op.NOT):

@@ -3,7 +3,7 @@
 A criterion's *items* are lines, or groups of them; `Effect.AWARD` marks a scoring line. Each becomes a paragraph,
 such as "Late reports: minus 2 points for each case". A line's *rule* is a `LineClause`: its `clause` in the form of
 an office, and its `figures`. Its *subject* is its only figure, if it has just one, and is named before the colon.
-A *gate* is the condition `only_if` of a line. A *share of nothing* is a ratio whose whole is 0.
+A *gate* is the condition `only_if` of a line.
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ from covenant_rules.text.language import Language, say
 from covenant_rules.wording.arithmetic import listed
 from covenant_rules.wording.clauses import (
     Amount,
+    Clause,
     Limit,
     adds_to_base,
     clauses_in,
@@ -34,7 +35,7 @@ from covenant_rules.wording.clauses import (
     under_cap,
 )
 from covenant_rules.wording.figure_methods import figure_texts, open_settings, terms_text, words_for
-from covenant_rules.wording.figure_names import FigureNames, may_lack_cases
+from covenant_rules.wording.figure_names import FigureNames, whole_can_be_zero
 from covenant_rules.wording.idle_gates import has_idle_gate
 from covenant_rules.wording.line_clauses import (
     GRADED,
@@ -55,7 +56,7 @@ class Method:
 
     Attributes:
         is_gate_told: whether the general terms of the paper give the condition of every bonus.
-        usual_if_zero: what those terms say that a share of nothing counts as.
+        usual_if_zero: what those terms say that a share counts as where its whole is 0.
         named_subject: the figure that the row has named already, where rows share the words of a rule.
         is_target_told: whether the row prints its fixed target itself.
         standard: which points are worded in terms of the standard points, so that rows can share them.
@@ -120,16 +121,16 @@ class Method:
         return subject, evolve(self, named_subject=subject)
 
     def values_at_zero(self) -> set[Fraction]:
-        """Return what its shares count as where their whole is zero."""
-        # A bonus that a share of nothing cannot earn is left out: its words say just that.
-        clauses = [
-            self._clause(line)
-            for line in self.criterion.lines
-            if line.effect is not Effect.BONUS or not self._clause(line).needs_cases
-        ]
-        makings = (source.making for clause in clauses for source in clause.figures.values())
-        shares = (making for making in makings if making and may_lack_cases(making))
-        return {value for share in shares for value in share.numbers}
+        """Return what the criterion's shares count as where their whole is zero: {100} if 0 of 0 counts as 100 %."""
+        values: set[Fraction] = set()
+        for line in self.criterion.lines:
+            rule = self._clause(line)
+            if line.effect is Effect.BONUS and rule.gives_nothing_if_whole_is_zero:
+                continue  # its words name no value: "There is no bonus if the divisor is 0."
+            for source in rule.figures.values():
+                if source.making is not None and whole_can_be_zero(source.making):
+                    values.update(source.making.numbers)  # a ratio's only number is that value
+        return values
 
     @property
     def has_redundant_gate(self) -> bool:
@@ -183,21 +184,26 @@ class Method:
         """Return *items* in runs, each of which needs the name of its figure once."""
         runs: list[list[Item]] = []
         for item in items:
-            if runs and self._continues(item, runs[-1][0]):
+            if runs and self._can_stand_under(item, runs[-1][0]):
                 runs[-1].append(item)
             else:
                 runs.append([item])
         return runs
 
-    def _continues(self, line: Item, first: Item) -> bool:
+    def _can_stand_under(self, line: Item, first: Item) -> bool:
         """Say whether *line* can stand under the subject of the line *first*."""
         if not (isinstance(line, Line) and isinstance(first, Line) and self._subject(first)):
             return False
         if self._subject(line) == self._subject(first):
             return True
-        # Or it is a bonus on the same share, and differs only in giving nothing for a share of nothing.
+        # A share's full name ends in "(counted as 100 % where the divisor is 0)". A bonus may read the same share
+        # with another such value, by which it gives nothing for 0 of 0.
         is_same_share = self._subject(line, in_full=False) == self._subject(first, in_full=False)
-        return is_same_share and line.effect is Effect.BONUS and self._clause(line).needs_cases
+        return (
+            is_same_share
+            and line.effect is Effect.BONUS
+            and self._clause(line).gives_nothing_if_whole_is_zero
+        )
 
     def _under_figure(self, first: Line, others: Sequence[Line]) -> Iterator[str]:
         """Yield the subject that several lines share, unless it is named already, and then a paragraph for each."""
@@ -245,46 +251,63 @@ class Method:
         return [f"{heading}:", *(text for part in parts for text in part)]
 
     def _subject(self, line: Line, *, in_full: bool = True) -> str:
-        """Return what *line* is about, if that is one figure and not the title of the criterion."""
+        """Return the name of the one figure that *line* is about; "" if it has several, or the name is not needed.
+
+        A name *in_full* also tells rare cases, as in "… (counted as 100 % where the divisor is 0)".
+        """
         source = self._clause(line).subject_source
         if source is None:
             return ""
         names = evolve(self._names, in_full=in_full)
         subject = names.title(source) or names.name(source)
+        if self.named_subject:
+            # The row has named a figure. Callers need this name, to see whether it is the same one.
+            return subject
+        # The criterion's title stands right above, and is not repeated.
         title = bare_title(self.criterion.title.in_(self.language))
-        is_title = straight_quotes(subject) == straight_quotes(title)
-        # The criterion's title stands right above, and is not repeated. But where rows share a rule's words, the name
-        # is needed, to be compared with the one that the row has given.
-        return "" if is_title and not self.named_subject else subject
+        return "" if straight_quotes(subject) == straight_quotes(title) else subject
 
     def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:
         """Return the rule of *line* with its remarks, such as "plus 2 points for each case, at most 5 points".
 
-        Its subject is named already, or that of the line *under* which it stands.
+        The caller names the subject. Where several lines are listed under one subject, *under* is the first of them.
         """
-        rule = self._clause(line)
-        uncapped = rule.clause.clause if isinstance(rule.clause, Limit) else rule.clause
-        if line.effect is Effect.BONUS and uncapped == Amount(ZERO):
-            return self._say("no_bonus")  # as in per cent of a target of 0
-        cap = self.criterion.limits.bonus
-        is_simply_added = line.round_to is None and stands_alone(line, self.criterion)
-        if line.effect is Effect.BONUS and cap is not None and is_simply_added:
-            # The words must not promise more than the criterion's cap on bonuses allows.
-            rule = evolve(rule, clause=under_cap(rule.clause, cap))
+        if line.effect is Effect.BONUS and _is_always_zero(self._clause(line).clause):
+            return self._say("no_bonus")  # as for an excess in per cent of a target of 0
+        rule = self._clause_under_bonus_cap(line)
         names = evolve(self._names, subject=self._clause(under or line).subject_source)
         words = words_for(line, rule, names, standard=self.standard)
         # Prefer the author's own sentence, then a fixed phrase, and else words made from the clauses.
-        text = self._authors_terms(line) or self._standard_or_mark(line, rule) or words.text()
+        text = self._authors_terms(line) or self._fixed_phrase(line, rule) or words.text()
         text = self._with_remarks(text, [*self._remarks(line), *remarks], rule)
-        text = self._with_counted_range(text, line, rule)
-        if any(other.only_if == line.id for other in self.criterion.lines):
-            # Another line's gate refers to this one: "… (this is the part “TITLE”)"
-            title = line_title(self.covenant, line.id).in_(self.language)
-            text = f"{text} ({self._say('is_the_part', title)})"
+        text = self._with_caps_on_figures(text, line, rule)
+        text = self._with_title_for_gates(text, line)
         if under is not None and self._subject(line) != self._subject(under):
-            # The two subjects differ only in this: "There is no bonus if the divisor is 0."
+            # The only line that is listed under another subject is a bonus on the same share that gives nothing
+            # for 0 of 0. So this is added: "There is no bonus if the divisor is 0."
             return words.completed(text, self._say("no_cases_no_bonus"))
         return words.completed(text)
+
+    def _clause_under_bonus_cap(self, line: Line) -> LineClause:
+        """Return the clauses of *line*; those of a bonus promise no more than the criterion's cap on bonuses."""
+        rule = self._clause(line)
+        cap = self._criterion_cap(line)
+        if line.effect is not Effect.BONUS or cap is None or line.round_to is not None:
+            return rule
+        return evolve(rule, clause=under_cap(rule.clause, cap))
+
+    def _criterion_cap(self, line: Line) -> Fraction | None:
+        """Return the criterion's cap on all bonuses, or on all penalties, if the points of *line* go right into it."""
+        limits = self.criterion.limits
+        cap = {Effect.BONUS: limits.bonus, Effect.PENALTY: limits.penalty}.get(line.effect)
+        return cap if stands_alone(line, self.criterion) else None
+
+    def _with_title_for_gates(self, text: str, line: Line) -> str:
+        """Return *text* with "(this is the part “TITLE”)" if another line's gate refers to *line*."""
+        if not any(other.only_if == line.id for other in self.criterion.lines):
+            return text
+        title = line_title(self.covenant, line.id).in_(self.language)
+        return f"{text} ({self._say('is_the_part', title)})"
 
     def _with_remarks(self, text: str, remarks: Sequence[str], rule: LineClause) -> str:
         """Return *text* with its *remarks*; after several parts, "all of this" says that they hold for each."""
@@ -293,7 +316,7 @@ class Method:
             return self._say("of_whole_part", text, ", ".join(remarks))
         return ", ".join([text, *remarks])
 
-    def _standard_or_mark(self, line: Line, rule: LineClause) -> str:
+    def _fixed_phrase(self, line: Line, rule: LineClause) -> str:
         """Return the fixed phrase for a line that simply gives the criterion's standard points, or a mark up to them.
 
         These are "the standard of 10" and "the points that were given, from 0 to the standard". Any other line gets
@@ -319,25 +342,28 @@ class Method:
         terms = terms_text(
             line, open_settings(line, self.covenant, self.language, self.targets), self.language
         )
+        if not terms:
+            return ""
         rule = self._clause(line)
-        if terms and rule.figures and (rule.subject is None or len(rule.figures) > 1):
+        if rule.figures and (rule.subject is None or len(rule.figures) > 1):
             # An author's words need not say which of the covenant's figures they are about.
             names = [self._names.name(source) for source in rule.figures.values()]
             terms = self._say("on_figures", terms, listed(names, self.language))
         # Nor can they know what this covenant adds: the line's points, that it is a bonus or penalty, and its cap.
-        if terms and line.rule.takes_points:
+        if line.rule.takes_points:
             terms = self._say("terms", terms, format_number(line.points, self.language))
-        if terms and line.effect is not Effect.AWARD:
+        if line.effect is not Effect.AWARD:
             terms = self._say(f"group_of_{line.effect}", terms)
-        if terms and line.at_most is not None:
+        if line.at_most is not None:
             terms = self._say("in_every_case", terms, self._say("most", self._points(line.at_most)))
         return terms
 
     def _remarks(self, line: Line) -> Iterator[str]:
         """Yield what is said after a rule: the limits of a mark, rounding, the gate, and the days in force."""
         is_mark = line.rule.id == GRADED
-        # `NO_MAXIMUM` is the placeholder for a mark whose table states no maximum.
-        if is_mark and line.points == NO_MAXIMUM and self.criterion.points != NO_MAXIMUM:
+        # The line has the stand-in `NO_MAXIMUM` of its own, and not as the standard points of its criterion.
+        has_no_maximum = line.points == NO_MAXIMUM and self.criterion.points != NO_MAXIMUM
+        if is_mark and has_no_maximum:  # no maximum is printed, but "a person enters the bonus"
             yield say(f"reading.entered_{line.effect}", self.language)
         # A step below 0.01 is what `import` writes where the table states none.
         if is_mark and line.settings.get("step", 0) >= Fraction(1, 100):
@@ -350,7 +376,7 @@ class Method:
         if line.valid != ALWAYS:
             yield self._say("valid", span_text(line.valid, self.language))
 
-    def _with_counted_range(self, text: str, line: Line, rule: LineClause) -> str:
+    def _with_caps_on_figures(self, text: str, line: Line, rule: LineClause) -> str:
         """Return *text* with "; the result counts as at most 100 %" for each cap on a figure that bears on points.
 
         A figure may be held to limits before the rule sees it. A reader must be told so only where the rule's words
@@ -370,27 +396,31 @@ class Method:
             for key, cap, natural_end, outwards in ends:
                 if cap is None or cap == natural_end:  # no figure can pass it
                     continue
-                if self._points_go_on(line, rule, cap, outwards):
+                if self._cap_changes_points(line, rule, cap, outwards):
                     name = self._say("result") if symbol == rule.subject else names.name(source)
                     limit = self._say(key, format_figure(cap, quantity, self.language))
                     text = self._say("counted", text, name, limit)
         return text
 
-    def _points_go_on(self, line: Line, rule: LineClause, end: Fraction, outwards: int) -> bool:
-        """Say whether the words of *rule* give other points beyond *end* than at it; *outwards* is 1 or -1."""
+    def _cap_changes_points(
+        self, line: Line, rule: LineClause, figure_cap: Fraction, outwards: int
+    ) -> bool:
+        """Say whether a figure beyond its cap would earn other points than at the cap, if it were not held to it.
+
+        *outwards* is 1 for an upper cap, such as 100 %, and -1 for a lower one.
+        """
         if len(rule.figures) > 1:  # that depends on the other figures, so assume it
             return True
         (figure,) = rule.figures
-        # The criterion's own cap is printed too, and may hide any difference.
-        caps = {
-            Effect.BONUS: self.criterion.limits.bonus,
-            Effect.PENALTY: self.criterion.limits.penalty,
-        }
-        cap = caps.get(line.effect) if stands_alone(line, self.criterion) else None
-        # Try the end, a value just beyond it and one far beyond, since points may change only in large steps.
-        at_near_and_far = (end, end + outwards, end + outwards * (abs(end) + 1))
-        points = (points_of(rule.clause, {figure: value}) for value in at_near_and_far)
-        return len({value if cap is None else min(value, cap) for value in points}) > 1
+        # A far value is tried too, since points may change only in large steps.
+        near = figure_cap + outwards
+        far = figure_cap + outwards * (abs(figure_cap) + 1)
+        points = {points_of(rule.clause, {figure: value}) for value in (figure_cap, near, far)}
+        # The criterion's cap on points is printed too, and may hide any difference.
+        points_cap = self._criterion_cap(line)
+        if points_cap is not None:
+            points = {min(value, points_cap) for value in points}
+        return len(points) > 1
 
 
 def join_paragraphs(texts: Sequence[str]) -> str:
@@ -399,6 +429,12 @@ def join_paragraphs(texts: Sequence[str]) -> str:
     if all(text.startswith(part_markers) for text in texts[1:]):
         return "\n".join(texts)
     return "\n".join(text if text.startswith(part_markers) else MARKERS[0] + text for text in texts)
+
+
+def _is_always_zero(clause: Clause) -> bool:
+    """Say whether *clause* is a fixed 0, with or without a limit around it."""
+    unlimited = clause.clause if isinstance(clause, Limit) else clause
+    return unlimited == Amount(ZERO)
 
 
 def _punctuated(texts: list[str]) -> list[str]:
@@ -439,8 +475,9 @@ def target_texts(
     for line in lines:
         for setting in line.rule.settings:
             # Any setting may be registered, but a fixed one counts only if its name says that it is a target.
-            fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
-            target = targets.get((line.id, setting.name), fixed if with_fixed else None)
+            target = targets.get((line.id, setting.name))
+            if target is None and with_fixed and setting.name in TARGET_NAMES:
+                target = line.settings.get(setting.name)
             if target is not None:
                 quantity = printed_quantity(line, setting)
                 text = format_figure(target, quantity, language)

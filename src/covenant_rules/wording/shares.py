@@ -3,7 +3,7 @@
 In `10 if done / due >= 0.9 else 0`, the quotient becomes one symbol in per cent, which is compared with 90.
 A formula is a tree of a `Constant`, a `Symbol`, or an `Apply` of an operator to its `args`. *figures* maps each symbol
 to its `Source`, the formula over measures; *like* figures have the same unit. `Op.RATIO` is a division with a third
-argument, its value for a divisor of 0, and is `GUARDED` if that value is never used.
+argument, its value for a divisor of 0, and is `GUARDED` if the words need not mention that value.
 """
 
 from __future__ import annotations
@@ -39,7 +39,8 @@ def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
     def name_share(node: Node) -> Node:
         share = _share(node, figures)
         if share is None:
-            return _in_per_cent(node)
+            # It may compare a share that was just named: `share / 100 >= 0.9` becomes `share >= 90`.
+            return _without_hundredths(node)
         source, is_per_cent = share
         # A share that occurs twice keeps one symbol.
         new_symbol = Symbol(f"share {len(figures)}", source.quantity)
@@ -48,21 +49,23 @@ def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
         return symbol if is_per_cent else Apply(Op.DIVIDE, (symbol, HUNDRED))
 
     original_figures = set(figures)
-    formula = rewrite(rewrite(formula, _divided_through), name_share)
+    # `100 * a >= 93 * b` hides a share, which is brought out first.
+    formula = rewrite(formula, _comparison_as_share)
+    formula = rewrite(formula, name_share)
     # `min(share, 100)` reads better as a figure that counts as at most 100 %.
     for share in [figure for figure in figures if figure not in original_figures]:
         formula = _with_cap_in_figure(formula, share, figures)
     return formula
 
 
-def _divided_through(node: Node) -> Node:
+def _comparison_as_share(node: Node) -> Node:
     """Return `100 * a >= 93 * b`, by which authors avoid dividing by zero, as `100 * a / b >= 93 or b == 0`."""
     if not isinstance(node, Apply) or node.op not in (Op.AT_LEAST, Op.MORE):
         return node
     left, right = node.args
     if node.op is Op.MORE:  # `x > y` is `not y >= x`
         opposite = Apply(Op.AT_LEAST, (right, left))
-        divided = _divided_through(opposite)
+        divided = _comparison_as_share(opposite)
         return node if divided is opposite else Apply(Op.NOT, (divided,))
     left_multiple = _multiple(left)
     right_multiple = _multiple(right)
@@ -74,14 +77,17 @@ def _divided_through(node: Node) -> Node:
     if left_figure.quantity.unit is not right_figure.quantity.unit:
         return node
     if left_factor == HUNDRED:  # 100 * part >= limit * whole
-        share = quotient(left, right_figure)
-        return tree.any_of(
-            tree.at_least(share, right_factor), Apply(Op.EQUAL, (right_figure, ZERO))
-        )
+        limit, whole = right_multiple
+        share = quotient(left, whole)
+        return tree.any_of(tree.at_least(share, limit), Apply(Op.EQUAL, (whole, ZERO)))
     if right_factor == HUNDRED:  # limit * whole >= 100 * part
-        # Something out of nothing is above the limit, but a part of 0 always passes.
-        share = Apply(Op.RATIO, (right, left_figure, tree.add(left_factor, ONE)), GUARDED)
-        return tree.any_of(tree.at_least(left_factor, share), Apply(Op.EQUAL, (right_figure, ZERO)))
+        limit, whole = left_multiple
+        part = right_figure
+        # With a whole of 0, only a part of 0 passes, so the share then counts as above the limit.
+        # The author never wrote that value, and `GUARDED` keeps it out of the words.
+        above_limit = tree.add(limit, ONE)
+        share = Apply(Op.RATIO, (right, whole, above_limit), GUARDED)
+        return tree.any_of(tree.at_least(limit, share), Apply(Op.EQUAL, (part, ZERO)))
     return node
 
 
@@ -93,12 +99,9 @@ def _multiple(node: Node) -> tuple[Constant, Symbol] | None:
             (Constant() as factor, Symbol() as figure) | (Symbol() as figure, Constant() as factor),
         ):
             low = figure.quantity.low
-            if (
-                factor.value > 0
-                and low is not None
-                and low >= 0
-                and figure.quantity.unit not in UNITS_IN_WORDS
-            ):
+            is_never_negative = low is not None and low >= 0
+            is_number = figure.quantity.unit not in UNITS_IN_WORDS
+            if factor.value > 0 and is_never_negative and is_number:
                 return factor, figure
     return None
 
@@ -110,8 +113,8 @@ def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | N
     dividend, divisor = node.args[:2]
     if_zero = node.args[2] if node.op is Op.RATIO else ZERO
     bare_dividend, is_per_cent = _without_factor_100(dividend)
-    part = _sum(bare_dividend, figures)
-    whole = _sum(divisor, figures)
+    part = _figure_or_sum(bare_dividend, figures)
+    whole = _figure_or_sum(divisor, figures)
     # A share is one figure or simple sum over another in the same unit, with a fixed value for a whole of 0.
     if part is None or whole is None or not isinstance(if_zero, Constant):
         return None
@@ -142,7 +145,7 @@ def _share_figure(
     return Source(share, PERCENT.within(limits.low, limits.high), making=making)
 
 
-def _sum(node: Node, figures: dict[Symbol, Source]) -> Source | None:
+def _figure_or_sum(node: Node, figures: dict[Symbol, Source]) -> Source | None:
     """Return the figure that *node* is, or the sum or difference of two like ones."""
     if isinstance(node, Symbol):
         return figures[node]
@@ -150,14 +153,16 @@ def _sum(node: Node, figures: dict[Symbol, Source]) -> Source | None:
         case Apply(Op.ADD | Op.SUBTRACT as op, (Symbol() as first, Symbol() as second)):
             if first.quantity.unit is second.quantity.unit:
                 parts = (figures[first], figures[second])
-                weights = (ONE.value, ONE.value if op is Op.ADD else -ONE.value)
+                weights = (Fraction(1), Fraction(1 if op is Op.ADD else -1))
+                # Each part counts as the rule sees it, held to its own limits. These do not bind the total.
                 total = Apply(op, tuple(part.clamped for part in parts))
-                quantity = first.quantity.within(None, None)
+                quantity = first.quantity.within(low=None, high=None)
+                # The making lets the words call it "the sum A + B" or "the difference A − B".
                 return Source(total, quantity, making=Making("sum", parts, weights))
     return None
 
 
-def _in_per_cent(node: Node) -> Node:
+def _without_hundredths(node: Node) -> Node:
     """Return an operator on `share / 100` and a number in terms of the share, so that a reader meets no hundredths.
 
     `share / 100 >= 0.9` becomes `share >= 90`, and `min(share / 100, 1)` becomes `min(share, 100) / 100`.

@@ -3,6 +3,7 @@
 A slot's *rule* is its settings as they were written, each a text or `REGISTERED` where every unit chooses:
 the `target`, what a miss earns (`below`), and a bonus of `each` points for every step of size `per`, up to `most`.
 A step is `counted` in the figure's own unit (`points`), or in per cent of the target (`relative`).
+A `Method` words the rules of one criterion, here of the slot as one unit filled it.
 """
 
 from __future__ import annotations
@@ -122,24 +123,26 @@ def indicator_text(method: Method) -> str:
     has_other_lines = len(lines) != (2 if EACH_SETTING in rule else 1)
     if has_other_lines or not set(registered) <= {EACH_SETTING, "per"}:
         return ""
-    award = lines[0]
-    bonus = lines[-1]  # without a bonus, the scoring line again
-    texts = list(_what_is_measured(method, award))
-    if award.sources != bonus.sources or bonus.work:
-        # The bonus has its own treatment of 0 of 0: "There is no bonus if the divisor is 0."
+    scoring_line = lines[0]
+    last_line = lines[-1]  # the bonus, if there is one
+    texts = list(_what_is_measured(method, scoring_line))
+    # A unit with 0 of 0 is kept from the bonus in one of two ways: the bonus reads the share with another value
+    # for that case, or it has figures of the unit's `work` that must not all be 0.
+    if last_line.sources != scoring_line.sources or last_line.work:
+        # "There is no bonus if the divisor is 0."
         texts.append(_sentence("no_cases_no_bonus", language))
-    if gate := method.gate_to_print(bonus):
+    if gate := method.gate_to_print(last_line):
         texts.append(say("slots.gate", language, gate))
-    texts += [_own_setting_text(method, bonus, name) for name in registered]
+    texts += [_own_setting_text(method, last_line, name) for name in registered]
     return " ".join(texts)
 
 
 def _what_is_measured(method: Method, line: Line) -> Iterator[str]:
-    """Yield a sentence on the figure of *line* and which direction is better, and then the figure's definitions."""
+    """Yield "FIGURE; DIRECTION.", which says whether more or less is better, and then the figure's definitions."""
     language = method.language
-    subject, _ = method.without_subject()
+    figure_name, _method_without_name = method.without_subject()
     direction = say(f"choices.slot.better.{line.bound['better']}", language)
-    yield "; ".join(filter(None, (subject, direction))) + "."
+    yield "; ".join(filter(None, (figure_name, direction))) + "."
     for definition in figure_texts(line.sources.values(), method.covenant, language):
         yield definition.removesuffix(".") + "."
 

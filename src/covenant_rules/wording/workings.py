@@ -174,25 +174,29 @@ class Working:
 
     def _amount(self, formula: Node, gives: Quantity | None, rounded: Rounded) -> str:
         """Return the equation of an amount, or just its value, such as "10 points", where it has no arithmetic."""
-        if isinstance(formula, Apply) and formula.op in BRANCHING:
+        if isinstance(formula, Apply) and formula.op in BRANCHING:  # an if-then-else or a table
             return self._clause(branches(formula), gives, rounded)
-        formula = rewrite(formula, self._equations.without_idle_parts)
-        if isinstance(formula, Symbol) and formula in self.divisions and gives is not None:
-            return self._division(formula)  # the computed figure is just that share
-        # A share that the reader has not seen yet is worked out first.
-        for share in symbols(formula):
-            if share in self.divisions and share not in self.printed and share not in self._shown:
-                self._equations.steps.append(self._division(share))
-        if is_arithmetic(formula, self._equations.divides):
-            return self._equations.equation(formula, rounded)
+        simplified = rewrite(formula, self._equations.without_needless_parts)
+        computes_a_figure = gives is not None
+        if computes_a_figure and isinstance(simplified, Symbol) and simplified in self.divisions:
+            # That figure is just a share, so "38/858 ≈ 4.43 %" is its whole working.
+            return self._division(simplified)
+        self._add_steps_for_unseen_shares(simplified)
+        if is_arithmetic(simplified, self._equations.has_nonzero_divisor):
+            return self._equations.equation(simplified, rounded)
         # A number of the covenant is printed as it is. Anything else gets its steps, if it has any, and is rounded.
-        value = value_of(formula, self.known)
-        if not isinstance(formula, Constant):
-            self._equations.add_steps(formula)
+        value = value_of(simplified, self.known)
+        if not isinstance(simplified, Constant):
+            self._equations.add_steps(simplified)
             value = rounded(value)
         if gives is None:
             return amount_text(value, self.effect, self.language)
         return format_figure(value, gives, self.language, exactly=True)
+
+    def _add_steps_for_unseen_shares(self, formula: Node) -> None:
+        for share in symbols(formula):
+            if share in self.divisions and share not in self.printed and share not in self._shown:
+                self._equations.steps.append(self._division(share))
 
     def _division(self, share: Symbol) -> str:
         """Return a share with its value, such as "38/858 ≈ 4.43 %", and note that it is shown."""
@@ -207,9 +211,11 @@ class Working:
         clause = cases.cases[index].clause
         facts = self._deciding_facts(cases, index)
         # That a divisor is above 0 is said only if there is no other reason.
-        facts = [fact for fact in facts if not self._has_whole(fact, self.rule.figures)] or facts
+        facts = [
+            fact for fact in facts if not self._says_whole_is_positive(fact, self.rule.figures)
+        ] or facts
         # Nor is "above 0" said of a figure whose value the arithmetic shows anyway.
-        facts = [fact for fact in facts if not self._is_plain_from(clause, fact)]
+        facts = [fact for fact in facts if not self._is_evident_from(clause, fact)]
         for fact in facts:
             if isinstance(fact, FigureComparison) and fact.other == self.rule.subject:
                 yield self._fact(fact.mirrored())  # the rule's only figure comes first
@@ -229,7 +235,9 @@ class Working:
                 conditions += failures if len(missed_cases) == 1 else failures[:1]
         return list(simple_parts(joined(conditions, is_all=True)))  # this merges a figure's bands
 
-    def _has_whole(self, fact: InBand | FigureComparison, shares: Iterable[Symbol]) -> bool:
+    def _says_whole_is_positive(
+        self, fact: InBand | FigureComparison, shares: Iterable[Symbol]
+    ) -> bool:
         """Return whether *fact* says no more than that the whole of one of the *shares* is above zero."""
         if not isinstance(fact.figure, Symbol) or not _is_above_zero(fact):
             return False
@@ -237,14 +245,19 @@ class Working:
         wholes = [making.parts[1].node for making in makings if making and making.kind == "ratio"]
         return self.rule.figures[fact.figure].node in wholes
 
-    def _is_plain_from(self, clause: Clause, fact: InBand | FigureComparison) -> bool:
-        """Say whether *fact* is only "above 0" of a figure that the arithmetic of *clause* shows, or of its whole."""
+    def _is_evident_from(self, clause: Clause, fact: InBand | FigureComparison) -> bool:
+        """Say whether *fact* can go unsaid, since the arithmetic of *clause* shows it.
+
+        "2 × 3 = 6" shows that the 3 cases are above 0, and a share such as 38/858 shows that its whole is.
+        """
         shown = [
             part
             for part in _arithmetic_parts(clause)
             if isinstance(part, Symbol) and (part in self.printed or part in self.divisions)
         ]
-        return (fact.figure in shown and _is_above_zero(fact)) or self._has_whole(fact, shown)
+        if fact.figure in shown and _is_above_zero(fact):
+            return True
+        return self._says_whole_is_positive(fact, shown)
 
     def _true_comparisons(self, condition: Condition) -> Iterator[Condition]:
         """Yield the comparisons by which a true *condition* holds."""
@@ -260,7 +273,7 @@ class Working:
         value = value_of(fact.figure, self.known)
         band = fact.band if isinstance(fact, InBand) else self._band_of_comparison(fact, value)
         predicate = self._predicate(fact, value, band)
-        formula = rewrite(fact.figure, self._equations.without_idle_parts)
+        formula = rewrite(fact.figure, self._equations.without_needless_parts)
         if isinstance(formula, Symbol):  # a plain figure, which goes by its name
             return self._fact_of_figure(evolve(fact, figure=formula), band, predicate)
 
@@ -268,9 +281,11 @@ class Working:
             """Keep enough decimals for *number* to stay on its side of the band's limits."""
             return shortened(number, *band.limits)
 
-        if is_arithmetic(formula, self._equations.divides):  # it is worked out in place
+        if is_arithmetic(formula, self._equations.has_nonzero_divisor):  # it is worked out in place
             figure = self._equations.equation(formula, rounded)
-        else:  # any other operator is worked out in a step before, and only its value stands here
+        else:
+            # An operator such as a minimum is worked out in a step before, in full as the rule writes it.
+            # Only its value stands here.
             self._equations.add_steps(fact.figure)
             quantity = quantity_of(fact.figure)
             figure = format_figure(rounded(value), quantity, self.language, exactly=True)
@@ -329,7 +344,7 @@ def _arithmetic_parts(clause: Clause) -> Collection[Node]:
         case Limit(inner):
             return _arithmetic_parts(inner)
         case Each():
-            return arrange([clause.figure, clause.start or clause.figure])
+            return arrange([clause.figure, clause.threshold or clause.figure])
         case Amount(formula):
             return arrange([formula])
     return ()
