@@ -34,10 +34,11 @@ def advice_sentence(
     has_bonus = any(line.effect is Effect.BONUS for line in criterion.lines)
     if points > criterion.points and has_bonus:  # say why they are more than the standard
         aim = say("needs.with_bonus", language, aim)
-    text = say("needs.for_points", language, aim, changes)
     # A criterion without standard points can only lose some: "It would lose no points if …"
     if points == criterion.points == 0:
         text = say("needs.for_no_loss", language, changes)
+    else:
+        text = say("needs.for_points", language, aim, changes)
     for period in evidence.covenant.periods:
         if period.id == requirement.period:  # "First half alone: it would earn …"
             return say("needs.in_period", language, period.title, lower_first(text))

@@ -27,11 +27,12 @@ def awaited_data_notes(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]
     for card in cards:
         if card.total.exact is not None:
             continue
+        is_unlimited = card.total.low is None or card.total.high is None
         for role, key in map(split_variable_name, card.missing):
             if role is Role.BLOC:
                 measure = key[1]  # the key of `bloc:mean:revenue` is ("mean", "revenue")
                 comparisons[card.stage, card.bloc, measure] = None
-            elif role is Role.SLOT and None in (card.total.low, card.total.high):
+            elif role is Role.SLOT and is_unlimited:
                 slot_id = key[0]
                 slots[slot_id] = None
 

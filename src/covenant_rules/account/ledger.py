@@ -197,10 +197,12 @@ class Ledger(AddedFields):
         path = tuple(map(key_text, of))
         paths = {path}
         match path:
-            case (content, part) if part not in self.card.criteria and part != content:
-                # A heading is in no entry's path, so take those of its criteria.
-                criteria = criteria_of(self.card.filled, part)
-                paths = {(content, criterion.id) for criterion in criteria}
+            case (content, part):
+                # An id that is neither a criterion's nor the content's own can only be that of a heading.
+                is_heading = part not in self.card.criteria and part != content
+                if is_heading:  # it is in no entry's path, so take the paths of its criteria
+                    criteria = criteria_of(self.card.filled, part)
+                    paths = {(content, criterion.id) for criterion in criteria}
         return tuple(entry for entry in self.entries if entry.of[: len(path)] in paths)
 
 
@@ -269,7 +271,7 @@ class _Steps:
     Attributes:
         steps: by `("line", ID)`, by `("node", ID)`, and under `OVERALL` for the whole covenant.
         line_nodes: the nodes of each line's own formula, in the order in which they are computed.
-        facts: the figures that each line rests on.
+        blank_figures: for each line, the figures that it rests on, without a unit's values.
     """
 
     def __init__(self, covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> None:
@@ -287,7 +289,9 @@ class _Steps:
             if sort == "line"
         }
         used = {symbol.name for symbol in self.symbols}
-        self.facts = {line.id: tuple(self._facts(line, used)) for line in covenant.lines}
+        self.blank_figures = {
+            line.id: tuple(self._blank_figures(line, used)) for line in covenant.lines
+        }
         self.titles = {
             line.id: _entry_title(line, criterion)
             for criterion in covenant.criteria
@@ -297,7 +301,9 @@ class _Steps:
         self.arithmetic = lru_cache(MOST_KEPT)(self._arithmetic)
         self.value_text = lru_cache(MOST_KEPT)(_value_text)
 
-    def _facts(self, line: Line, used: set[str]) -> Iterator[tuple[Symbol, Role | None, Figure]]:
+    def _blank_figures(
+        self, line: Line, used: set[str]
+    ) -> Iterator[tuple[Symbol, Role | None, Figure]]:
         """Yield the numbers that the account lists under a line: the unit's figures, its targets, and the bloc's.
 
         Each comes with its title only, since all units share this list; a unit's own value and place are added later.
@@ -360,9 +366,7 @@ class _Writer:
         self.registration = evidence.registration
         self.report = evidence.report
         self.evidence = evidence
-        self.uncounted_periods = (
-            evidence.uncounted_period_suffixes
-        )  # as endings of names, such as `@h2`
+        self.uncounted_period_suffixes = evidence.uncounted_period_suffixes  # such as `@h2`
         self.exempt = evidence.participation.exempt_throughout
         self.known = known_values(prepared.covenant, prepared.symbols, evidence)
         self.values = values_of(prepared.roots, prepared.calculation, self.known)
@@ -461,41 +465,42 @@ class _Writer:
             return
 
         # The first entry is what the rule gives, with its figures and, if all are known, its arithmetic.
-        facts = tuple(self._facts(line))
+        facts = tuple(self._figures(line))
         title = self.prepared.titles[line.id]
         entry = Entry(line.id, path, str(line.effect), by_rule, title, facts)
         nodes = self.prepared.line_nodes[line.id]
-        figures = tuple(self.known[node.name].exact for node in nodes if isinstance(node, Symbol))
-        if None not in figures:
+        inputs = tuple(self.known[node.name].exact for node in nodes if isinstance(node, Symbol))
+        if None not in inputs:
             # The arithmetic is a quarter of the work of an account, and is printed only on request.
-            defer_field(entry, "steps", partial(self.prepared.arithmetic, line.id, figures))
+            defer_field(entry, "steps", partial(self.prepared.arithmetic, line.id, inputs))
         yield entry
         for step, change in _changes(steps, values):
             # A waiver is shown even if there was nothing to waive.
             if change is not NOTHING or (step.kind == "waived" and line.id in self.report.waivers):
                 yield self._step_entry(path, step.kind, change)
 
-    def _facts(self, line: Line) -> Iterator[Figure]:
+    def _figures(self, line: Line) -> Iterator[Figure]:
         """Yield the figures that a line rests on, with the unit's values and the places where these are written."""
-        for symbol, role, fact in self.prepared.facts[line.id]:
-            if fact.name.endswith(self.uncounted_periods):
+        # The symbol is the figure in the line's formula, `late`. The blank has its title, and its name in one
+        # period, `late@h1`.
+        for symbol, role, blank in self.prepared.blank_figures[line.id]:
+            name = blank.name
+            if name.endswith(self.uncounted_period_suffixes):
                 continue  # it is of a period that does not count for this unit
-            period = fact.name.partition("@")[2] or None
-            if self.evidence.is_excused_juror(
-                symbol.name, period
-            ):  # a juror's mark that does not count
-                continue
+            period = name.partition("@")[2] or None
+            if self.evidence.is_excused_juror(symbol.name, period):
+                continue  # it is a juror's mark that does not count
             # The place lets a reader look the number up. A figure of the bloc is written nowhere.
             place = None
-            if fact.name in self.evidence.linked:  # taken from other results
+            if name in self.evidence.linked:  # taken from other results
                 place = "links.yaml"
             elif role is None:  # a reported figure
-                place = self.report.places.get(fact.name)
+                place = self.report.places.get(name)
             elif role is Role.TARGET:
-                _, (line_id, setting) = split_variable_name(fact.name)
+                _, (line_id, setting) = split_variable_name(name)
                 place = self.registration.places.get((line_id, setting))
-            value = self.prepared.value_text(self.known[fact.name], symbol)
-            yield Figure(fact.name, fact.title, value, place, fact.target)
+            value = self.prepared.value_text(self.known[name], symbol)
+            yield Figure(name, blank.title, value, place, blank.target)
 
     def _step_entry(self, path: tuple[str, ...], kind: str, points: Interval) -> Entry:
         """Return the entry of what a step did to the points of a line, of a node, or of the covenant."""
@@ -530,7 +535,8 @@ class _Writer:
             reason = Text.same(self.report.notes.get(f"points:{name}", ""))
         else:
             return text
-        return Text.same("{} ({})").filled(text, reason) if reason.vi else text
+        has_reason = bool(reason.vi)  # users' text is the same in both languages
+        return Text.same("{} ({})").filled(text, reason) if has_reason else text
 
     def _reasons(self, special_rows: Mapping[str, str], name: str) -> Text:
         """Return the reasons that *special_rows* give under `NAME` and `NAME@PERIOD`, such as "First half: leave"."""

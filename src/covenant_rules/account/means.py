@@ -56,7 +56,7 @@ def weights_text(
 
     It reads "Working: (80 + 90) / 2 = 85." if that equation can be shown. Otherwise, as while a figure is missing,
     it only lists the weights: "The points are the mean of: …". A node that takes no mean gets no sentence.
-    The ledger adds the parts up, and *change* is its entry that leads from that sum to the mean.
+    The ledger adds up all the parts, and then a *change* that leads to the mean: 80 + 90 − 85 = 85.
     """
     if node.combine is not Combine.MEAN:
         return []
@@ -64,25 +64,26 @@ def weights_text(
         node.criteria if isinstance(node, Content) else node.contents
     )
     # An exempt part is left out of the mean, unless its exemption keeps its standard points.
-    counted = [
+    averaged = [
         part
         for part in parts
         if part.not_applicable in KEEPS_STANDARD_POINTS or card.score(part.id).applies
     ]
     known: dict[Node, Fraction] = {}
-    for part in counted:
+    for part in averaged:
         points = card.score(part.id).points.exact
         if points is not None:
             known[Symbol(part.id, ANY)] = points
 
     # The equation is shown only if all points are known, and it arrives at the same number as the ledger.
-    if change is not None and counted and len(known) == len(counted):
-        mean = _mean_of(known, [part.weight for part in counted])
-        in_ledger = exact_sum([change, *(card.score(part.id).points for part in parts)])
-        if value_of(mean, known) == in_ledger:
+    if change is not None and averaged and len(known) == len(averaged):
+        mean = _mean_of(known, [part.weight for part in averaged])
+        points_of_all_parts = [card.score(part.id).points for part in parts]
+        mean_in_ledger = exact_sum([change, *points_of_all_parts])
+        if value_of(mean, known) == mean_in_ledger:
             working = equation_text(mean, known, card.filled.rounding, language)
             return [say("sentences.mean_working", language, working)]
-    weights = "; ".join(_title_with_weight(part, language) for part in counted)
+    weights = "; ".join(_title_with_weight(part, language) for part in averaged)
     return [say("sentences.mean_weights", language, weights)]
 
 

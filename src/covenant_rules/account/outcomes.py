@@ -127,7 +127,10 @@ def _outcome(
     evidence: UnitEvidence,
     period: str | None,
 ) -> Outcome:
-    """Return *indicator* with the unit's values; a juror's mark that does not count is left out."""
+    """Return *indicator* with the unit's values; a juror's mark that does not count is left out.
+
+    *limits* are the numbers that the rule compares figures with, which a rounded result must not cross.
+    """
     # Only figures are listed, the unit's own and the bloc's. Other symbols are targets or the engine's switches.
     figures = {
         symbol: value_at(symbol, evidence, period)
@@ -137,10 +140,12 @@ def _outcome(
     }
     result = value_at(indicator.result, evidence, period)
     if result is not None and indicator.share and indicator.clamped_result is not None:
-        # The rule may cap the share, as at 100 %. The paper then shows what counted.
-        result = min(result, value_at(indicator.clamped_result, evidence, period) or result)
-    # False only for a share whose whole is 0, such as 0 of 0 files.
-    has_cases = value_at(_whole_of(indicator.result), evidence, period) != 0
+        # The rule may cap a share of 120 % at 100 %. The paper then shows what counted, unless that is 0.
+        capped = value_at(indicator.clamped_result, evidence, period)
+        if capped:
+            result = min(result, capped)
+    whole = value_at(_whole_of(indicator.result), evidence, period)  # None for what is no share
+    has_cases = whole != 0
     return Outcome(line, indicator, result, reference, figures, limits, has_cases)
 
 

@@ -115,11 +115,12 @@ def _weights(ledger: Ledger, entry: Entry, language: Language) -> Iterator[Accou
 
     if entry.kind != "combine":
         return
-    covenant = ledger.card.filled
-    # `entry.of` holds the id of the entry's content, and is empty for the whole covenant.
-    node = next((content for content in covenant.contents if content.id in entry.of), covenant)
-    for sentence in weights_text(ledger.card, node, language, entry.points):
-        yield AccountRow((sentence, ""), len(entry.of) + 1)
+    covenant = ledger.card.filled  # with the unit's own rules in its slots
+    path = entry.of  # `(content id,)`, or `()` for the whole covenant
+    node = next((content for content in covenant.contents if content.id in path), covenant)
+    entry_depth = len(path)  # the entries of a content are indented once
+    for sentence in weights_text(ledger.card, node, language, change=entry.points):
+        yield AccountRow((sentence, ""), depth=entry_depth + 1)
 
 
 def _heading(

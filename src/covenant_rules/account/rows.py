@@ -1,6 +1,7 @@
 """The account of one unit as rows that add up as they are printed; every format shows these.
 
-The *ledger* has the exact entries, and a *chapter* of it is a content or a criterion with its entries.
+The *ledger* has the exact entries. A *chapter* of it is a content or a criterion, with its own entries and
+its `account`, which has its id, title and points.
 A *step* is what changes a sum of parts, such as a cap, a mean (`combine`) or scaling up for exemptions (`rescale`).
 The scorecard's `filled` is the covenant with the unit's own rules in its slots, and points whose `exact` is None are
 a range. A ledger that an earlier release pickled has no `bloc`, and so no evidence.
@@ -121,10 +122,11 @@ def statement_rows(
     """
     card = ledger.card
     evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
-    if evidence is not None and (
-        evidence.participation.lacks_post or not evidence.participation.counted_periods
-    ):  # a person's post is unknown, or no period counts: there is nothing to list
-        return [_total_row(card, language)]
+    if evidence is not None:
+        # If a person's post is unknown, or no period counts, there is nothing to list.
+        participation = evidence.participation
+        if participation.lacks_post or not participation.counted_periods:
+            return [_total_row(card, language)]
     if requirements is None:
         requirements = requirements_in(ledger, named)
     sentences = Sentences(card, evidence, language, requirements, has_headings)
@@ -176,14 +178,14 @@ def _content_rows(
     since those rows would not add up to the content anyway.
     """
     card = sentences.card
-    parts = {part.account.id: part for part in chapter.parts}
+    criterion_chapters = {part.account.id: part for part in chapter.parts}
     yield _content_row(sentences, content, chapter, is_whole=is_whole)
-    # No criteria are listed where one entry stands for them all, as where the content's points are stated.
-    # A content of nothing but vetoes has no entries and no points, and goes on to list its criteria.
-    if not parts and (chapter.entries or card.contents[content.id].points.exact != 0):
-        return
+    # A content of nothing but vetoes has neither entries nor points, and still lists its criteria.
+    has_entries_or_points = chapter.entries or card.contents[content.id].points.exact != 0
+    if has_entries_or_points and not criterion_chapters:
+        return  # one entry stands for all criteria, as where the content's points are stated
     for new_headings, criterion in content.outline():
-        part = parts.get(criterion.id)
+        part = criterion_chapters.get(criterion.id)
         # A veto has no entries, but its criterion is listed.
         has_only_vetoes = all(line.effect == "veto" for line in criterion.lines)
         if part is None and not (is_whole and has_only_vetoes):
@@ -199,7 +201,7 @@ def _content_rows(
             )
         yield _criterion_row(sentences, quotations, criterion, part)
     if is_whole:
-        points = [card.criteria[criterion].points for criterion in parts]
+        points = [card.criteria[criterion].points for criterion in criterion_chapters]
         yield from _step_rows(sentences, content, points, chapter.entries, chapter.account.points)
 
 
@@ -215,8 +217,9 @@ def _content_row(
         for entry in chapter.entries
         if not chapter.parts or entry.kind in ("not_applicable", "stated_in_period")
     ]
+    # A content that is printed as 20 of 20 may get "19.996 before rounding, which is short of the standard."
     if shortfall := sentences.short_of_standard(content):
-        remarks.append(upper_first(shortfall) + ".")  # only rounding makes the points look full
+        remarks.append(upper_first(shortfall) + ".")
     if is_whole and chapter.account.points.exact is None:
         # A range has no rows of steps, so the weights of a mean stand here.
         remarks += weights_text(card, content, sentences.language)

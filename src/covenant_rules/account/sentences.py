@@ -118,13 +118,17 @@ class Sentences:
         self, criterion: Criterion, entries: Sequence[Entry], period: str | None = None
     ) -> Iterator[str]:
         """Yield how the rules of *criterion* gave its points in *period*, or in a year that is scored as one."""
-        if self.evidence is not None and self.evidence.participation.is_scored_from_evidence(
-            criterion, period
-        ):
-            # A line has a `gate` entry if its condition, such as "only at full points", took its points away.
-            failed = {entry.of[-1] for entry in entries if entry.kind == "gate"}
-            passed = {entry.id for entry in entries} - failed
-            yield from workings_of(criterion, self.evidence, period, self.language, passed)
+        evidence = self.evidence
+        if evidence is None:
+            return
+        if not evidence.participation.is_scored_from_evidence(criterion, period):
+            return
+        # What a line's rule gives is an entry with the id of that line. A `gate` entry follows if the line's
+        # condition, such as "only at full points", took those points away.
+        entry_ids = {entry.id for entry in entries}
+        gated_line_ids = {entry.of[-1] for entry in entries if entry.kind == "gate"}
+        counted_line_ids = entry_ids - gated_line_ids
+        yield from workings_of(criterion, evidence, period, self.language, counted_line_ids)
 
     def _origins(self, criterion: Criterion) -> Iterator[str]:
         """Yield the origin of each figure of *criterion* that is linked to other results, or that waits for them."""
@@ -227,14 +231,13 @@ class Sentences:
                 for fact in facts
             )
         participation = self.evidence.participation
-        counting = (
-            participation.scored_from_figures.keys()
-        )  # the periods that count; just None without periods
-        if not any(participation.is_scored_from_evidence(criterion, period) for period in counting):
+        # These are the ids of the periods that count. A year without periods gives `[None]`.
+        periods = list(participation.scored_from_figures)
+        if not any(participation.is_scored_from_evidence(criterion, period) for period in periods):
             return ""  # the points are stated or the unit is exempt, so it has no results
         if self.card.filled.periods:  # the results of each period follow the sentence
-            return self._say("mean_of_periods", len(counting)) if len(counting) > 1 else ""
-        return Phrases(self.evidence, None, self.language).of(criterion)
+            return self._say("mean_of_periods", len(periods)) if len(periods) > 1 else ""
+        return Phrases(self.evidence, period=None, language=self.language).of(criterion)
 
     def _points(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
         """Yield the second part of the sentence: what the criterion earns, or that its points are still open."""
@@ -256,20 +259,19 @@ class Sentences:
     ) -> Iterator[str]:
         """Yield amounts that add up to the printed points: "earns 8 points, a bonus of 3, less 1 (REASON)"."""
         total = self.card.criteria[criterion.id].points
-        # First what the lines give, by kind: the points earned, the bonus and the penalty.
-        steps = {entry.kind: entry.points for entry in step_entries}
-        terms = list(self._terms(criterion, entries, steps))  # this may take `combine` out of steps
+        # First what the lines give: the points earned, the bonus and the penalty.
+        amounts, untold_steps = self._amounts_by_effect(criterion, entries, step_entries)
+        clauses = [text for _, text in amounts]
         # Then what the criterion's caps and rounding change, so that the printed amounts add up.
         changes = balancing_steps(
-            (points for points, _ in terms), steps, total, self.card.filled.rounding
+            (points for points, _ in amounts), untold_steps, total, self.card.filled.rounding
         )
-        clauses = [text for _, text in terms]
         for kind, change in changes.items():
             clauses.append(self._change_text(criterion, kind, change, step_entries))
         yield ", ".join(clauses)
         # An exemption, or points stated for a period, are mentioned even if they change nothing.
         for kind in ("not_applicable", "stated_in_period"):
-            if kind in steps and kind not in changes:
+            if kind in untold_steps and kind not in changes:
                 yield self.step(kind, criterion, step_entries)
         if len(clauses) > 1 and not self.has_headings:  # no heading gives the sum
             yield self._say("in_all", self._format(total))
@@ -286,39 +288,37 @@ class Sentences:
             return self._in_each_period(self._say(f"returned_{kind}", amount, cap))
         return self._say("more" if change > 0 else "less", amount, reason)
 
-    def _terms(
-        self, criterion: Criterion, entries: Sequence[Entry], steps: dict[str, Interval]
-    ) -> Iterator[tuple[Interval, str]]:
-        """Yield up to three amounts, each with its words: the points earned, the bonus, and the penalty.
+    def _amounts_by_effect(
+        self, criterion: Criterion, entries: Sequence[Entry], step_entries: Sequence[Entry]
+    ) -> tuple[list[tuple[Interval, str]], dict[str, Interval]]:
+        """Return the points earned, the bonus and the penalty, each with words such as "a bonus of 5 (at most 5)".
 
-        An example is "a bonus of 5 (at most 5)". *steps* are the criterion's own, and this may remove one from them.
+        The second result has the points of the criterion's own steps that are in none of these, by their kind.
+        The criterion's points are known, so no amount is a range.
         """
+        untold_steps = {entry.kind: entry.points for entry in step_entries}
         combined_effects = _effects_not_simply_added(criterion)
-        is_first = True
+        amounts: list[tuple[Interval, str]] = []
         for effect in (Effect.AWARD, Effect.BONUS, Effect.PENALTY):
-            lines = {line.id for line in criterion.lines if line.effect is effect}
-            of_lines = [
-                entry for entry in entries if len(entry.of) == LINE_DEPTH and entry.of[-1] in lines
-            ]
-            if not of_lines:
+            line_entries = _entries_of_lines(criterion, effect, entries)
+            if not line_entries:
                 continue
-            points = reduce(add, (entry.points for entry in of_lines))
-            # An entry of another kind is a step of a line, such as its cap.
-            remarks = [self._remark(entry, criterion) for entry in of_lines if entry.kind != effect]
-            # The ledger has one step for all such combining. If it concerns only this kind of line,
-            # it becomes part of this amount, and is removed so that the caller does not tell it again.
-            if combined_effects == {effect} and "combine" in steps:
-                points += steps.pop("combine")
+            points = reduce(add, (entry.points for entry in line_entries))
+            line_steps = [entry for entry in line_entries if entry.kind != effect]  # such as a cap
+            remarks = [self._remark(entry, criterion) for entry in line_steps]
+            # The ledger has one step for all means and groups. If it concerns only this effect, it joins this amount.
+            if combined_effects == {effect} and "combine" in untold_steps:
+                points += untold_steps.pop("combine")
                 remarks += self._combination(criterion, effect)
-            if not (points.exact or remarks or is_first):  # a later amount of 0 is left out
-                continue
-            is_first = False
-            points = printed_points(points, self.card.filled.rounding)
-            # A penalty's entries are negative, but its words are "a penalty of 2".
-            text = self._amount(effect, -points if effect is Effect.PENALTY else points)
-            if remarks:
-                text += f" ({'; '.join(dict.fromkeys(remarks))})"
-            yield points, text
+            # An amount of 0 is left out, unless it is the first or has a remark.
+            if points.exact or remarks or not amounts:
+                printed = printed_points(points, self.card.filled.rounding)
+                # A penalty's entries are negative, but its words are "a penalty of 2".
+                text = self._amount(effect, -printed if effect is Effect.PENALTY else printed)
+                if remarks:
+                    text += f" ({'; '.join(dict.fromkeys(remarks))})"
+                amounts.append((printed, text))
+        return amounts, untold_steps
 
     def _remark(self, entry: Entry, criterion: Criterion) -> str:
         """Return what a step did to one line, such as "at most 5" or "waived (REASON)"."""
@@ -375,6 +375,14 @@ class Sentences:
         if combine is Combine.MEAN and len(set(weights)) > 1:
             return self._say("weighted_mean", " : ".join(weights))
         return self._say(combine)
+
+
+def _entries_of_lines(
+    criterion: Criterion, effect: Effect, entries: Sequence[Entry]
+) -> list[Entry]:
+    """Return those *entries* that belong to the lines of *criterion* with one *effect*, such as its bonuses."""
+    line_ids = {line.id for line in criterion.lines if line.effect is effect}
+    return [entry for entry in entries if len(entry.of) == LINE_DEPTH and entry.of[-1] in line_ids]
 
 
 def _effects_not_simply_added(criterion: Criterion) -> set[Effect]:
