@@ -65,11 +65,11 @@ def test_a_scenario_counts_a_target_that_falls_below_its_floor():
 def test_gains_prepare_a_covenant_once_for_all_units():
     bloc = cr.load(covenant(), reports=[{"unit": name, "a": 60, "b": 100} for name in ("x", "y", "z")])
 
-    with patch.object(gains, "Frame", wraps=gains.Frame) as frames:
+    with patch.object(gains, "SharedFormulas", wraps=gains.SharedFormulas) as shared_formulas:
         points = [[gain.after for gain in gains.compute_gains(bloc, result.card).gains] for result in cr.score(bloc)]
 
     assert points == [[Fraction("60.1"), 62]] * 3
-    assert frames.call_count == 1
+    assert shared_formulas.call_count == 1
 
 
 @pytest.mark.bulk

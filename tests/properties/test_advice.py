@@ -11,7 +11,7 @@ from tests.support import one_criterion, strategies
 import covenant_rules as cr
 from covenant_rules.advice import search
 from covenant_rules.advice.requirements import requirement_of
-from covenant_rules.advice.rescoring import Bench
+from covenant_rules.advice.rescoring import UnitValues
 from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.plugin import Sector
@@ -26,7 +26,9 @@ pytestmark = pytest.mark.bulk
 
 def with_values(bloc, unit, stage, values):
     reports = tuple(
-        evolve(report, values={**report.values, **values}) if (report.unit, report.stage) == (unit, stage) else report
+        evolve(report, values={**report.values, **values})
+        if (report.unit, report.stage) == (unit, stage)
+        else report
         for report in bloc.reports
     )
     return evolve(bloc, reports=reports)
@@ -101,15 +103,17 @@ def test_advice_on_drawn_rules_earns_more():
 
 
 def test_advice_that_stops_one_step_short_is_found_out(monkeypatch):
-    first = search.Lever.nearest_value_where
+    first = search.FigureSearch.nearest_value_where
 
-    def one_step_short(lever, holds, **limits):
-        value = first(lever, holds, **limits)
+    def one_step_short(figure_search, holds, **limits):
+        value = first(figure_search, holds, **limits)
         if value is None:
             return None
-        return value - (lever.dependents.grain or Fraction(0)) * (1 if value > lever.value else -1)
+        return value - (figure_search.figure.grain or Fraction(0)) * (
+            1 if value > figure_search.value else -1
+        )
 
-    monkeypatch.setattr(search.Lever, "nearest_value_where", one_step_short)
+    monkeypatch.setattr(search.FigureSearch, "nearest_value_where", one_step_short)
 
     with pytest.raises(AssertionError):
         test_advice_on_drawn_rules_earns_more()
@@ -126,7 +130,7 @@ def test_advice_that_ignores_the_checks_of_a_report_is_found_out(monkeypatch):
     bloc = cr.load(covenant, reports=[{"unit": "a", "part": 10, "whole": 12}])
     assert follow_all_advice(bloc)
 
-    monkeypatch.setattr(Bench, "refusals", lambda *_: set())
+    monkeypatch.setattr(UnitValues, "refusals", lambda *_: set())
 
     with pytest.raises(AssertionError):
         follow_all_advice(bloc)

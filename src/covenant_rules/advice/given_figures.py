@@ -44,13 +44,14 @@ class Restrictions:
     Attributes:
         fixed: those that may not change at all.
         never_lower, never_higher: those that may change in one direction only.
-        merits: for a whole of one line that is a result of others, the points of those; they must rise with it.
+        points_as_result: for a whole of one line that other lines score as a result, the formula of their points.
+            A change of that figure is advice only if it raises them.
     """
 
     fixed: frozenset[str]
     never_lower: frozenset[str]
     never_higher: frozenset[str]
-    merits: Mapping[str, Node]
+    points_as_result: Mapping[str, Node]
 
 
 def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
@@ -61,6 +62,7 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
     """
     benchmarks = _benchmarks(covenant)
     wholes: set[str] = set()
+    # Wholes that are parts too, as "tested" is among enrolled, tested and passed. Testing fewer is no advice.
     inner_wholes: set[str] = set()
     dates: set[str] = set()
     # For each figure that some line scores as an achievement, the points that those lines add to the total.
@@ -83,7 +85,7 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
         fixed=benchmarks | (wholes - scored_wholes),
         never_lower=frozenset(inner_wholes),
         never_higher=frozenset(dates),  # so that no deadline is put off
-        merits={whole: tree.add(*points_by_result[whole]) for whole in scored_wholes},
+        points_as_result={whole: tree.add(*points_by_result[whole]) for whole in scored_wholes},
     )
 
 
@@ -92,7 +94,7 @@ def _given_and_inner_wholes(
 ) -> tuple[set[str], set[str]]:
     """Return the figures that *line* takes as given (wholes, divisors and baselines), and its inner wholes.
 
-    An inner whole is itself a part, as those who passed are of those tested, and so is still an achievement.
+    An inner whole is itself a part, as those tested are of those enrolled, and so is still an achievement.
     """
     pairs = list(_parts_and_wholes(line, covenant))
     parts = {part for part, _ in pairs}
@@ -120,17 +122,19 @@ def _benchmarks(covenant: Covenant) -> frozenset[str]:
 
 
 def _named_as_given(line: Line) -> Iterator[str]:
-    """Yield the measures whose name, in the rule or in the covenant, calls them a plan, a target or the like."""
-    # By the rule's name for its input: what a line takes as `plan`, unless it is in a result too.
+    """Yield the measures that stand beside a result of *line*, and whose name calls them a plan or the like."""
+    # The rule may call an input `plan`. A measure that also feeds another input, a result, is no benchmark.
+    plans = [source.node for name, source in line.sources.items() if _is_given_name(name)]
     results = [source.node for name, source in line.sources.items() if not _is_given_name(name)]
-    for name, source in line.sources.items():
-        if results and _is_given_name(name):
-            yield from _measures(source.node) - _measures(*results)
-    # By the measure's own id: `revenue_plan`, if a result of the line has the same unit of measure.
+    if plans and results:
+        yield from _measures(*plans) - _measures(*results)
+
+    # The covenant may call a measure `revenue_plan`. It is a benchmark if a result has the same unit of measure.
     figures = [symbol for symbol in symbols(line.formula) if symbol.name in line.measures]
     result_units = {figure.quantity.unit for figure in figures if not _is_given_name(figure.name)}
+    result_units.discard(Unit.YES_NO)  # an answer such as `has_plan` is no amount to reach
     for figure in figures:
-        if _is_given_name(figure.name) and figure.quantity.unit in result_units - {Unit.YES_NO}:
+        if _is_given_name(figure.name) and figure.quantity.unit in result_units:
             yield figure.name
 
 
@@ -171,19 +175,25 @@ def _has_amounts(*nodes: Node) -> bool:
 
 
 def _divisors(line: Line, benchmarks: frozenset[str]) -> set[str]:
-    """Return the measures by which a line divides a result. `late` in `on_time / (on_time + late)` is none."""
+    """Return the measures by which *line* divides a result: `due` for `done / due`.
+
+    For `on_time / (on_time + late)` there are none, since the dividend has no figure of its own.
+    """
+
+    def has_own_result(part: Node, whole: Node) -> bool:
+        return bool(_measures(part) - _measures(whole) - benchmarks)
+
     wholes: set[str] = set()
     for node in arrange([line.formula]):
         if isinstance(node, Apply) and node.op in _QUOTIENTS:
-            divisors = _measures(node.args[1])
-            # The dividend must hold a result: a figure that is neither in the divisor nor a plan or the like.
-            if _measures(node.args[0]) - divisors - benchmarks:
-                wholes |= divisors
+            dividend, divisor = node.args[:2]
+            if has_own_result(dividend, divisor):
+                wholes |= _measures(divisor)
         elif isinstance(node, Apply) and node.op in _COMPARISONS:
-            # `100 * done < 93 * due` is a per cent of `due`, written without a division.
+            # `100 * done < 93 * due` is a per cent of `due`, written without a division, and either way round.
             for part, whole in (node.args, node.args[::-1]):
                 is_per_cent = _is_hundredfold(part) and not _is_hundredfold(whole)
-                if is_per_cent and _measures(part) - _measures(whole) - benchmarks:
+                if is_per_cent and has_own_result(part, whole):
                     wholes |= _measures(whole)
     return wholes
 
@@ -192,19 +202,19 @@ def _possible_baselines(line: Line, covenant: Covenant, given: frozenset[str]) -
     """Return the figures that may be the baseline of a difference, and that advice must therefore leave alone.
 
     In `a - b`, either figure may be the state at the start of the year. So both are returned, unless one side is
-    already known to be *given* to the unit.
+    already known to be *given* to the unit. In "received less resolved", only "received" is returned if the
+    covenant declares "resolved" as its part, which makes that the achievement.
     """
     baselines: set[str] = set()
     for node in arrange([line.formula]):
         added, subtracted = _sides_of_difference(node)
         if added <= given or subtracted <= given:  # no difference, or its baseline is known
             continue
-        both = added | subtracted
-        parts = {pair.part for pair in covenant.parts if pair.whole in both}
-        # In "received less resolved" the declared part is the achievement.
-        if parts.isdisjoint(added) or parts.isdisjoint(subtracted):
-            both -= parts
-        baselines |= both
+        figures = added | subtracted
+        parts = {pair.part for pair in covenant.parts if pair.whole in figures}
+        # Parts on both sides do not tell which side is the achievement.
+        has_parts_on_both_sides = bool(parts & added and parts & subtracted)
+        baselines |= figures if has_parts_on_both_sides else figures - parts
     # Dates that are compared with each other have a restriction of their own: they may not be put later.
     return baselines - _compared_dates(line)
 

@@ -1,7 +1,7 @@
 """Finds what a unit must report to get more points in one criterion, for the advice in its account.
 
-A `Frame` holds the criterion's formulas, and a `Bench` their values for one unit, perhaps after some changes.
-A `Lever` searches the values of one measure. In a covenant with periods, a figure is named `measure@period`.
+`UnitValues` are the values of the criterion's formulas for one unit, perhaps after some changes.
+In a covenant with periods, a figure is named `measure@period`.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from operator import itemgetter
 
 from attrs import frozen
 
-from covenant_rules.advice.rescoring import POINTS_ROOT, Bench, Frame
-from covenant_rules.advice.search import Lever, gain_together, levers_of
+from covenant_rules.advice.rescoring import POINTS_ROOT, SharedFormulas, UnitValues
+from covenant_rules.advice.search import FigureSearch, figure_searches, gain_together
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit
@@ -41,8 +41,7 @@ class Requirement:
 
 def period_points(criterion: Criterion, evidence: UnitEvidence) -> dict[str | None, Fraction]:
     """Return the points of *criterion* in each period in which they are known."""
-    search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
-    return search.period_points(evidence)
+    return _adviser_for(criterion, evidence).period_points(evidence)
 
 
 def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement | None:
@@ -51,87 +50,90 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
     One change is preferred to several. With several periods, the advice is about the worst.
     It is None if no change was found that gains more here than it loses in other criteria.
     """
-    search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
-    periods = search.short_periods(evidence)
+    adviser = _adviser_for(criterion, evidence)
+    periods = adviser.lacking_periods_worst_first(evidence)
     if not periods:  # nothing is lacking, or nothing that the unit's figures decide
         return None
     worst_period = periods[0]
-    bench = Bench.of(search.frame(worst_period), evidence)
-    # Each lever searches the values of one figure that advice may change.
-    levers = [lever for lever in levers_of(bench) if search.may_move(lever)]
-    improved = _best_change(bench, levers, criterion.points)
-    if improved is None and len(levers) > 1:
-        # No single figure gains, but several may, as in a checklist. Results are put before what they are shares of.
-        levers.sort(key=search.position_of)
-        improved = gain_together(bench, levers)
-    if improved is None or not _gains_overall(bench, improved):
+    unit_values = UnitValues.of(adviser.formulas_in(worst_period), evidence)
+    searches = [search for search in figure_searches(unit_values) if adviser.may_move(search)]
+    improved = _best_change(unit_values, searches, criterion.points)
+    if improved is None and len(searches) > 1:
+        # No single figure gains, but several may, as in a checklist.
+        # They are passed in the order of the rule's inputs, where files on time come before files received.
+        searches.sort(key=adviser.order_among_inputs)
+        improved = gain_together(unit_values, searches)
+    if improved is None or not _gains_overall(unit_values, improved):
         return None
     # The changes are listed in the order in which the criterion reads its figures.
-    values = {name: improved.changes[name] for name in bench.measures if name in improved.changes}
+    values = {
+        name: improved.changes[name] for name in unit_values.measures if name in improved.changes
+    }
     return Requirement(values, improved.points, worst_period)
 
 
-def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
+def _best_change(
+    unit_values: UnitValues, searches: Sequence[FigureSearch], standard: Fraction
+) -> UnitValues | None:
     """Return the unit's values after the best change of a single figure, or None if no such change gains.
 
-    Each of *levers* searches one figure. The best change comes nearest to the *standard* points, and of equally good
-    ones the smallest is taken.
+    The best change comes nearest to the *standard* points, and of equally good ones the smallest is taken.
     """
     candidates = []
-    for lever in levers:
-        lever.aim = standard  # this spares the search among values that all earn enough
-        most_points = lever.most_points()
-        if most_points <= bench.points:
+    for search in searches:
+        search.aim = standard  # this spares the search among values that all earn enough
+        most_points = search.most_points()
+        if most_points <= unit_values.points:
             continue
         aim = min(most_points, standard)
-        value = lever.nearest_value_where(lambda roots: roots[POINTS_ROOT] >= aim)  # noqa: B023  (called at once)
+        value = search.nearest_value_where(lambda roots: roots[POINTS_ROOT] >= aim)  # noqa: B023  (called at once)
         # A value that is merely the figure's technical limit, such as a million cases, is no advice.
-        if value is not None and not lever.is_technical_limit(value):
+        if value is not None and not search.is_technical_limit(value):
             # A number is preferred to a yes or no, which may be a fact about the unit.
-            is_yes_no = lever.quantity.unit is Unit.YES_NO
-            preference = (-aim, is_yes_no, abs(value - lever.value))
-            candidates.append((preference, lever.measure, value))
+            is_yes_no = search.quantity.unit is Unit.YES_NO
+            preference = (-aim, is_yes_no, abs(value - search.value))
+            candidates.append((preference, search.measure, value))
     if not candidates:
         return None
     _, measure, value = min(candidates, key=itemgetter(0))
-    return bench.moved(measure, value)
+    return unit_values.moved(measure, value)
 
 
-def _gains_overall(bench: Bench, moved: Bench) -> bool:
+def _gains_overall(unit_values: UnitValues, moved: UnitValues) -> bool:
     """Say whether the criterion gains more than others lose that rest on the same figures."""
-    # Right after its root, the frame computes the sum of the criterion's points and those of these others.
-    place = bench.frame.calculation.results[len(bench.frame.roots)]
-    before = bench.numbers[place]
+    # The first formula after the roots is the sum of the criterion's points and those of these others.
+    place = unit_values.formulas.calculation.results[len(unit_values.formulas.roots)]
+    before = unit_values.numbers[place]
     after = moved.numbers[place]
     return before is None or after is None or Fraction(*after) > Fraction(*before)
 
 
-class _CriterionSearch:
+class _CriterionAdviser:
     """What the search within one criterion needs, shared by all units that signed the covenant."""
 
     def __init__(self, compiled: Compiled, criterion: Criterion) -> None:
         self._compiled = compiled
         self._criterion = criterion
         self._periods = compiled.formula.periods
-        self._frames: dict[str | None, Frame] = {}
+        self._formulas_by_period: dict[str | None, SharedFormulas] = {}
 
-    def may_move(self, lever: Lever) -> bool:
+    def may_move(self, search: FigureSearch) -> bool:
         """Say whether advice may change this figure: no judgement, nor one that is compared across a large bloc."""
-        if lever.measure.partition("@")[0] in self._judged:
+        if search.measure.partition("@")[0] in self._judged:
             return False
-        units = lever.bench.evidence.bloc.registrations
-        return not lever.dependents.aggregates or len(units) <= MOST_COMPARED
+        units = search.unit_values.evidence.bloc.registrations
+        return not search.figure.aggregates or len(units) <= MOST_COMPARED
 
-    def position_of(self, lever: Lever) -> int:
-        """Return where a figure stands in the evidence of the lines; rules name a result before its base."""
+    def order_among_inputs(self, search: FigureSearch) -> int:
+        """Return where a figure stands among the inputs of the lines; rules name a result before its whole."""
         sources = (
             source.node for line in self._criterion.lines for source in line.sources.values()
         )
         names = [symbol.name for symbol in symbols(*sources)]
-        measure = lever.measure.partition("@")[0]
+        measure = search.measure.partition("@")[0]
         return names.index(measure) if measure in names else len(names)
 
-    def short_periods(self, evidence: UnitEvidence) -> list[str | None]:
+    def lacking_periods_worst_first(self, evidence: UnitEvidence) -> list[str | None]:
         """Return the periods in which the unit's figures give less than the standard, the worst first."""
         if self._measures <= self._judged:  # only judgements, on which there is no advice
             return []
@@ -154,20 +156,22 @@ class _CriterionSearch:
         known = zip(self._periods, numbers, strict=True)
         return {period: Fraction(*number) for period, number in known if number}
 
-    def frame(self, period: str | None) -> Frame:
-        """Return the frame whose root is the criterion's points in *period*.
+    def formulas_in(self, period: str | None) -> SharedFormulas:
+        """Return the formulas whose root is the criterion's points in *period*.
 
-        It also computes their sum with the criteria that share a measure, to show what a change costs there.
+        They also give its sum with the criteria that share a measure, to show what a change costs there.
         """
-        if period not in self._frames:
+        if period not in self._formulas_by_period:
             nodes = self._periods[period].nodes
             points = nodes[self._criterion.id].points
             with_sharing = tree.add(points, *(nodes[other].points for other in self._sharing))
             # The search stops wherever a comparison turns, so it stops where the standard is reached.
             is_full = tree.at_least(points, tree.constant(self._criterion.points))
             lines = list(self._criterion.lines)
-            self._frames[period] = Frame(self._compiled, lines, [points], [with_sharing, is_full])
-        return self._frames[period]
+            self._formulas_by_period[period] = SharedFormulas(
+                self._compiled, lines, [points], [with_sharing, is_full]
+            )
+        return self._formulas_by_period[period]
 
     @cached_property
     def _points(self) -> Formulas:
@@ -197,10 +201,14 @@ class _CriterionSearch:
         return marks | self._compiled.covenant.jurors.keys()
 
 
+def _adviser_for(criterion: Criterion, evidence: UnitEvidence) -> _CriterionAdviser:
+    return _advisers(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
+
+
 @once_per_value
-def _searches(covenant: Covenant, stated: frozenset[str]) -> Mapping[str, _CriterionSearch]:
+def _advisers(covenant: Covenant, stated: frozenset[str]) -> Mapping[str, _CriterionAdviser]:
     compiled = compile_covenant(covenant, stated)
     return {
-        criterion.id: _CriterionSearch(compiled, criterion)
+        criterion.id: _CriterionAdviser(compiled, criterion)
         for criterion in compiled.covenant.criteria
     }

@@ -26,7 +26,13 @@ from attrs import evolve, frozen
 
 from covenant_rules.advice.given_figures import restrictions_of
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant, Effect, Line, underlying_measures
+from covenant_rules.compiled.covenant import (
+    Covenant,
+    Effect,
+    Line,
+    measures_needed_by,
+    underlying_measures,
+)
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules.formula import rationals
@@ -67,15 +73,15 @@ _DECIDING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.TABLE)
 
 
 @frozen(eq=False)
-class Dependents:
-    """All that depends on one measure, by its places in the calculation of a frame.
+class VariedFigure:
+    """What a search needs to know of one figure, and the places of all that depends on it.
 
     Attributes:
         calculation: the steps that must be computed again.
         aggregates: the place, the kind and the measure of each aggregate of the bloc.
         conditions: the places of the comparisons and tables, and of the measure itself if it is an answer.
         grain: the distance between the values that a report may give, or None for any value.
-        merit: the place of the points that must rise, if the measure is also a whole.
+        points_as_result: for a whole that some lines score as a result, the place of their points, which must rise.
     """
 
     place: int
@@ -86,7 +92,7 @@ class Dependents:
     conditions: Sequence[int]
     quantity: Quantity
     grain: Fraction | None
-    merit: int | None
+    points_as_result: int | None
 
     @property
     def has_stepped_sums(self) -> bool:
@@ -94,7 +100,7 @@ class Dependents:
         return any(check.step and place != self.place for place, check in self.checks)
 
 
-class Frame:
+class SharedFormulas:
     """The *roots* that advice is about, points first, with the checks of reports; shared by all units.
 
     *lines* are those that the roots rest on, and *more* are further nodes whose numbers are wanted.
@@ -115,51 +121,46 @@ class Frame:
         counted = (line.sources["count"].node for line in lines if "count" in line.sources)
         self.counts = {node.name for node in counted if isinstance(node, Symbol)}
 
-        # The reported figures that the points depend on, and the checks that a changed report must still pass.
-        self.measures = list(dict.fromkeys(self._measures_under(roots[POINTS_ROOT])))
+        # The figures that the points depend on. Built-in ones, such as days late in registering, are in no report.
+        needed = measures_needed_by(roots[POINTS_ROOT], self.covenant)
+        self.measures = [
+            name for name in needed if name.partition("@")[0] in self.covenant.measures
+        ]
         checks_by_measure = _checks_by_measure(self.covenant, compiled)
         self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}
-
-        # A figure may be divided by in one line, and be an achievement in others. Its merit is the points of those
-        # others, which must rise if advice changes it.
-        self._merits = {}
-        for name in self.measures:
-            measure, _, period = name.partition("@")
-            if measure in self.restrictions.merits:
-                self._merits[name] = formula_in_period(
-                    self.restrictions.merits[measure], period or None
-                )
+        self._points_as_result = dict(self._points_of_scored_wholes())
 
         # One calculation holds all of these, the roots first. Each figure is in it, so that it has a place to be set.
         figures = [Symbol(name, self.quantity(name)) for name in self.measures]
         checked = [check.node for checks in self._checks.values() for check in checks]
-        self.formulas = Formulas([*roots, *more, *checked, *self._merits.values(), *figures])
-        self.calculation = self.formulas.calculation
+        self.all = Formulas([*roots, *more, *checked, *self._points_as_result.values(), *figures])
+        self.calculation = self.all.calculation
         self.roots = self.calculation.results[: len(roots)]
         self.places = self.calculation.places
-        self._dependents: dict[str, Dependents] = {}
+        self._figures: dict[str, VariedFigure] = {}
 
     def quantity(self, name: str) -> Quantity:
         """Return the quantity of a measure, of whatever period."""
         return self.covenant.measures[name.partition("@")[0]].quantity
 
-    def _measures_under(self, root: Node) -> Iterator[str]:
-        """Yield the reported figures that *root* reads, directly or through a computed figure or an aggregate."""
-        for symbol in symbols(root):
-            role, key = split_variable_name(symbol.name)
-            if role in (None, Role.BLOC):
-                names = underlying_measures(key[-1], self.covenant)
-                yield from (
-                    figure for figure in names if figure.partition("@")[0] in self.covenant.measures
-                )
+    def _points_of_scored_wholes(self) -> Iterator[tuple[str, Node]]:
+        """Yield each figure that is a whole in one line and a result in others, with the points of those others.
 
-    def dependents(self, name: str) -> Dependents:
-        """Return all that depends on one of `measures`."""
-        if name not in self._dependents:
-            self._dependents[name] = self._find_dependents(name)
-        return self._dependents[name]
+        One line may divide by the inspections made, while another gives a point for each inspection.
+        """
+        for name in self.measures:
+            measure, _, period = name.partition("@")
+            points = self.restrictions.points_as_result.get(measure)
+            if points is not None:
+                yield name, formula_in_period(points, period or None)
 
-    def _find_dependents(self, name: str) -> Dependents:
+    def figure(self, name: str) -> VariedFigure:
+        """Return what a search needs to know of one of `measures`."""
+        if name not in self._figures:
+            self._figures[name] = self._describe_figure(name)
+        return self._figures[name]
+
+    def _describe_figure(self, name: str) -> VariedFigure:
         """Collect all that a search needs to try other values of the figure *name* without computing everything.
 
         Nodes are named by their places, which are indexes into the calculation's list of numbers.
@@ -169,35 +170,36 @@ class Frame:
         aggregates = self._aggregates.get(name, [])
         # What must be computed again: all that follows from the figure, or from the bloc's mean of it and the like.
         moving = self._with_all_users({figure_place, *(place for place, _, _ in aggregates)})
-        step_places = sorted(moving & self._steps.keys())
+        operator_places = sorted(moving & self._steps.keys())
         checks = [(self.places[check.node], check) for check in self._checks[name]]
 
         # Where the points may bend or jump, so that the search tries the values on both sides.
-        turns = [turn for place in step_places for turn in self._turns_at(place, moving)]
+        turns = [turn for place in operator_places for turn in self._turns_at(place, moving)]
         for place, check in checks:  # beyond the limit of a check, the report is refused
-            turns += [(place, limit) for limit in (check.low, check.high) if limit]
+            turns += [(place, limit) for limit in (check.low, check.high) if limit is not None]
 
         # The comparisons and tables that it feeds. A search for several changes tries the values that flip one.
         nodes = self.calculation.nodes
         conditions = [
-            place for place in step_places if getattr(nodes[place], "op", None) in _DECIDING
+            place for place in operator_places if getattr(nodes[place], "op", None) in _DECIDING
         ]
         if quantity.unit is Unit.YES_NO:  # such a figure is a condition itself
             conditions.append(figure_place)
 
-        # A line may demand that the figure keeps a step, such as half points.
+        # A line may demand that the figure is a multiple of some increment, such as half a point.
         increments = [check.quantity.step for place, check in checks if place == figure_place]
-        steps = [self._steps[place] for place in step_places]
-        return Dependents(
+        operations = [self._steps[place] for place in operator_places]
+        points_as_result = self._points_as_result.get(name)
+        return VariedFigure(
             place=figure_place,
-            calculation=evolve(self.calculation, steps=steps),
+            calculation=evolve(self.calculation, steps=operations),
             aggregates=aggregates,
             checks=checks,
             turns=list(dict.fromkeys(turns)),
             conditions=conditions,
             quantity=quantity,
             grain=_common_grain(quantity, increments),
-            merit=self.places[self._merits[name]] if name in self._merits else None,
+            points_as_result=None if points_as_result is None else self.places[points_as_result],
         )
 
     def _with_all_users(self, places: set[int]) -> set[int]:
@@ -309,41 +311,41 @@ def _common_grain(quantity: Quantity, steps: Sequence[Fraction | None]) -> Fract
 
 
 @frozen(eq=False)
-class Bench:
-    """One unit's values in a frame, on which changes of its report are tried.
+class UnitValues:
+    """One unit's values of the shared formulas, on which changes of its report are tried.
 
     Attributes:
         reported: the numbers for the real report.
         numbers: the numbers after the *changes*, which give some figures other values.
     """
 
-    frame: Frame
+    formulas: SharedFormulas
     evidence: UnitEvidence
     reported: Numbers
     numbers: Numbers
     changes: Mapping[str, Fraction]
 
     @classmethod
-    def of(cls, frame: Frame, evidence: UnitEvidence) -> Bench:
-        """Return the bench of a unit as it reported."""
-        numbers, _ = frame.formulas.compute(evidence)
+    def of(cls, formulas: SharedFormulas, evidence: UnitEvidence) -> UnitValues:
+        """Return the values of a unit as it reported."""
+        numbers, _ = formulas.all.compute(evidence)
         if None in numbers:
             # Nobody need report a measure that has only one value, such as the base of an index.
-            for place, _name in frame.calculation.symbols:
-                symbol = frame.calculation.nodes[place]
+            for place, _name in formulas.calculation.symbols:
+                symbol = formulas.calculation.nodes[place]
                 only_value = symbol.quantity.range.exact if isinstance(symbol, Symbol) else None
                 if numbers[place] is None and only_value is not None:
                     numbers[place] = only_value.as_integer_ratio()
-            frame.calculation.run(numbers, has_gaps=True)
-        return cls(frame, evidence, numbers, numbers, {})
+            formulas.calculation.run(numbers, has_gaps=True)
+        return cls(formulas, evidence, numbers, numbers, {})
 
     @property
     def measures(self) -> list[str]:
-        """The measures of the frame that the unit itself reported, and nobody rejected."""
+        """The measures of the formulas that the unit itself reported, and nobody rejected."""
         report = self.evidence.report
         return [
             name
-            for name in self.frame.measures
+            for name in self.formulas.measures
             if name in report.values and name not in report.invalid
             if name not in self.evidence.linked
         ]
@@ -351,36 +353,36 @@ class Bench:
     @property
     def is_known(self) -> bool:
         """Whether every root has a value; none is searched for while evidence is missing."""
-        return all(self.numbers[place] for place in self.frame.roots)
+        return all(self.numbers[place] for place in self.formulas.roots)
 
     @property
     def roots(self) -> list[Fraction]:
         """The values of the roots, which must be known."""
-        return [Fraction(*number) for place in self.frame.roots if (number := self.numbers[place])]
+        return [
+            Fraction(*number) for place in self.formulas.roots if (number := self.numbers[place])
+        ]
 
     @cached_property
     def points(self) -> Fraction:
         """The value of the first root, which must be known."""
-        number = self.numbers[self.frame.roots[POINTS_ROOT]]
+        number = self.numbers[self.formulas.roots[POINTS_ROOT]]
         assert number is not None
         return Fraction(*number)
 
     @property
     def is_accepted(self) -> bool:
         """Whether the changed report has known roots, and fails no check that the real one passed."""
-        changed = map(self.frame.dependents, self.changes)
-        return self.is_known and not any(
-            self.refusals(measure, self.numbers) for measure in changed
-        )
+        changed = map(self.formulas.figure, self.changes)
+        return self.is_known and not any(self.refusals(figure, self.numbers) for figure in changed)
 
-    def refusals(self, dependents: Dependents, numbers: Numbers) -> set[int]:
+    def refusals(self, figure: VariedFigure, numbers: Numbers) -> set[int]:
         """Return the places of the checks on one figure that the changed *numbers* fail.
 
         A check that the real report fails already counts only if the change makes it worse, so that such a report
         can still get advice.
         """
         places = set()
-        for place, check in dependents.checks:
+        for place, check in figure.checks:
             number = numbers[place]
             if number is not None and check.refuses(number):
                 before = self.reported[place]
@@ -390,7 +392,7 @@ class Bench:
 
     def is_fixed_input(self, name: str) -> bool:
         """Say whether a measure is a plan, a whole or the like, which the unit does not choose."""
-        return name.partition("@")[0] in self.frame.restrictions.fixed
+        return name.partition("@")[0] in self.formulas.restrictions.fixed
 
     def is_stated(self, name: str) -> bool:
         """Say whether the figure *name* is read by a criterion whose points the report states directly.
@@ -402,7 +404,7 @@ class Bench:
             return False
         return any(
             name.partition("@")[0] in line.measures
-            for content in self.frame.covenant.contents
+            for content in self.formulas.covenant.contents
             for criterion in content.criteria
             if content.id in stated or criterion.id in stated
             for line in criterion.lines
@@ -417,8 +419,8 @@ class Bench:
         is_predecessor = self.evidence.registration.unit in roster_of(bloc).successors
         return is_predecessor or name.partition("@")[0] in _compared_twice(bloc.covenant)
 
-    def moved(self, name: str, value: Fraction) -> Bench:
-        """Return the bench after one more change."""
+    def moved(self, name: str, value: Fraction) -> UnitValues:
+        """Return the values after one more change."""
         numbers = list(self.numbers)
         self.recompute(numbers, name, value.as_integer_ratio())
         return evolve(self, numbers=numbers, changes={**self.changes, name: value})
@@ -426,17 +428,17 @@ class Bench:
     def without(self, names: Iterable[str]) -> Numbers:
         """Return `numbers` with None for some measures, and for all that cannot be known without them."""
         numbers = list(self.numbers)
-        all_dependents = [self.frame.dependents(name) for name in names]
-        for dependents in all_dependents:
-            numbers[dependents.place] = None
-            for place, _, _ in dependents.aggregates:
+        figures = [self.formulas.figure(name) for name in names]
+        for figure in figures:
+            numbers[figure.place] = None
+            for place, _, _ in figure.aggregates:
                 numbers[place] = None
-            for step in dependents.calculation.steps:
+            for step in figure.calculation.steps:
                 numbers[step[0]] = None  # a step begins with the place that it fills
         # Computing again restores what is known even so, such as an if-then-else that takes its other branch.
         # For a single measure, it is enough to redo the steps that depend on it.
-        is_single = len(all_dependents) == 1
-        calculation = all_dependents[0].calculation if is_single else self.frame.calculation
+        is_single = len(figures) == 1
+        calculation = figures[0].calculation if is_single else self.formulas.calculation
         calculation.run(numbers, has_gaps=True)
         return numbers
 
@@ -446,7 +448,7 @@ class Bench:
         It is judged by interval arithmetic, so a "no" is certain and lets a search give up, while a "yes" is not.
         """
         numbers = self.without(names)
-        calculation = self.frame.calculation
+        calculation = self.formulas.calculation
         ranges: dict[int, Interval] = {}
 
         def range_at(place: int) -> Interval:
@@ -454,7 +456,7 @@ class Bench:
             return ranges[place] if number is None else Interval.point(Fraction(*number))
 
         # Each unknown node gets a range, from the figures up to the points.
-        points_place = self.frame.roots[POINTS_ROOT]
+        points_place = self.formulas.roots[POINTS_ROOT]
         for place, arguments in calculation.open_under([points_place], numbers):
             node = calculation.nodes[place]
             if isinstance(node, Symbol):
@@ -469,24 +471,24 @@ class Bench:
         return most is None or most > points
 
     def recompute(self, numbers: Numbers, name: str, value: Pair) -> None:
-        """Set a measure to *value* in *numbers*, a copy of the bench's, and update there all that follows from it."""
-        dependents = self.frame.dependents(name)
-        numbers[dependents.place] = value
-        if dependents.aggregates:
+        """Set a measure to *value* in *numbers*, a copy of `self.numbers`, and update all that follows from it."""
+        figure = self.formulas.figure(name)
+        numbers[figure.place] = value
+        if figure.aggregates:
             # The bloc's mean, a rank or the like is taken anew, with the other units as they reported.
             changed = copy(self.evidence)
             changed.figures = {**changed.figures, **self.changes, name: Fraction(*value)}
-            for place, kind, measure in dependents.aggregates:
+            for place, kind, measure in figure.aggregates:
                 if self.evidence.counts_in_aggregates(measure):
                     own_value = value_of(measure, changed)
                     exact = aggregate_with(kind, own_value, self._values_of_others(measure)).exact
                     numbers[place] = None if exact is None else exact.as_integer_ratio()
         # An aggregate may come to depend on a unit that has not reported.
-        has_gaps = self._has_gaps or bool(dependents.aggregates)
+        has_gaps = self._has_gaps or bool(figure.aggregates)
         if has_gaps:  # a step that stays unknown must not keep its old number
-            for place, *_ in dependents.calculation.steps:
+            for place, *_ in figure.calculation.steps:
                 numbers[place] = None
-        dependents.calculation.run(numbers, has_gaps=has_gaps)
+        figure.calculation.run(numbers, has_gaps=has_gaps)
 
     @cached_property
     def _has_gaps(self) -> bool:

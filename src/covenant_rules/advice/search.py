@@ -3,7 +3,7 @@
 No formula is rearranged. Values are tried in the covenant's own formulas, first at a few stops, and then between
 those by bisection. So all that is found has been scored.
 
-- A `Bench` holds one unit's computed values. Its *roots* are those that advice is about, the points first.
+- The *roots* are the values that advice is about, the points first.
 - The *grain* is the distance between the values of a figure. A *position* counts grains: at 0.1, 92.5 is 925.
 - A *turn* is a pair of values in a formula, such as a rate and its target, which bends or jumps where they meet.
 - An *edge* is a position beside a turn. The *stops* are the edges, the ends of the range and the reported value.
@@ -13,6 +13,7 @@ those by bisection. So all that is found has been scored.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from fractions import Fraction
 from functools import cached_property
@@ -20,13 +21,15 @@ from itertools import pairwise
 from math import ceil, floor, gcd
 from typing import NamedTuple
 
-from covenant_rules.advice.rescoring import POINTS_ROOT, Bench
+from covenant_rules.advice.rescoring import POINTS_ROOT, UnitValues
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 from covenant_rules.formula.quantity import PLAIN_DECIMALS, UNITS_IN_WORDS, Unit
 from covenant_rules.formula.rationals import Pair
 
 FINEST = Fraction(1, 100)  # the grain of a figure that may have any decimals
 UNDECLARED_GRAIN = Fraction(1, 10**RELIABLE_FLOAT_DIGITS)  # of a figure without a declared measure
+# Every so many positions, an undeclared figure has a value with few decimals.
+PLAIN_VALUE_POSITIONS = 10 ** (RELIABLE_FLOAT_DIGITS - PLAIN_DECIMALS)
 FAR = 10**6  # times its own size is how far a figure without a limit is moved
 NEAR = 16  # a change by up to this part of a figure is tried before larger ones
 LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
@@ -41,20 +44,20 @@ class _Trial(NamedTuple):
 
     Attributes:
         roots: their values; None where one is unknown, or a report with this value is refused.
-        distances: for each turn, the difference of its two sides; the sign changes where the turn is passed.
+        differences: for each turn, the difference of its two sides; the sign changes where the turn is passed.
         conditions: the values of the comparisons and tables that depend on the figure.
         refusals: the places of the checks that the value fails.
     """
 
     roots: tuple[Fraction, ...] | None
     is_advisable: bool
-    distances: Sequence[float]
+    differences: Sequence[float]
     conditions: Sequence[Pair | None]
     refusals: set[int]
 
 
-class Lever:
-    """Searches the values of one measure of a bench.
+class FigureSearch:
+    """Searches the values of one figure of a unit, while its other figures stay as they are.
 
     Attributes:
         value: what the unit reported. It lies between the positions `_below` and `_above`, which are mostly equal.
@@ -65,15 +68,15 @@ class Lever:
     The last two spare the search for edges, so they are set before the first search.
     """
 
-    def __init__(self, bench: Bench, measure: str) -> None:
-        self.bench = bench
+    def __init__(self, unit_values: UnitValues, measure: str) -> None:
+        self.unit_values = unit_values
         self.measure = measure
-        self.dependents = bench.frame.dependents(measure)
-        self.quantity = self.dependents.quantity
-        self.value = bench.evidence.report.values[measure]
+        self.figure = unit_values.formulas.figure(measure)
+        self.quantity = self.figure.quantity
+        self.value = unit_values.evidence.report.values[measure]
 
         # The search counts in whole steps of the figure, called positions: at a step of 0.1, 92.5 is position 925.
-        self._grain = self.dependents.grain or FINEST
+        self._grain = self.figure.grain or FINEST
         self._below = floor(self.value / self._grain)
         self._above = ceil(self.value / self._grain)
         limits = self.quantity.range
@@ -82,7 +85,7 @@ class Lever:
         self._highest = far if limits.high is None else floor(limits.high / self._grain)
 
         # Some figures may be advised one way only: a deadline is never put off, say.
-        restrictions = bench.frame.restrictions
+        restrictions = unit_values.formulas.restrictions
         without_period = measure.partition("@")[0]
         self._may_fall = without_period not in restrictions.never_lower
         self._may_rise = without_period not in restrictions.never_higher
@@ -91,14 +94,14 @@ class Lever:
         # A caller that knows more may set these two before the first search.
         self.moves_one_way = False
         self.aim: Fraction | None = None
-        self._numbers = list(bench.numbers)  # every trial overwrites this copy
+        self._numbers = list(unit_values.numbers)  # every trial overwrites this copy
         self._trials: dict[int, _Trial] = {}
 
     def _advised_step(self, measure: str) -> Fraction:
         """Return the distance between advised values; nobody aims at the 15 decimals of an undeclared figure."""
         if self._grain != UNDECLARED_GRAIN:
             return self._grain
-        if measure in self.bench.frame.counts and self.value.denominator == 1:
+        if measure in self.unit_values.formulas.counts and self.value.denominator == 1:
             return Fraction(1)
         return FINEST
 
@@ -137,11 +140,11 @@ class Lever:
             for trial in trials
             if trial.roots and (trial.is_advisable or not only_advisable)
         ]
-        return max([self.bench.points, *points])
+        return max([self.unit_values.points, *points])
 
     def ends_that_lose_nothing(self) -> list[Fraction]:
         """Return the lowest and the highest value that a report may give without losing points."""
-        present = self.bench.points
+        present = self.unit_values.points
         trials = {stop: self._trial(stop).roots for stop in self._stops}
         stops = [stop for stop, roots in trials.items() if roots and roots[POINTS_ROOT] >= present]
         ends = {stop * self._grain for stop in (*stops[:1], *stops[-1:])}
@@ -158,7 +161,7 @@ class Lever:
     def has_limits(self) -> bool:
         """Whether the measure has a smallest step, and an end on both sides."""
         limits = self.quantity.range
-        return None not in (self.dependents.grain, limits.low, limits.high)
+        return None not in (self.figure.grain, limits.low, limits.high)
 
     def try_every_value(self, most: int) -> bool:
         """Stop at every value from now on, if there are at *most* so many, and say whether there are."""
@@ -171,7 +174,8 @@ class Lever:
         """Return the values of this figure that are worth trying when several figures change together.
 
         Alone, it may gain nothing, as one item of a checklist does. So the values are those at which a comparison
-        flips or a failed check is met, the nearest first; and then the ends of its range.
+        flips or a failed check is met, the nearest first; and then the ends of its range. An end such as 100 % is an
+        aim, but a merely technical limit, such as a million cases, is left out.
         """
         positions = sorted(self._flipping_stops(), key=lambda position: abs(position - self._below))
         # If a sum of several figures must pass a limit, none of them may flip the comparison alone.
@@ -204,33 +208,41 @@ class Lever:
 
     @cached_property
     def _stops(self) -> list[int]:
-        """The positions that are tried first, in rising order; the search then bisects between neighbouring ones.
+        """The positions that are tried first, in rising order; the search then bisects between neighbouring ones."""
+        reported = self._within_limits(self._below, self._above)
+        ends_and_reported = {self._lowest, self._highest, *reported}
+        if self._needs_edges:
+            return sorted(self._with_edges(ends_and_reported))
+        # The points move one way, so bisection finds any gain.
+        return sorted(ends_and_reported.union(self._nearby_positions()))
 
-        They are the ends of the range, the reported value, and both sides of each place where the points bend or jump.
+    def _nearby_positions(self) -> Iterator[int]:
+        """Yield the positions one step, a sixteenth of the value, and the whole value away from the reported one.
+
+        Most gains lie that near, so these spare the bisection of a range of millions.
         """
-        stops = {self._lowest, self._highest, *self._within_limits(self._below, self._above)}
-        if not self._needs_edges:  # the points move one way, so bisection finds any gain
-            # Most gains lie near. Stops one step away, a sixteenth of the value away, and the whole value away
-            # spare the bisection of a range of millions.
-            for distance in (1, abs(self._above) // NEAR, abs(self._above)):
-                stops.update(self._within_limits(self._below - distance, self._above + distance))
-            return sorted(stops)
-        # Look for each turn between the stops found so far. Inner comparisons come first, so an outer one is
+        for distance in (1, abs(self._above) // NEAR, abs(self._above)):
+            yield from self._within_limits(self._below - distance, self._above + distance)
+
+    def _with_edges(self, positions: set[int]) -> set[int]:
+        """Return *positions* with those on both sides of each place where the points bend or jump."""
+        stops = set(positions)
+        # Each turn is looked for between the stops found so far. Inner comparisons come first, so an outer one is
         # searched on stretches along which it mostly runs one way.
-        for turn in range(len(self.dependents.turns)):
+        for turn_index in range(len(self.figure.turns)):
             for low, high in pairwise(sorted(stops)):
                 if high - low > 1:
-                    stops.update(self._edges_between(turn, low, high))
+                    stops.update(self._edges_between(turn_index, low, high))
         # Nobody can aim at 33.333333333333336, so such a stop gives way to its neighbours 33.33 and 33.34.
-        return sorted({rounded for stop in stops for rounded in self._at_strides(stop)})
+        return {rounded for stop in stops for rounded in self._at_strides(stop)}
 
     def _at_strides(self, position: int) -> list[int]:
         """Return *position* if its value is fit for advice; else the strides around it, as 33.33 and 33.34."""
         remainder = position % self.stride
         if not remainder or position in (self._lowest, self._below, self._highest):
             return [position]
-        # A value with few decimals, such as 192.583, may be the very target that the covenant states.
-        if position % 10 ** (RELIABLE_FLOAT_DIGITS - PLAIN_DECIMALS) == 0:
+        has_few_decimals = position % PLAIN_VALUE_POSITIONS == 0
+        if has_few_decimals:  # such as 192.583, which may be the covenant's very target
             return [position]
         below = position - remainder
         return self._within_limits(below, below + self.stride)
@@ -238,18 +250,18 @@ class Lever:
     def _within_limits(self, *positions: int) -> list[int]:
         return [position for position in positions if self._lowest <= position <= self._highest]
 
-    def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
+    def _edges_between(self, turn_index: int, low: int, end: int) -> Iterator[int]:
         """Yield the two neighbouring positions between which a comparison flips, searching from *low* to *end*.
 
-        *turn* is the comparison's index. It flips where the difference of its two sides changes sign, which it may
-        do twice: a whole number against a limit of 90 gives 89 and 90 (to zero), and then 90 and 91 (beyond).
+        A comparison flips where the difference of its two sides changes sign, which it may do twice:
+        a whole number against a limit of 90 gives 89 and 90 (to zero), and then 90 and 91 (beyond).
         """
         while end - low > 1:
             if self._reaches_aim(low) and self._reaches_aim(end):
                 return  # both earn all that is wanted
-            low_distance = self._trial(low).distances[turn]
-            high_distance = self._trial(end).distances[turn]
-            if _sign(low_distance) == _sign(high_distance):
+            low_difference = self._trial(low).differences[turn_index]
+            high_difference = self._trial(end).differences[turn_index]
+            if _sign(low_difference) == _sign(high_difference):
                 return  # both ends are on the same side
             # Narrow `low` and `high` to neighbours, keeping the change of sign between them.
             high = end
@@ -258,23 +270,28 @@ class Lever:
                 middle = (low + high) // 2
                 if tries < INTERPOLATIONS:
                     # Guess where a straight line would cross zero. Only if that fails is the rest bisected.
-                    offset = round((high - low) * low_distance / (low_distance - high_distance))
+                    offset = round(
+                        (high - low) * low_difference / (low_difference - high_difference)
+                    )
                     middle = min(max(low + offset, low + 1), high - 1)
                 tries += 1
-                distance = self._trial(middle).distances[turn]
-                if _sign(distance) == _sign(low_distance):
+                difference = self._trial(middle).differences[turn_index]
+                if _sign(difference) == _sign(low_difference):
                     low = middle
-                    low_distance = distance
+                    low_difference = difference
                 else:
                     high = middle
-                    high_distance = distance
+                    high_difference = difference
             yield from (low, high)
             low = high  # look for a second change of sign in the rest
 
     @property
     def _needs_edges(self) -> bool:
-        if self.dependents.checks or self.dependents.merit is not None:
-            return True  # the last value that may be advised lies at an edge
+        """Whether bisection alone could miss a gain, so that the values beside each turn must be tried."""
+        # Advice may end short of the figure's limit: where a part would pass its whole and be refused,
+        # or where a whole stops earning points as a result.
+        if self.figure.checks or self.figure.points_as_result is not None:
+            return True
         if self.stride > 1:
             return True  # a target may lie between two strides
         return not self.moves_one_way
@@ -294,47 +311,57 @@ class Lever:
 
     def _try(self, position: int) -> _Trial:
         """Score the unit as if it reported the value at *position*, and return all that the search needs to know."""
-        bench = self.bench
+        unit_values = self.unit_values
         numbers = self._numbers
         # The value is position × grain, as a pair in lowest terms; a `Fraction` would be slower.
         numerator = position * self._grain.numerator
         common = gcd(numerator, self._grain.denominator)
         value = (numerator // common, self._grain.denominator // common)
-        bench.recompute(numbers, self.measure, value)
+        unit_values.recompute(numbers, self.measure, value)
 
         # How far the two sides of each comparison are apart, from which the search finds where it flips.
-        distances = []
+        differences = []
         if self._needs_edges:
             # The other side of a turn is either an index into the numbers, or a fixed limit.
-            distances = [
-                _distance(numbers[place], numbers[other] if isinstance(other, int) else other)
-                for place, other in self.dependents.turns
+            differences = [
+                _difference(numbers[place], numbers[other] if isinstance(other, int) else other)
+                for place, other in self.figure.turns
             ]
 
         # The points count only if they are all known, and a report with this value would be accepted.
-        known_roots = [number for place in bench.frame.roots if (number := numbers[place])]
-        refusals = bench.refusals(self.dependents, numbers)
+        root_places = unit_values.formulas.roots
+        known_roots = [number for place in root_places if (number := numbers[place]) is not None]
+        refusals = unit_values.refusals(self.figure, numbers)
         roots = None
-        if len(known_roots) == len(bench.frame.roots) and not refusals:
+        if len(known_roots) == len(root_places) and not refusals:
             roots = tuple([Fraction(*number) for number in known_roots])
 
-        is_advisable = self._may_rise if position > self._below else self._may_fall
-        # A figure may be a divisor in one line and an achievement in others. Changing it is advice only if
-        # the points of those others, its merit, rise.
-        merit = self.dependents.merit
-        if merit is not None and _distance(numbers[merit], bench.numbers[merit]) <= 0:
-            is_advisable = False
-        conditions = [numbers[place] for place in self.dependents.conditions]
-        return _Trial(roots, is_advisable, distances, conditions, refusals)
+        is_increase = position > self._below
+        is_advisable = self._may_rise if is_increase else self._may_fall
+        # If one line divides by the inspections made and another rewards each, the reward must rise.
+        reward_place = self.figure.points_as_result
+        if reward_place is not None:
+            reward_gain = _difference(numbers[reward_place], unit_values.numbers[reward_place])
+            is_advisable = is_advisable and reward_gain > 0
+        conditions = [numbers[place] for place in self.figure.conditions]
+        return _Trial(roots, is_advisable, differences, conditions, refusals)
 
 
-def levers_of(bench: Bench) -> Iterator[Lever]:
-    """Yield a lever for each measure that the unit may be advised to change."""
-    for name in bench.measures:
-        if bench.is_known and not (
-            bench.is_fixed_input(name) or bench.is_stated(name) or bench.moves_others(name)
+def figure_searches(unit_values: UnitValues) -> Iterator[FigureSearch]:
+    """Yield a search for each figure that the unit may be advised to change.
+
+    A plan or a whole is not the unit's to choose. Nor can a gain be computed if the figure lies behind points that the
+    report states directly, or if it changes the figures of other units.
+    """
+    if not unit_values.is_known:  # a missing figure leaves the points open
+        return
+    for name in unit_values.measures:
+        if not (
+            unit_values.is_fixed_input(name)
+            or unit_values.is_stated(name)
+            or unit_values.moves_others(name)
         ):
-            yield Lever(bench, name)
+            yield FigureSearch(unit_values, name)
 
 
 def _first_along(stops: Sequence[int], stride: int, is_enough: Callable[[int], bool]) -> int | None:
@@ -369,8 +396,8 @@ def _first_along(stops: Sequence[int], stride: int, is_enough: Callable[[int], b
     return None
 
 
-def _distance(number: Pair | None, other: Pair | None) -> float:
-    """Return the difference of two numbers, 0 if one is unknown. Its sign is exact, and its size guides guesses."""
+def _difference(number: Pair | None, other: Pair | None) -> float:
+    """Return *number* less *other*, 0 if one is unknown. Its sign is exact, and its size guides guesses."""
     if number is None or other is None:
         return 0
     return (number[0] * other[1] - other[0] * number[1]) / (number[1] * other[1])
@@ -380,17 +407,17 @@ def _sign(number: float) -> int:
     return (number > 0) - (number < 0)
 
 
-def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
-    """Return the bench after changes of several measures that earn more together, as in a checklist.
+def gain_together(unit_values: UnitValues, searches: Sequence[FigureSearch]) -> UnitValues | None:
+    """Return the unit's values after changes of several measures that earn more together, as in a checklist.
 
     This is a depth-first search, in which one measure after the other is kept or set to an edge. A branch is given
     up if no values of the remaining measures could beat the present points, or if the budget is spent.
     """
-    present = bench.points
-    as_reported = {lever.measure: lever for lever in levers}
+    present = unit_values.points
+    as_reported = {search.measure: search for search in searches}
     budget = MOST_BOUNDS
 
-    def search(trial: Bench, remaining: Sequence[str]) -> Bench | None:
+    def explore(trial: UnitValues, remaining: Sequence[str]) -> UnitValues | None:
         nonlocal budget
         # *trial* has the changes made so far, and *remaining* are the figures that are still to be decided.
         if trial.is_accepted and trial.points > present:
@@ -402,48 +429,49 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
             return None
         # Fewer changes are better advice, so the next figure is first left as it is.
         name, *others = remaining
-        without_change = search(trial, others)
+        without_change = explore(trial, others)
         if without_change is not None:
             return without_change
         # Earlier changes may have moved this measure's edges.
-        lever = Lever(trial, name) if trial.changes else as_reported[name]
-        results = (search(trial.moved(name, value), others) for value in lever.edges())
+        search = FigureSearch(trial, name) if trial.changes else as_reported[name]
+        results = (explore(trial.moved(name, value), others) for value in search.edges())
         return next(filter(None, results), None)
 
-    improved = search(bench, _search_order(levers, bench))
+    improved = explore(unit_values, _search_order(searches, unit_values))
     if improved is None:
         return None
     # The search may have moved a figure farther than needed, even to the end of its range.
     for name in list(improved.changes):
-        improved = _no_further_than_needed(bench, improved, name)
+        improved = _no_further_than_needed(unit_values, improved, name)
     return improved
 
 
-def _search_order(levers: Sequence[Lever], bench: Bench) -> list[str]:
-    """Return the measures of *levers*, beginning with those that should rather stay unchanged.
+def _search_order(searches: Sequence[FigureSearch], unit_values: UnitValues) -> list[str]:
+    """Return the figures of the *searches* in the order in which to decide them; an early one is changed last.
 
-    These are the yes/no figures, which may be facts about the unit, and then the later figures.
+    Yes/no figures come first, since they may be facts about the unit. Amounts follow in reverse order, so that a rule's
+    first input, its result, is the first to be changed.
     """
-    yes_no = [lever.measure for lever in levers if lever.quantity.unit is Unit.YES_NO]
-    amounts = [lever.measure for lever in reversed(levers) if lever.measure not in yes_no]
-    # A part comes before its wholes, which may have to follow it.
-    parts = [pair.part for pair in bench.frame.covenant.parts]
-    amounts.sort(key=lambda name: -parts.count(name.partition("@")[0]))
+    yes_no = [search.measure for search in searches if search.quantity.unit is Unit.YES_NO]
+    amounts = [search.measure for search in reversed(searches) if search.measure not in yes_no]
+    # But a declared part is decided before its wholes, which may have to follow it.
+    whole_counts = Counter(pair.part for pair in unit_values.formulas.covenant.parts)
+    amounts.sort(key=lambda name: whole_counts[name.partition("@")[0]], reverse=True)
     return [*yes_no, *amounts]
 
 
-def _no_further_than_needed(bench: Bench, improved: Bench, name: str) -> Bench:
+def _no_further_than_needed(unit_values: UnitValues, improved: UnitValues, name: str) -> UnitValues:
     """Return *improved* with the change of the figure *name* cut back to the least that still earns its points.
 
-    *bench* holds the unit's values as reported. The changes of the other figures are kept.
+    The *unit_values* are those as reported. The changes of the other figures are kept.
     """
-    with_other_changes = bench
+    with_other_changes = unit_values
     for other, value in improved.changes.items():
         if other != name:
             with_other_changes = with_other_changes.moved(other, value)
-    lever = Lever(with_other_changes, name)
-    nearest = lever.nearest_value_where(lambda roots: roots[POINTS_ROOT] >= improved.points)
-    if nearest is None or nearest == lever.value:  # no other value was found for it
+    search = FigureSearch(with_other_changes, name)
+    nearest = search.nearest_value_where(lambda roots: roots[POINTS_ROOT] >= improved.points)
+    if nearest is None or nearest == search.value:  # no other value was found for it
         return improved
     nearer = with_other_changes.moved(name, nearest)
     return nearer if nearer.is_accepted else improved

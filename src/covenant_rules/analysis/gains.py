@@ -3,9 +3,9 @@
 Every gain has been scored. That it is the smallest, or that a figure brings no more, is claimed only where the
 total is proved to move one way with the figure, or where every value of it was tried.
 
-A `Bench` holds one unit's computed values, each at its *place* in a list. Its *roots* are the total before rounding
-and the printed total. A `Lever` searches the values of one measure. A *step* is one stage on the way from a line's
-result to the total, such as a cap or a rounding. In a covenant with periods, a figure is named `measure@period`.
+`UnitValues` keep each value at its *place* in a list. Their *roots* are the total before rounding and the printed
+total. A *step* is one stage on the way from a line's result to the total, such as a cap or a rounding.
+In a covenant with periods, a figure is named `measure@period`.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.advice.rescoring import POINTS_ROOT, Bench, Frame
-from covenant_rules.advice.search import Holds, Lever
+from covenant_rules.advice.rescoring import POINTS_ROOT, SharedFormulas, UnitValues
+from covenant_rules.advice.search import FigureSearch, Holds
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.thresholds import fraction_scale_warnings
@@ -31,7 +31,7 @@ from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.model.caps import CAPS
 from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.whole import OVERALL, Step
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.memo import once_per_value
@@ -132,22 +132,14 @@ def compute_gains(bloc: Bloc, card: Scorecard) -> Gains:
     if card.unrounded.exact is None or card.total.exact is None:
         # While a missing figure leaves the total open, no gain can be told.
         return Gains(card.unit, card.stage, printed=None)
-    bench = bench_of(bloc, card.stage, card.unit)
+    unit_values = values_of_unit(bloc, card.stage, card.unit)
     answers: list[Gain | Stopped] = []
     unproved: dict[str, tuple[Text, Unproved]] = {}
-    for measure in bench.measures:
-        why_unproved = _why_untried(bench, measure)
-        measure_answers: list[Gain | Stopped] = []
-        if why_unproved is None:  # nothing forbids trying other values of it
-            formulas = _formulas_of(bench, measure)
-            if formulas is None:  # the total does not depend on this measure
-                continue
-            lever = Lever(bench, measure)
-            why_unproved = _prepare_search(lever, formulas)
-            measure_answers = list(_answers(lever, is_proved=why_unproved is None))
+    for measure in unit_values.measures:
+        measure_answers, why_unproved = _examine(unit_values, measure)
         # If a search that may miss gains found none, that is not "nothing to gain". The reason is told instead.
         if why_unproved is not None and not measure_answers:
-            unproved[measure] = (title_of(bench, measure), why_unproved)
+            unproved[measure] = (title_of(unit_values, measure), why_unproved)
         answers += measure_answers
     return Gains(
         card.unit,
@@ -159,52 +151,65 @@ def compute_gains(bloc: Bloc, card: Scorecard) -> Gains:
     )
 
 
-def bench_of(bloc: Bloc, stage: str, unit: str, *, with_ties: bool = False) -> Bench:
-    """Return the bench of a unit; its roots are the exact total, the printed one, and perhaps the tie-breakers."""
+def _examine(unit_values: UnitValues, measure: str) -> tuple[list[Gain | Stopped], Unproved | None]:
+    """Return what changing *measure* gains or what stops that, and why a gain may have been missed, if it may."""
+    why_untried = _why_untried(unit_values, measure)
+    if why_untried is not None:
+        return [], why_untried
+    formulas = _formulas_of(unit_values, measure)
+    if formulas is None:  # the total does not depend on this measure
+        return [], None
+    search = FigureSearch(unit_values, measure)
+    why_unproved = _prepare_and_find_obstacle(search, formulas)
+    return list(_answers(search, is_proved=why_unproved is None)), why_unproved
+
+
+def values_of_unit(bloc: Bloc, stage: str, unit: str, *, with_ties: bool = False) -> UnitValues:
+    """Return the values of a unit; their roots are the exact total, the printed one, and perhaps the tie-breakers."""
     evidence = evidence_of(bloc, stage).of(unit)
-    frame = _frame_of(evidence.covenant, frozenset(evidence.report.stated), with_ties)
-    return Bench.of(frame, evidence)
+    formulas = _shared_formulas(evidence.covenant, frozenset(evidence.report.stated), with_ties)
+    return UnitValues.of(formulas, evidence)
 
 
 @once_per_value
-def _frame_of(covenant: Covenant, stated: frozenset[str], with_ties: bool) -> Frame:  # noqa: FBT001  (a key of the cache)
+def _shared_formulas(covenant: Covenant, stated: frozenset[str], with_ties: bool) -> SharedFormulas:  # noqa: FBT001  (a key of the cache)
     compiled = compile_covenant(covenant, stated)
     formula = compiled.formula
     roots = [formula.overall.points, formula.total, *(formula.ties if with_ties else ())]
     # The points after each step are computed too, to tell which step takes a gain away.
     steps = [step.points for node_steps in formula.steps.values() for step in node_steps]
-    return Frame(compiled, list(covenant.lines), roots, steps)
+    return SharedFormulas(compiled, list(covenant.lines), roots, steps)
 
 
-def title_of(bench: Bench, measure: str) -> Text:
+def title_of(unit_values: UnitValues, measure: str) -> Text:
     """Return what the covenant calls a measure, of whatever period."""
-    return bench.frame.covenant.measures[measure.partition("@")[0]].title
+    return unit_values.formulas.covenant.measures[measure.partition("@")[0]].title
 
 
-def _why_untried(bench: Bench, measure: str) -> Unproved | None:
+def _why_untried(unit_values: UnitValues, measure: str) -> Unproved | None:
     """Return why no other value of *measure* may be tried for advice, or None if it may."""
-    if not bench.is_known:
+    if not unit_values.is_known:
         return Unproved.MISSING
-    if bench.is_fixed_input(measure):
+    if unit_values.is_fixed_input(measure):
         return Unproved.GIVEN
-    if bench.moves_others(measure):
+    if unit_values.moves_others(measure):
         return Unproved.COMPARED
-    if bench.is_stated(measure):
+    if unit_values.is_stated(measure):
         return Unproved.STATED
     return None
 
 
-def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
+def _formulas_of(unit_values: UnitValues, measure: str) -> list[Node] | None:
     """Return the total as a formula of *measure*, with the unit's other figures filled in; None if it has no effect.
 
     After the total come the formulas of the values that `load` checks and that depend on the measure, such as a rate
     that must not pass 100 %.
     """
-    calculation = bench.frame.calculation
-    check_places = [place for place, _ in bench.frame.dependents(measure).checks]
+    calculation = unit_values.formulas.calculation
+    check_places = [place for place, _ in unit_values.formulas.figure(measure).checks]
     # Compute everything as if the measure were missing. What stays None depends on it.
-    numbers = bench.without([measure])
-    total_place = bench.frame.roots[POINTS_ROOT]
+    numbers = unit_values.without([measure])
+    total_place = unit_values.formulas.roots[POINTS_ROOT]
     if numbers[total_place] is not None:
         return None
     open_places = [place for place in (total_place, *check_places) if numbers[place] is None]
@@ -212,61 +217,87 @@ def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
     return [remaining[place] for place in open_places]
 
 
-def _prepare_search(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
-    """Tell *lever* how thoroughly to search one figure, and return why it may still miss a gain; None if it cannot.
-
-    Bisection misses nothing if the figure has limits and a step, and all *formulas* move one way with it.
-    These are the total, and then the values that `load` checks, with the unit's other figures filled in.
-    """
-    if any(check.code == Effect.VETO for _, check in lever.dependents.checks):
-        return Unproved.VETO  # values that would bring a veto are skipped, whatever they earn
-    total, *_checked = formulas
-    reason = None
-    if lever.dependents.aggregates:  # it counts in the bloc's mean, a rank or the like
-        reason = Unproved.COMPARED
-    elif {symbol.name for symbol in symbols(total)} != {lever.measure}:
-        return Unproved.MISSING  # some of its values would make an unreported figure count
-    elif not lever.has_limits or lever.dependents.has_stepped_sums:
-        reason = Unproved.GRAIN  # its allowed values are endless, or have holes between them
-    elif any(direction(formula, lever.measure) is Direction.UNKNOWN for formula in formulas):
-        reason = Unproved.DIRECTION
-    lever.moves_one_way = reason is None
-    if reason is not None and lever.try_every_value(MOST_VALUES):
-        reason = None  # with few values, trying them all is a proof too
-    if lever.most_points(only_advisable=False) > lever.most_points():
-        # It gains most by a change that is no advice, such as a later deadline.
+def _prepare_and_find_obstacle(search: FigureSearch, formulas: Sequence[Node]) -> Unproved | None:
+    """Set how thoroughly *search* tries values, and return why it may still miss a gain; None if it cannot."""
+    obstacle = _why_bisection_may_miss(search, formulas)
+    if obstacle in (Unproved.VETO, Unproved.MISSING):  # trying more values would not help
+        return obstacle
+    search.moves_one_way = obstacle is None
+    # If the figure has few values, trying them all is a proof too.
+    misses_nothing = obstacle is None or search.try_every_value(MOST_VALUES)
+    if search.most_points(only_advisable=False) > search.most_points():
+        # It gains most by changing what the unit is given, such as by putting off a deadline.
         return Unproved.GIVEN
-    return reason
+    return None if misses_nothing else obstacle
 
 
-def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
+def _why_bisection_may_miss(search: FigureSearch, formulas: Sequence[Node]) -> Unproved | None:
+    """Return None if the figure has limits and a step, and all *formulas* move one way with it; else what is amiss.
+
+    The formulas are the total, and then the values that `load` checks, with the unit's other figures filled in.
+    """
+    if any(check.code == Effect.VETO for _, check in search.figure.checks):
+        return Unproved.VETO  # values that would bring a veto are skipped, whatever they earn
+    if search.figure.aggregates:
+        return Unproved.COMPARED  # it counts in the bloc's mean, a rank or the like
+    total, *_checked = formulas
+    if {symbol.name for symbol in symbols(total)} != {search.measure}:
+        return Unproved.MISSING  # some of its values would make an unreported figure count
+    if not search.has_limits or search.figure.has_stepped_sums:
+        return Unproved.GRAIN  # its allowed values are endless, or have holes between them
+    if any(direction(formula, search.measure) is Direction.UNKNOWN for formula in formulas):
+        return Unproved.DIRECTION
+    return None
+
+
+def _answers(search: FigureSearch, *, is_proved: bool) -> Iterator[Gain | Stopped]:
     """Yield the nearest change that gains anything, and the nearest that gains a whole point.
 
     These are the two wishes. If one cannot be met, and the search *is_proved* to miss nothing, a `Stopped` says what
     prevents it, such as a cap.
     """
-    bench = lever.bench
-    exact_now, printed_now = bench.roots
-    # The fields that describe the figure, in both kinds of answer.
-    figure = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
-    wish_by_value: dict[Fraction, Wish] = {}  # a value that meets both wishes keeps the greater
-    for wish in Wish:
-        value = first_plausible(lever, _condition(wish, exact_now))
+    exact_now, _printed_now = search.unit_values.roots
+    greatest_wish_by_value: dict[Fraction, Wish] = {}  # one value may meet both wishes
+    for wish in (Wish.RISE, Wish.POINT):
+        value = nearest_plausible_value(search, _condition(wish, exact_now))
         if value is None:
-            greatest_gain = lever.most_points() - exact_now
+            greatest_gain = search.most_points() - exact_now
             if is_proved and not wish.is_met(greatest_gain):
-                yield Stopped(*figure, greatest_gain, *_what_stops(lever), wish)
-            break  # the smaller wish comes first, so no later one can be met either
-        wish_by_value[value] = wish
+                yield _stopped(search, wish, greatest_gain)
+            break  # where no rise is possible, no whole point is
+        greatest_wish_by_value[value] = wish
+    for value, wish in greatest_wish_by_value.items():
+        yield _gain(search, wish, value, is_proved=is_proved)
 
-    # Each value is scored. It is called the smallest change only if no value can have been skipped.
-    for value, wish in wish_by_value.items():
-        exact, printed = lever.roots_at(value)
-        is_smallest = False
-        if is_proved and lever.stride == 1:  # a longer stride skips values
-            # A nearer value may have been passed over as implausible.
-            is_smallest = value == lever.nearest_value_where(_condition(wish, exact_now))
-        yield Gain(wish, *figure, value, exact - exact_now, printed - printed_now, is_smallest)
+
+def _stopped(search: FigureSearch, wish: Wish, greatest_gain: Fraction) -> Stopped:
+    title = title_of(search.unit_values, search.measure)
+    kind, node = _what_stops(search)
+    return Stopped(
+        search.measure, title, search.quantity, search.value, greatest_gain, kind, node, wish
+    )
+
+
+def _gain(search: FigureSearch, wish: Wish, value: Fraction, *, is_proved: bool) -> Gain:
+    """Return what reporting *value* gains. It is called the smallest change only if no nearer value meets *wish*."""
+    exact_now, printed_now = search.unit_values.roots
+    exact, printed = search.roots_at(value)
+    skips_no_value = is_proved and search.stride == 1
+    # A nearer value may have been passed over because it looks like a typing mistake.
+    is_smallest = skips_no_value and value == search.nearest_value_where(
+        _condition(wish, exact_now)
+    )
+    return Gain(
+        wish,
+        search.measure,
+        title_of(search.unit_values, search.measure),
+        search.quantity,
+        before=search.value,
+        after=value,
+        exact=exact - exact_now,
+        printed=printed - printed_now,
+        is_smallest=is_smallest,
+    )
 
 
 def _condition(wish: Wish, now: Fraction) -> Holds:
@@ -277,42 +308,50 @@ def _condition(wish: Wish, now: Fraction) -> Holds:
     return lambda roots: roots[POINTS_ROOT] >= wanted
 
 
-def first_plausible(lever: Lever, holds: Holds) -> Fraction | None:
+def nearest_plausible_value(search: FigureSearch, holds: Holds) -> Fraction | None:
     """Return the nearest value that passes the test *holds*, and that `load` would not take for a typing mistake."""
-    value = lever.nearest_value_where(holds)
-    if value is not None and _looks_like_fraction(lever, value):
-        value = lever.nearest_value_where(holds, above=Fraction(1))
+    value = search.nearest_value_where(holds)
+    if value is not None and _looks_like_fraction(search, value):
+        value = search.nearest_value_where(holds, above=Fraction(1))
     return value
 
 
-def _looks_like_fraction(lever: Lever, value: Fraction) -> bool:
+def _looks_like_fraction(search: FigureSearch, value: Fraction) -> bool:
     """Say whether `load` would suspect that *value* is a fraction typed for a per cent, as 0.9 for 90 %.
 
     Advice must not lead to such a warning. The suspicion depends on the other units' figures, so the checks of `load`
     are run on the changed figure.
     """
-    if lever.quantity.unit is not Unit.PERCENT or not 0 < value <= 1:
+    if search.quantity.unit is not Unit.PERCENT or not 0 < value <= 1:
         return False
-    evidence = lever.bench.evidence
+    evidence = search.unit_values.evidence
     if value == 1:  # it may stand for 100 %, which is for the search for outliers to say
-        changed = with_figures(evidence.bloc, evidence.report, {lever.measure: value})
-        # The warnings are only counted, so the callback gives them no place in a file.
-        outliers_before = list(find_outliers(evidence.bloc, lambda *_: None))
-        outliers_after = list(find_outliers(changed, lambda *_: None))
-        return len(outliers_after) > len(outliers_before)
-    if 0 < lever.value < 1:  # the unit already reports such a value, so the advice adds no doubt
+        return _adds_outlier(evidence, search.measure, value)
+    if 0 < search.value < 1:  # the unit already reports such a value, so the advice adds no warning
         return False
-    others = (
-        report
-        for report in evidence.bloc_evidence.reports.values()
+    reports = evidence.bloc_evidence.reports.values()
+    other_values = (
+        report.values.get(search.measure, Fraction(0))
+        for report in reports
         if report is not evidence.report
     )
-    above_one = [
-        report.values[lever.measure] for report in others if report.values.get(lever.measure, 0) > 1
-    ]
     nowhere = Span("", 1, 1)  # the warning needs a place in a file, but is never shown
-    below_one = [(value, evidence.report.unit, nowhere)]
-    return any(fraction_scale_warnings(lever.measure, lever.quantity.high, below_one, above_one))
+    warnings = fraction_scale_warnings(
+        search.measure,
+        search.quantity.high,
+        small=[(value, evidence.report.unit, nowhere)],
+        large=[other for other in other_values if other > 1],
+    )
+    return any(warnings)
+
+
+def _adds_outlier(evidence: UnitEvidence, measure: str, value: Fraction) -> bool:
+    """Say whether the bloc would get more warnings of outliers if the unit reported *value*."""
+    changed = with_figures(evidence.bloc, evidence.report, {measure: value})
+    # The warnings are only counted, so the callback gives them no place in a file.
+    outliers_before = list(find_outliers(evidence.bloc, lambda *_: None))
+    outliers_after = list(find_outliers(changed, lambda *_: None))
+    return len(outliers_after) > len(outliers_before)
 
 
 def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> Bloc:
@@ -323,39 +362,41 @@ def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> 
     )
 
 
-def _what_stops(lever: Lever) -> tuple[str, str]:
+def _what_stops(search: FigureSearch) -> tuple[str, str]:
     """Return the kind of step that takes the gain when the figure is moved as far as it goes, and where that is.
 
     The kind is named as in the ledger, and the place is the id of a line or node. If nothing is taken, it is `MOST`.
     """
-    bench = lever.bench
-    lines = _lines_by_measure(bench.frame.covenant)[lever.measure.partition("@")[0]]
+    unit_values = search.unit_values
+    lines = _lines_by_measure(unit_values.formulas.covenant)[search.measure.partition("@")[0]]
     # Which way is better is not known here, so both of the farthest harmless values are tried.
-    for value in lever.ends_that_lose_nothing():
-        moved = bench.moved(lever.measure, value)
+    for value in search.ends_that_lose_nothing():
+        moved = unit_values.moved(search.measure, value)
         for content, criterion, line in lines:
-            limit = _outermost_limit(bench, moved, content, criterion, line)
+            limit = _outermost_limit(unit_values, moved, content, criterion, line)
             if limit is not None:
                 return limit
     return MOST, ""
 
 
 def _outermost_limit(
-    bench: Bench, moved: Bench, content: Content, criterion: Criterion, line: Line
+    unit_values: UnitValues, moved: UnitValues, content: Content, criterion: Criterion, line: Line
 ) -> tuple[str, str] | None:
     """Return the cap, rounding or other step that keeps a line's gain from reaching the total, or None.
 
-    *bench* holds the unit's values as reported, and *moved* those after one figure changed. The gain is followed from
+    The *unit_values* are those as reported, and *moved* those after one figure changed. The gain is followed from
     the line through its criterion and content to the total. The result is the kind of the last step that cuts it, and
     the id of its line or node, since lifting an inner cap would not help while an outer one binds.
     """
     outermost = None
     for level, id_ in (("line", line.id), ("node", criterion.id), ("node", content.id), OVERALL):
-        steps = bench.frame.compiled.formula.steps[level, id_]
+        steps = unit_values.formulas.compiled.formula.steps[level, id_]
         # A penalty's own steps count what it takes, so there less is a gain.
         sign = -1 if level == "line" and line.effect is Effect.PENALTY else 1
-        places = [bench.frame.places[step.points] for step in steps]
-        step_gains = [sign * change for change in _changes(places, bench.numbers, moved.numbers)]
+        places = [unit_values.formulas.places[step.points] for step in steps]
+        step_gains = [
+            sign * change for change in _changes(places, unit_values.numbers, moved.numbers)
+        ]
         kind = _limiting_step(step_gains, steps)
         if kind is not None:
             outermost = (kind, id_)

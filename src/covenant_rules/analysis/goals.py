@@ -1,7 +1,6 @@
 """Goal seek: the cheapest changes of figures by which a unit reaches a rank, a total or a class.
 
-A `Bench` holds the unit's computed values, and a `Lever` searches the values of one of its measures. Both give
-*roots*: the total before rounding, the printed total, and for a rank the tie-breakers.
+The *roots* of a unit's values are the total before rounding, the printed total, and for a rank the tie-breakers.
 Where classes or other units depend on a change, the whole bloc is scored anew.
 """
 
@@ -16,9 +15,14 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from covenant_rules.advice.requirements import requirement_of
-from covenant_rules.advice.rescoring import POINTS_ROOT, Bench, aggregated_measures
-from covenant_rules.advice.search import Lever, levers_of
-from covenant_rules.analysis.gains import bench_of, first_plausible, title_of, with_figures
+from covenant_rules.advice.rescoring import POINTS_ROOT, UnitValues, aggregated_measures
+from covenant_rules.advice.search import FigureSearch, figure_searches
+from covenant_rules.analysis.gains import (
+    nearest_plausible_value,
+    title_of,
+    values_of_unit,
+    with_figures,
+)
 from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.compiled.covenant import underlying_measures
 from covenant_rules.formula.interval import Interval
@@ -98,22 +102,24 @@ def seek_goal(standings: Standings, unit: str, goal: Goal) -> GoalSearchResult:
     goal_index = [str(rule.id) for rule in classes].index(goal.class_id) if goal.class_id else 0
     good_enough = classes[: goal_index + 1]
 
-    seeking = GoalSearchResult(unit, goal)
+    blank_result = GoalSearchResult(unit, goal)
     worst_rank = result.position.worst  # it holds whatever the missing figures turn out to be
     if goal.rank is not None and worst_rank is not None and worst_rank <= goal.rank:
-        return evolve(seeking, reached=True)
+        return evolve(blank_result, reached=True)
     if result.card.total.exact is None or (goal.rank is not None and result.position.rank is None):
         # Without a known total or rank, the search has no starting point.
-        return evolve(seeking, open=True)
+        return evolve(blank_result, open=True)
 
-    bench = bench_of(standings.bloc, standings.stage, unit, with_ties=goal.rank is not None)
-    seeker = _Seeker(unit, goal, standings, bench, _compared(standings.bloc), good_enough)
+    unit_values = values_of_unit(
+        standings.bloc, standings.stage, unit, with_ties=goal.rank is not None
+    )
+    seeker = _Seeker(unit, goal, standings, unit_values, _compared(standings.bloc), good_enough)
     if seeker.has_enough_points(result.card):
         is_granted = seeker.is_granted  # a quota or a condition may still deny a class
-        return evolve(seeking, reached=is_granted, held_back=not is_granted)
+        return evolve(blank_result, reached=is_granted, held_back=not is_granted)
     # Changes of several figures together are looked for only if no single figure is enough.
     ways = seeker.single_ways()
-    return evolve(seeking, ways=ways, combined=None if ways else seeker.combined_way())
+    return evolve(blank_result, ways=ways, combined=None if ways else seeker.combined_way())
 
 
 def _compared(bloc: Bloc) -> set[str]:
@@ -131,7 +137,7 @@ class _Seeker:
     unit: str
     goal: Goal
     standings: Standings
-    bench: Bench
+    unit_values: UnitValues
     compared: set[str]  # the measures that move the points of other units too
     classes: Sequence[ClassRule] = ()  # the class that is sought and the better ones
     made: tuple[EvidenceChange, ...] = ()
@@ -191,21 +197,27 @@ class _Seeker:
         return conclude(self.standings).classes[self.unit] in {rule.id for rule in self.classes}
 
     @cached_property
-    def levers(self) -> list[Lever]:
-        """The measures that may still be moved."""
-        return [lever for lever in levers_of(self.bench) if lever.measure not in self.bench.changes]
+    def searches(self) -> list[FigureSearch]:
+        """A search for each figure that may still be changed."""
+        return [
+            search
+            for search in figure_searches(self.unit_values)
+            if search.measure not in self.unit_values.changes
+        ]
 
     def single_ways(self) -> tuple[Way, ...]:
         """Return for each measure the nearest change that, after those made, reaches the goal."""
         ways = []
-        for lever in self.levers:
-            value = first_plausible(lever, lambda roots: self.has_enough_points(self._card(roots)))
-            way = None if value is None else self.after({lever.measure: value}).way()
-            if way is None and self._is_compared(lever.measure):
+        for search in self.searches:
+            value = nearest_plausible_value(
+                search, lambda roots: self.has_enough_points(self._card(roots))
+            )
+            way = None if value is None else self.after({search.measure: value}).way()
+            if way is None and self._is_compared(search.measure):
                 # Where units are compared, a better result may also lower the points of the others.
                 # The search above does not see that, so the best value is tried with the whole bloc scored anew.
-                value = _best_value(lever)
-                way = None if value is None else self.after({lever.measure: value}).way()
+                value = _best_value(search)
+                way = None if value is None else self.after({search.measure: value}).way()
             if way is not None:
                 ways.append(way)
         return tuple(sorted(ways, key=lambda way: way.cost))
@@ -235,30 +247,32 @@ class _Seeker:
         """
         stage = self.standings.stage
         bloc = with_figures(self.standings.bloc, self.standings.bloc.at(stage)[self.unit], values)
-        bench = self.bench
+        unit_values = self.unit_values
         for measure, value in values.items():
-            bench = bench.moved(measure, value)
-        if self.classes or not bench.is_known or any(map(self._is_compared, values)):
+            unit_values = unit_values.moved(measure, value)
+        if self.classes or not unit_values.is_known or any(map(self._is_compared, values)):
             # The goal is a class, a missing figure now counts, or the points of other units move too.
             standings = score(bloc, stage=stage)
         else:
             # It is enough to replace this unit's totals and rank.
-            card = self._card(bench.roots)
+            card = self._card(unit_values.roots)
             new = Result(card, Position(self.unit, self._place(card)), bloc)
             results = tuple(new if old.unit == self.unit else old for old in self.standings)
             standings = evolve(self.standings, bloc=bloc, results=results)
         made = [self._change(measure, value) for measure, value in values.items()]
-        return evolve(self, standings=standings, bench=bench, made=(*self.made, *made))
+        return evolve(self, standings=standings, unit_values=unit_values, made=(*self.made, *made))
 
     def _change(self, measure: str, after: Fraction) -> EvidenceChange:
         """Return a change with its cost: its share of the measure's range, or of both values if that is open."""
-        quantity = self.bench.frame.quantity(measure)
-        before = self.bench.evidence.report.values[measure]
+        quantity = self.unit_values.formulas.quantity(measure)
+        before = self.unit_values.evidence.report.values[measure]
         low = quantity.range.low
         high = quantity.range.high
         width = abs(before) + abs(after) if low is None or high is None else high - low
         cost = abs(after - before) / width
-        return EvidenceChange(measure, title_of(self.bench, measure), quantity, before, after, cost)
+        return EvidenceChange(
+            measure, title_of(self.unit_values, measure), quantity, before, after, cost
+        )
 
     def combined_way(self) -> Way | None:
         """Return several changes that reach the goal together, or None.
@@ -278,21 +292,21 @@ class _Seeker:
 
     def _moves(self) -> Iterator[Mapping[str, Fraction]]:
         """Yield the best change of each measure, and the changes that earn more only together."""
-        for lever in self.levers:
-            value = _best_value(lever)
+        for search in self.searches:
+            value = _best_value(search)
             if value is not None:
-                yield {lever.measure: value}
+                yield {search.measure: value}
         # A criterion such as a checklist gains only if several figures change. All of them must still be changeable.
-        free = {lever.measure for lever in self.levers}
+        free = {search.measure for search in self.searches}
         if not free:
             return
         for values in self._checklists():
-            if values.keys() <= free and self._points_after(values) > self.bench.points:
+            if values.keys() <= free and self._points_after(values) > self.unit_values.points:
                 yield values
 
     def _checklists(self) -> Iterator[Mapping[str, Fraction]]:
         """Yield the figures that a criterion needs, where it gains only if several of them change."""
-        evidence = self.bench.evidence
+        evidence = self.unit_values.evidence
         for criterion in evidence.covenant.criteria:
             requirement = requirement_of(criterion, evidence)
             if requirement is not None and len(requirement.values) > 1:
@@ -300,18 +314,20 @@ class _Seeker:
 
     def _points_after(self, values: Mapping[str, Fraction]) -> Fraction:
         """Return the exact total after further changes, or as it is where they are not accepted."""
-        bench = self.bench
+        unit_values = self.unit_values
         for measure, value in values.items():
-            bench = bench.moved(measure, value)
-        return bench.points if bench.is_accepted else self.bench.points
+            unit_values = unit_values.moved(measure, value)
+        return unit_values.points if unit_values.is_accepted else self.unit_values.points
 
 
-def _best_value(lever: Lever) -> Fraction | None:
-    """Return the nearest value that brings the most that was found; None where that is nothing, or has no end."""
-    most = lever.most_points()
-    if most <= lever.bench.points:
+def _best_value(search: FigureSearch) -> Fraction | None:
+    """Return the nearest value of a figure that earns the most points.
+
+    It is None if no value gains anything, or if the points grow without limit, as by a bonus without a cap.
+    """
+    most = search.most_points()
+    if most <= search.unit_values.points:
         return None
-    value = first_plausible(lever, lambda roots: roots[POINTS_ROOT] >= most)
-    if value is not None and not lever.has_limits and lever.is_technical_limit(value):
-        return None
-    return value
+    value = nearest_plausible_value(search, lambda roots: roots[POINTS_ROOT] >= most)
+    is_endless = value is not None and not search.has_limits and search.is_technical_limit(value)
+    return None if is_endless else value
