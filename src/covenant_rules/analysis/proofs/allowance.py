@@ -24,7 +24,7 @@ from covenant_rules.formula.interval import End, greatest
 from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import Combine
 
-NOTHING = Fraction(0)
+ZERO = Fraction(0)
 
 
 @frozen
@@ -58,7 +58,7 @@ def allowance_of(covenant: Covenant) -> Allowance:
     if scale is not None:
         standard = scale
         # Scoring lines that go on without a limit (None) must still keep to a printed scale.
-        award_excess = award_excess or NOTHING
+        award_excess = award_excess or ZERO
     without_bonus = _sum([standard, award_excess])
     if excess.bonus == 0:  # without bonuses, one limit says it all
         return Allowance(without_bonus=None, in_all=without_bonus)
@@ -70,9 +70,9 @@ def _standard_points(covenant: Covenant) -> Fraction:
     if covenant.combine is Combine.BEST_OF:
         return max(content.points for content in contents)
     if covenant.combine is Combine.MEAN:
-        weighted = sum((content.points * content.weight for content in contents), NOTHING)
+        weighted = sum((content.points * content.weight for content in contents), ZERO)
         return weighted / sum(content.weight for content in contents)
-    return sum((content.points for content in contents), NOTHING)
+    return sum((content.points for content in contents), ZERO)
 
 
 def _content_excess(content: Content) -> _Excess:
@@ -86,20 +86,23 @@ def _criterion_excess(criterion: Criterion) -> _Excess:
     award = _together(criterion.combine, [_beyond_standard(item) for item in awards])
     bonus = _sum(_cap_of(item) for item in criterion.items if item.effect is Effect.BONUS)
     if criterion.slot and not criterion.items:  # an unfilled slot has only its own cap to go by
-        bonus = criterion.limits.bonus or NOTHING
+        bonus = criterion.limits.bonus or ZERO
     excess = _Excess(award, _capped(bonus, criterion.limits))
     return _under_ceiling(excess, criterion)
 
 
 def _beyond_standard(award: Item) -> End:
-    """Return how far an award says that it goes on beyond its standard points, by `exceed: continue`."""
+    """Return how far a scoring line, or a group of them, may go beyond its standard points; None for no limit."""
     if isinstance(award, Group):
         beyond = _together(award.combine, [_beyond_standard(member) for member in award.members])
     else:
-        beyond = None if award.bound.get("exceed") == "continue" else NOTHING
-    if beyond is None and award.at_most is not None:  # it goes on, but only up to its cap
-        return max(award.at_most - min(line.points for line in lines_of([award])), NOTHING)
-    return beyond
+        goes_on = award.bound.get("exceed") == "continue"  # a setting of its rule
+        beyond = None if goes_on else ZERO
+    if beyond is not None or award.at_most is None:
+        return beyond
+    # Only its cap ends it. Of a group's lines, that with the least standard has the most room below the cap.
+    least_standard = min(line.points for line in lines_of([award]))
+    return max(award.at_most - least_standard, ZERO)
 
 
 def _cap_of(item: Item) -> End:
@@ -115,13 +118,17 @@ def _parent_excess(parent: Covenant | Content, children: Sequence[_Excess]) -> _
 
 
 def _under_ceiling(excess: _Excess, node: Content | Criterion) -> _Excess:
-    """Return *excess* under the ceiling of *node*: the room below it may be filled by bonuses or by awards."""
+    """Return the excess that the ceiling of *node* allows, or *excess* if it has none.
+
+    A ceiling of 12 on 10 standard points states that 2 more may be earned, even where no line says so itself.
+    """
     if node.limits.ceiling is None:
         return excess
-    room = max(node.limits.ceiling - node.points, NOTHING)
-    if excess.award == 0 and excess.bonus != 0:  # only bonuses can fill it
-        return _Excess(NOTHING, room if excess.bonus is None else min(room, excess.bonus))
-    return _Excess(room, NOTHING)  # scoring lines may fill it all, which leaves none for bonuses
+    room = max(node.limits.ceiling - node.points, ZERO)
+    if excess.award == 0 and excess.bonus != 0:  # only bonuses can fill it, within their own caps
+        return _Excess(award=ZERO, bonus=room if excess.bonus is None else min(room, excess.bonus))
+    # Scoring lines may fill it all, which leaves none for bonuses.
+    return _Excess(award=room, bonus=ZERO)
 
 
 def _capped(bonus: End, limits: Limits) -> End:
@@ -132,11 +139,11 @@ def _capped(bonus: End, limits: Limits) -> End:
 
 def _together(combine: Combine, amounts: Sequence[End]) -> End:
     """Return the most that parts give together: their sum, or the greatest where their best or mean is taken."""
-    return _sum(amounts) if combine is Combine.SUM else greatest([NOTHING, *amounts])
+    return _sum(amounts) if combine is Combine.SUM else greatest([ZERO, *amounts])
 
 
 def _sum(amounts: Iterable[End]) -> End:
-    total = NOTHING
+    total = ZERO
     for amount in amounts:
         if amount is None:
             return None

@@ -15,7 +15,6 @@ from fractions import Fraction
 from functools import lru_cache
 from itertools import pairwise, product
 from math import prod
-from operator import gt
 from random import Random
 
 from covenant_rules.analysis.proofs.space import ROUND_NUMBERS
@@ -26,6 +25,7 @@ from covenant_rules.formula.tree import COMPARING, Apply, Calculation, Constant,
 
 MOST_COMBINATIONS = 64
 MOST_REFINEMENTS = 6
+LONGEST_LEAP = 10  # times its own size, from one value that was tried to the next
 
 
 class Best(Enum):
@@ -42,7 +42,10 @@ class Best(Enum):
 
 @lru_cache(maxsize=1024)
 def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
-    """Return which values of *figure* make *formula* greatest: the highest, the lowest, those in the middle, and so on.
+    """Return which values of *figure* make *formula* greatest: the highest, the lowest, both, or those in the middle.
+
+    Where the best end depends on the other figures, it is `VARYING`. A figure that is a baseline or a workload rather
+    than a result is `CONTEXT` or `SETS_BAR`.
 
     The figure is run through its values many times, each time with other fixed values for the remaining symbols.
     *is_first* says whether the figure is the first that the rule takes, which is usually its result.
@@ -52,7 +55,7 @@ def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
     top_by_place: dict[Best, Fraction] = {}
     usual_curves = []
     for background in _backgrounds(formula, figure):
-        points = list(curve.points(background).values())
+        points = list(curve.points_by_value(background).values())
         top = max(points)
         place = _place_of_top(points)
         top_by_place[place] = max(top, top_by_place.get(place, top))
@@ -60,13 +63,13 @@ def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
             usual_curves.append(points)
 
     best_ends = top_by_place.keys() & {Best.HIGHEST, Best.LOWEST}
-    # A peak that is lower than the best end is what a dip leaves behind. One as high may be meant.
+    # A peak in the middle counts only if no end earns more. A lower one is just the edge of a dip.
     middle_top = top_by_place.get(Best.MIDDLE)
     if middle_top is not None and all(middle_top >= top_by_place[end] for end in best_ends):
         return Best.MIDDLE
     if len(best_ends) > 1:  # the background decides which end is better
         return Best.VARYING
-    if not best_ends:  # on no curve does one end earn the most alone
+    if not best_ends:  # on every curve, the two ends tie for the most points
         return Best.BOTH_ENDS
     # One end is best, but the figure may still be a baseline or a workload rather than a result.
     if _is_context(usual_curves, max(top_by_place.values()), is_first=is_first):
@@ -91,31 +94,33 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
     """
     # There is one curve along the result for each value of the figure, from its worst to its best.
     usual = _usual_values(formula)
-    worst_first = list(_Curve(formula, figure).points(usual))
+    worst_first = _values_to_try(formula, figure, usual)
     if best_end is Best.LOWEST:
         worst_first.reverse()
     along_result = _Curve(formula, result)
     backgrounds = [{**usual, figure.name: value} for value in worst_first]
-    curves = [along_result.points(background) for background in backgrounds]
+    curves = [along_result.points_by_value(background) for background in backgrounds]
 
     # The result itself must move the points one way only.
     if not _all_move_one_way(curves):
         return False
     # A figure whose usual value forfeits the points, whatever the result, is a result too.
     least = min(min(curve.values()) for curve in curves)
-    if max(along_result.points(usual).values()) == least:
+    if max(along_result.points_by_value(usual).values()) == least:
         return False
 
-    # On both sides of each dip, the result must be able to earn the same least and most points.
     has_dip = False
-    for worse, better in pairwise(range(len(curves))):
-        values = curves[worse].keys() | curves[better].keys()
-        before = [along_result.at(backgrounds[worse], value) for value in values]
-        after = [along_result.at(backgrounds[better], value) for value in values]
-        is_dip = any(map(gt, before, after))
+    for (worse, worse_curve), (better, better_curve) in pairwise(
+        zip(backgrounds, curves, strict=True)
+    ):
+        # What the same results earn before and after one step of the figure towards its best end.
+        results = worse_curve.keys() | better_curve.keys()
+        before = [along_result.at(worse, value) for value in results]
+        after = [along_result.at(better, value) for value in results]
+        is_dip = any(new < old for old, new in zip(before, after, strict=True))
         if is_dip:
             if (min(before), max(before)) != (min(after), max(after)):
-                return False
+                return False  # the dip changes what the result can earn
             has_dip = True
     return has_dip
 
@@ -156,12 +161,18 @@ def _backgrounds(formula: Node, figure: Symbol) -> Iterator[dict[str, Fraction]]
     """Yield values for all symbols but *figure*: at their ends, and at the formula's thresholds."""
     usual = _usual_values(formula)
     others = [symbol for symbol in tree.symbols(formula) if symbol != figure]
-    # An axis holds the values of one symbol that are worth trying, in rising order.
-    axes = [list(_Curve(formula, symbol).points(usual)) for symbol in others]
+    axes = [_values_to_try(formula, symbol, usual) for symbol in others]
     ends = [[axis[0], axis[-1]] for axis in axes]
     # The combinations of ends are drawn apart, since a sample of all combinations could miss them.
-    for chosen in dict.fromkeys([*_combinations(ends), *_combinations(axes)]):
+    for chosen in dict.fromkeys([*_sampled_combinations(ends), *_sampled_combinations(axes)]):
         yield {symbol.name: value for symbol, value in zip(others, chosen, strict=True)}
+
+
+def _values_to_try(
+    formula: Node, symbol: Symbol, background: Mapping[str, Fraction]
+) -> list[Fraction]:
+    """Return the ends of a symbol's range and its values beside each threshold, in rising order."""
+    return list(_Curve(formula, symbol).points_by_value(background))
 
 
 def _usual_values(formula: Node) -> dict[str, Fraction]:
@@ -173,7 +184,7 @@ def _usual_values(formula: Node) -> dict[str, Fraction]:
     return usual
 
 
-def _combinations(axes: Sequence[Sequence[Fraction]]) -> list[tuple[Fraction, ...]]:
+def _sampled_combinations(axes: Sequence[Sequence[Fraction]]) -> list[tuple[Fraction, ...]]:
     """Return all combinations of the values of *axes* if they are few, and else always the same sample."""
     if prod(map(len, axes)) <= MOST_COMBINATIONS:
         return list(product(*axes))
@@ -195,7 +206,7 @@ class _Curve:
         """Return the points for one *value* of the figure."""
         return self._calculation({**others, self._figure.name: value})[0]
 
-    def points(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
+    def points_by_value(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
         """Return the points by rising value of the figure: at its ends, and on both sides of each threshold.
 
         The first round tries values near likely thresholds. Each further one looks where a margin changed its sign.
@@ -240,6 +251,7 @@ def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fract
             reaches_zero = before.numerator * after.numerator <= 0 and before != after
             if reaches_zero:
                 yield low + (high - low) * before / (before - after)  # where a straight line does
-                # For a curved margin, the midpoint is tried too, or a nearer value if the other end is far off.
-                if before and after:
-                    yield min((low + high) / 2, low + 10 * abs(low))
+                # A curved margin crosses elsewhere, so the midpoint is tried too, or a nearer value if that is far.
+                is_between_tried_values = before != 0 and after != 0
+                if is_between_tried_values:
+                    yield min((low + high) / 2, low + LONGEST_LEAP * abs(low))

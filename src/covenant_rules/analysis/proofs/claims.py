@@ -54,9 +54,9 @@ class Claim:
         is_yardstick: whether other figures are measured against it, such as a whole. They may then lose by it.
         reason: why the sign is 0.
         is_tentative: whether any line may dispute it. The figure may be a plan, whose ambition a bonus rewards.
-        is_sampled: whether the sign was found at sample values of other figures or targets.
-        is_guessed: whether the sign was sampled beside another figure, which may be the line's real result.
-        is_beside_result: whether the sign was sampled although the rule states another figure as its result.
+        is_sampled_amid_unknowns: whether the sign was found at sample values of other figures or targets.
+        is_sampled_beside_figure: whether those include a figure, which may be the line's real result.
+        is_beside_stated_result: whether it was sampled although the rule states another figure as its result.
     """
 
     sign: int
@@ -64,9 +64,9 @@ class Claim:
     is_yardstick: bool = False
     reason: NoDirection | None = None
     is_tentative: bool = False
-    is_sampled: bool = False
-    is_guessed: bool = False
-    is_beside_result: bool = False
+    is_sampled_amid_unknowns: bool = False
+    is_sampled_beside_figure: bool = False
+    is_beside_stated_result: bool = False
 
 
 def claimed_direction(claims: Iterable[Claim]) -> Better | None:
@@ -88,7 +88,7 @@ def claimed_direction(claims: Iterable[Claim]) -> Better | None:
 
 def is_refutable(claims: Iterable[Claim]) -> bool:
     """Say whether a loss in a figure is a flaw. Beside a stated result, the figure may be a baseline or a workload."""
-    return not any(claim.is_beside_result for claim in claims)
+    return not any(claim.is_beside_stated_result for claim in claims)
 
 
 def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
@@ -103,11 +103,14 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     wholes = _wholes_in([line.formula, *sources])
     if sources and _stated_sign(line):
         # A stated result is no whole even if the rule divides by it, as in plan ÷ result.
-        results = moves[sources[0]].keys() - _wholes_in(sources)
-        wholes -= results
+        # But if that result is the rate `done / received`, then `received` stays one.
+        in_first_source = moves[sources[0]].keys()
+        stated_results = in_first_source - _wholes_in(sources)
+        wholes -= stated_results
 
-    # A figure that the line does not read directly counts only through the bloc's mean or the like.
-    claims = dict.fromkeys(measures_of(line, covenant), _yardstick(line, NoDirection.COMPARED))
+    # A figure that only feeds the bloc's mean or the like keeps this claim. Those read directly get their own below.
+    direct_and_compared = measures_of(line, covenant)
+    claims = dict.fromkeys(direct_and_compared, _yardstick(line, NoDirection.COMPARED))
     for figure in line.measures:
         if figure not in wholes:
             claims[figure] = _claim(line, figure, moves, covenant)
@@ -169,62 +172,76 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
     that sample values show. Failing all three, the claim gives the reason.
     """
     is_award = line.effect is Effect.AWARD
-    # How each source moves with the figure; None for a source that does not read it.
-    source_moves = [moves[source.node].get(figure) for source in line.sources.values()]
-    # Whether the figure counts only through the rule's first input, which it moves one way.
-    is_only_in_first = (
-        bool(source_moves) and source_moves[0] in _ONE_WAY and not any(source_moves[1:])
-    )
+    result_sign = _sign_through_first_source(line, figure, moves)
+    if result_sign and _stated_sign(line):  # the figure inherits what the rule states of its result
+        return Claim(result_sign * _stated_sign(line), is_award)
 
-    # 1. The rule states which way its first input is better, and the figure inherits that.
-    if is_only_in_first and _stated_sign(line):
-        first_source_sign = 1 if source_moves[0] is Direction.RISING else -1
-        return Claim(first_source_sign * _stated_sign(line), is_award)
-
-    # 2. The line's formula is proved to rise, or to fall, with the figure.
-    effect_sign = -1 if line.effect is Effect.PENALTY else 1  # a greater penalty is worse
     move = moves[line.formula][figure]
     if move in _ONE_WAY:
-        return Claim(effect_sign if move is Direction.RISING else -effect_sign, is_award)
-
-    # 3. Sample values may show that one end is best. `sampled` is the figure, or an input computed from it.
-    formula, sampled, sampled_sign = _formula_to_sample(line, figure, moves, covenant)
-    if move is Direction.STEADY:  # the points do not change with the figure
+        formula_sign = 1 if move is Direction.RISING else -1
+        return Claim(formula_sign * _effect_sign(line), is_award)
+    if move is Direction.STEADY:  # all values earn the same, so both ends are best
         reason = NoDirection.BOTH_ENDS
-    elif sampled.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
-        reason = NoDirection.LEVELS
-    else:
-        gained = tree.multiply(tree.constant(effect_sign), formula)
-        best = best_values(gained, sampled, is_first=is_only_in_first)
-        if best in (Best.HIGHEST, Best.LOWEST):
-            # Samples prove nothing, so the claim records each ground for doubting it.
-            return Claim(
-                sampled_sign if best is Best.HIGHEST else -sampled_sign,
-                is_award,
-                is_tentative=not is_only_in_first,
-                is_sampled=len(symbols(formula)) > 1,
-                is_guessed=bool(other_figures(formula, sampled)),
-                is_beside_result=bool(_stated_sign(line)) and source_moves[0] is None,
-            )
+        return _undirected_claim(line, figure, reason, covenant, is_result=bool(result_sign))
+    return _sampled_claim(line, figure, moves, covenant)
+
+
+def _effect_sign(line: Line) -> int:
+    """Return -1 for a penalty, of which a greater amount is worse, and else 1."""
+    return -1 if line.effect is Effect.PENALTY else 1
+
+
+def _sign_through_first_source(line: Line, figure: str, moves: Moves) -> int:
+    """Return 1 or -1 if *figure* raises or lowers the rule's first input, and feeds no other; else 0."""
+    # None stands for a source that does not read the figure.
+    source_moves = [moves[source.node].get(figure) for source in line.sources.values()]
+    if not source_moves or source_moves[0] not in _ONE_WAY or any(source_moves[1:]):
+        return 0
+    return 1 if source_moves[0] is Direction.RISING else -1
+
+
+def _sampled_claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
+    """Return the claim on *figure* that sample values show: a direction if one end of its range earns the most."""
+    is_result = _sign_through_first_source(line, figure, moves) != 0
+    # What is varied is the figure, or an input that is computed from it.
+    formula, varied, varied_sign = _formula_to_sample(line, figure, moves, covenant)
+    if varied.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
+        return _undirected_claim(line, figure, NoDirection.LEVELS, covenant, is_result=is_result)
+    gained = tree.multiply(tree.constant(_effect_sign(line)), formula)
+    best = best_values(gained, varied, is_first=is_result)
+    if best not in (Best.HIGHEST, Best.LOWEST):
         reason = NoDirection[best.name]  # the other members of `Best` have namesakes there
-    return _undirected_claim(line, figure, reason, covenant, is_only_in_first=is_only_in_first)
+        return _undirected_claim(line, figure, reason, covenant, is_result=is_result)
+
+    # Samples prove nothing, so the claim records each ground for doubting it.
+    first_source = next(iter(line.sources.values()), None)
+    is_in_first_source = first_source is not None and figure in moves[first_source.node]
+    return Claim(
+        sign=varied_sign if best is Best.HIGHEST else -varied_sign,
+        is_award=line.effect is Effect.AWARD,
+        is_tentative=not is_result,  # it may be a plan, say, and so other lines may dispute this
+        is_sampled_amid_unknowns=len(symbols(formula)) > 1,
+        is_sampled_beside_figure=bool(other_figures(formula, varied)),
+        is_beside_stated_result=bool(_stated_sign(line)) and not is_in_first_source,
+    )
 
 
 def _undirected_claim(
-    line: Line, figure: str, reason: NoDirection, covenant: Covenant, *, is_only_in_first: bool
+    line: Line, figure: str, reason: NoDirection, covenant: Covenant, *, is_result: bool
 ) -> Claim:
     """Return the claim on a figure of which *line* calls neither more nor less better.
 
     Mostly the figure is then a yardstick: other figures are measured against it, so no line may give it a direction.
-    *is_only_in_first* says that it counts only through the rule's first input, which is usually the result.
+    *is_result* says that it counts only through the rule's first input, and so is taken for what the line scores.
     """
-    # A figure that the covenant declares as the whole of another, and that has no other job here, is like a divisor.
+    # `100 * done >= 90 * received` has no division, but a declared whole such as `received` is a divisor in effect.
     is_declared_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
-    if is_declared_whole and not is_only_in_first and not _has_own_threshold(line.formula, figure):
+    if is_declared_whole and not is_result and not _has_own_threshold(line.formula, figure):
         return _yardstick(line, NoDirection.DIVISOR)
-    is_only_input = is_only_in_first and len(line.sources) == 1
+    # If both ends earn the same, or the rule has no other input, nothing is measured against the figure.
+    # Other lines may then give it a direction.
+    is_only_input = is_result and len(line.sources) == 1
     if reason is NoDirection.BOTH_ENDS or is_only_input:
-        # The line favours neither end, or has nothing to measure against it. Other lines may give it a direction.
         return Claim(sign=0, is_award=line.effect is Effect.AWARD, reason=reason)
     return _yardstick(line, reason)
 
@@ -237,21 +254,31 @@ def _formula_to_sample(
     If the figure counts only through one input of the rule, such as the rate `done / received`, that input is
     replaced by a nameless symbol, so that it can be varied directly. Otherwise the figure itself is varied.
     """
-    symbol_by_name = {symbol.name: symbol for symbol in symbols(line.formula)}
-    declared_wholes = _declared_wholes(figure, covenant)
-    wholes = [symbol_by_name[name] for name in declared_wholes if name in symbol_by_name]
+    figure_symbol = {symbol.name: symbol for symbol in symbols(line.formula)}[figure]
     for source in line.sources.values():
         move = moves[source.node].get(figure)
-        if move in _ONE_WAY:
-            stand_in = Symbol("", source.quantity)
-            formula = _with_symbol(line.formula, source, stand_in)
-            if wholes and source.node == symbol_by_name[figure]:
-                # The figure is a declared part. No report has it above its whole, so the samples are capped there.
-                formula = tree.substitute(formula, {stand_in.name: tree.minimum(stand_in, *wholes)})
-            counts_only_through_source = figure not in {symbol.name for symbol in symbols(formula)}
-            if counts_only_through_source:
-                return formula, stand_in, 1 if move is Direction.RISING else -1
-    return line.formula, symbol_by_name[figure], 1
+        if move not in _ONE_WAY:
+            continue
+        stand_in = Symbol("", source.quantity)
+        formula = _with_symbol(line.formula, source, stand_in)
+        if source.node == figure_symbol:
+            # No report has a part above its whole, so no sample may.
+            formula = _capped_at(formula, stand_in, _whole_symbols(line, figure, covenant))
+        counts_only_through_source = figure not in {symbol.name for symbol in symbols(formula)}
+        if counts_only_through_source:
+            return formula, stand_in, 1 if move is Direction.RISING else -1
+    return line.formula, figure_symbol, 1
+
+
+def _whole_symbols(line: Line, figure: str, covenant: Covenant) -> list[Symbol]:
+    """Return the declared wholes of *figure* that *line* reads."""
+    by_name = {symbol.name: symbol for symbol in symbols(line.formula)}
+    return [by_name[name] for name in _declared_wholes(figure, covenant) if name in by_name]
+
+
+def _capped_at(formula: Node, symbol: Symbol, caps: Sequence[Symbol]) -> Node:
+    """Return *formula* with the least of *symbol* and the *caps* in place of *symbol*."""
+    return tree.substitute(formula, {symbol.name: tree.minimum(symbol, *caps)}) if caps else formula
 
 
 def _declared_wholes(figure: str, covenant: Covenant) -> list[str]:

@@ -5,8 +5,8 @@ direction stands at its end, and a cap or a rounding is taken off. Only what rem
 
 The *sign* is `UP` (1) for the greatest value and `DOWN` (-1) for the least, so `sign * a > sign * b` says that `a`
 goes farther. An `Extreme` has the farthest *value* found, its *figures*, and a proved *bound*; it is exact when the two
-meet. A *cluster* is a group of figures that checks tie together, such as a part and its whole. A figure that is not
-given has its *plain* value, near zero. *factors* hold each term of a sum with its multiplier.
+meet. Checks *tie* some figures together, such as a part and its whole. A figure that is not given has its default
+value, near zero. *factors* hold each term of a sum with its multiplier, and *depth* counts the levels of recursion.
 """
 
 from __future__ import annotations
@@ -62,19 +62,23 @@ def beyond(node: Node, limit: Fraction, sign: int) -> Node:
     return tree.apply(Op.MORE, Constant(limit), node)
 
 
-def _within(node: Node, limit: Fraction, sign: int) -> Node:
+def _not_beyond(node: Node, limit: Fraction, sign: int) -> Node:
     return tree.apply(Op.NOT, beyond(node, limit, sign))
+
+
+def _reaches(node: Node, limit: Fraction, sign: int) -> Node:
+    return _not_beyond(node, limit, -sign)
 
 
 def _with_values(node: Node, values: Figures) -> Node:
     return replaced([node], {name: Constant(value) for name, value in values.items()})[node]
 
 
-def _end(limits: Interval, sign: int) -> Fraction | None:
+def _end_of_range(limits: Interval, sign: int) -> Fraction | None:
     return limits.high if sign == UP else limits.low
 
 
-def _up_to(bound: Fraction | None, sign: int) -> Interval:
+def _range_up_to(bound: Fraction | None, sign: int) -> Interval:
     """Return the range that ends at *bound* in the direction *sign*, and is open on its other side."""
     return Interval(None, bound) if sign == UP else Interval(bound, None)
 
@@ -116,16 +120,19 @@ class Extremes:
         return self.space.solve(*wanted, *self._proved_bounds(node), effort=effort)
 
     def _proved_bounds(self, node: Node) -> Iterator[Node]:
+        """Yield a condition such as `part <= 10` for each bound that is proved of a part of *node* so far."""
         for part in tree.arrange([node]):
+            if not isinstance(part, Apply):  # the solver knows the limits of symbols and constants
+                continue
             for sign in (UP, DOWN):
                 known = self._known.get((part, sign))
-                if isinstance(part, Apply) and known is not None and known.bound is not None:
-                    yield _within(part, known.bound, sign)
+                if known is not None and known.bound is not None:
+                    yield _not_beyond(part, known.bound, sign)
 
     def _search(self, node: Node, sign: int, depth: int) -> Extreme:
         """Return the greatest value of the formula *node*, or the least for `DOWN`, trying the cheapest means first.
 
-        The search ends as soon as the value found meets the proved bound. *depth* counts the levels of recursion.
+        The search ends as soon as the value found meets the proved bound.
         """
         if isinstance(node, Constant):
             return Extreme(node.value, {}, node.value)
@@ -136,7 +143,7 @@ class Extremes:
         groups = self.space.independent(factors)
         wraps_single_term = node not in factors and len(factors) <= 1
         if len(groups) > 1 or wraps_single_term:
-            return self._added_up(node, factors, groups, sign, depth)
+            return self._extreme_of_sum(node, factors, groups, sign, depth)
 
         # Figures with a proved direction are put at their ends, which leaves a smaller formula.
         node_ranges = ranges([node])
@@ -147,7 +154,7 @@ class Extremes:
 
         # Else start with the value of a report near zero, and with the end of the formula's range as the bound.
         # Three ever dearer means close the gap; trying value after value is only affordable in a small formula.
-        best = Extreme(self.space.value(node, {}), {}, _end(node_ranges[node], sign))
+        best = Extreme(self.space.value(node, {}), {}, _end_of_range(node_ranges[node], sign))
         if len(node_ranges) * len(self.space.names_in(node)) <= MOST_CLIMBED:
             best = self._improved_by_climbing(node, best, sign)
         if not best.is_exact and depth < MOST_DEPTH:
@@ -173,12 +180,12 @@ class Extremes:
                 ends[name] = self.space.default_values[name]
                 continue
             end_sign = sign if move is Direction.RISING else -sign
-            end = _end(self.space.symbols[name].quantity.range, end_sign)
+            end = _end_of_range(self.space.symbols[name].quantity.range, end_sign)
             if end is not None:
                 ends[name] = end
         return ends
 
-    def _added_up(
+    def _extreme_of_sum(
         self,
         node: Node,
         factors: dict[Node, Fraction],
@@ -193,10 +200,10 @@ class Extremes:
         figures: dict[str, Fraction] = {}
         bounds = []
         weighted = []
-        waiting: Iterable[list[Node]] = groups
+        tracked_groups: Iterable[list[Node]] = groups
         if len(groups) >= MANY_TERMS:
-            waiting = track_progress(groups, "reach")
-        for group in waiting:
+            tracked_groups = track_progress(groups, "reach")
+        for group in tracked_groups:
             if len(group) == 1:  # a lone term is searched without its multiplier
                 part = group[0]
                 factor = factors[part]
@@ -205,7 +212,7 @@ class Extremes:
                 factor = Fraction(1)
             # A part that is subtracted must go the opposite way.
             extreme = self.of(part, sign if factor > 0 else -sign, depth)
-            figures |= self._whole_clusters(extreme.figures)
+            figures |= self._with_tied_figures(extreme.figures)
             weighted.append((part, factor))
             if extreme.bound is not None:
                 bounds.append(factor * extreme.bound)
@@ -218,10 +225,10 @@ class Extremes:
         )
         return Extreme(value, figures, constant + sum(bounds))
 
-    def _whole_clusters(self, figures: Figures) -> dict[str, Fraction]:
-        """Return *figures* with plain values for the rest of their clusters, so that merging them breaks no check."""
-        plain = self.space.default_values
-        return {name: figures.get(name, plain[name]) for name in self.space.tied_to(figures)}
+    def _with_tied_figures(self, figures: Figures) -> dict[str, Fraction]:
+        """Return *figures* with default values for all that are tied to them, so that merging breaks no check."""
+        defaults = self.space.default_values
+        return {name: figures.get(name, defaults[name]) for name in self.space.tied_to(figures)}
 
     def _improved_from_parts(
         self, node: Node, factors: dict[Node, Fraction], best: Extreme, sign: int, depth: int
@@ -231,21 +238,11 @@ class Extremes:
         Their bounds give a bound for *node*, and their figures are candidates for its value.
         """
         if len(factors) > 1:  # a sum, whose terms are treated as if they were independent
-            apart = self._added_up(node, factors, [[term] for term in factors], sign, depth)
-            candidates = [apart.figures]
-            bound = apart.bound
+            single_terms = [[term] for term in factors]
+            apart = self._extreme_of_sum(node, factors, single_terms, sign, depth)
+            candidates, bound = [apart.figures], apart.bound
         elif isinstance(node, Apply) and node.op in (*RISING_OPERATORS, Op.WHEN):
-            # A cap, a rounding, a root or a choice never falls when an argument or a branch rises.
-            branches = node.args[1:] if node.op is Op.WHEN else node.args
-            extremes = [self.of(branch, sign, depth) for branch in branches]
-            candidates = [self._whole_clusters(extreme.figures) for extreme in extremes]
-            merged = {name: figures[name] for figures in candidates for name in figures}
-            candidates.append(merged)  # all arguments may be at their extremes at once
-            # The operator, applied to the bounds of its arguments, gives its own bound.
-            argument_ranges = [_up_to(extreme.bound, sign) for extreme in extremes]
-            if node.op is Op.WHEN:  # its first argument, the condition, may hold or not
-                argument_ranges.insert(0, Interval.of(0, 1))
-            bound = _end(range_of_operator(node, argument_ranges), sign)
+            candidates, bound = self._candidates_and_bound_from_arguments(node, sign, depth)
         else:  # of any other operator, the extremes of the arguments tell too little
             return best
         farthest = max(
@@ -253,6 +250,24 @@ class Extremes:
         )
         value = self.space.value(node, farthest)
         return Extreme(value, farthest, _tighter(best.bound, bound, sign))
+
+    def _candidates_and_bound_from_arguments(
+        self, node: Apply, sign: int, depth: int
+    ) -> tuple[list[Figures], Fraction | None]:
+        """Return reports at which a cap, a rounding, a root or a choice may be extreme, and a bound for it.
+
+        Such an operator never falls when an argument or a branch rises, so both follow from the extremes of those.
+        """
+        branches = node.args[1:] if node.op is Op.WHEN else node.args
+        extremes = [self.of(branch, sign, depth) for branch in branches]
+        candidates = [self._with_tied_figures(extreme.figures) for extreme in extremes]
+        all_at_once = {name: figures[name] for figures in candidates for name in figures}
+        # The operator, applied to the bounds of its arguments, gives its own bound.
+        argument_ranges = [_range_up_to(extreme.bound, sign) for extreme in extremes]
+        if node.op is Op.WHEN:  # its first argument, the condition, may hold or not
+            argument_ranges.insert(0, Interval.of(0, 1))
+        bound = _end_of_range(range_of_operator(node, argument_ranges), sign)
+        return [*candidates, all_at_once], bound
 
     def _improved_by_climbing(self, node: Node, start: Extreme, sign: int) -> Extreme:
         """Return the best report that hill climbing reaches from *start*: a change is kept if it is valid and better.
@@ -276,7 +291,7 @@ class Extremes:
         return best
 
     def _changes(self, candidates: dict[str, Sequence[Fraction]]) -> Iterator[Figures]:
-        """Yield each figure at each of its candidate values, and then each cluster with its figures at one value."""
+        """Yield each figure at each of its candidate values, and then figures that are tied together at one value."""
         for name, values in candidates.items():
             yield from ({name: value} for value in values)
         # A part can rise only together with its whole.
@@ -297,20 +312,19 @@ class Extremes:
         for attempt in range(MOST_ROUNDS):
             if value == bound:
                 break
-            # Rounds alternate. Even ones ask for any better value, where a "no" proves the value to be the extreme.
-            # Odd ones take a long stride: far ahead while there is no bound, and else halfway to the bound.
-            if attempt % 2 == 0:
+            is_long_shot = attempt == 1  # the second round may stay unanswered
+            if attempt % 2 == 0:  # ask for any better value; a "no" proves the extreme
                 limit = value
-            elif bound is None:
+                wanted = beyond(node, limit, sign)
+            elif bound is None:  # leap far ahead, to find a bound
                 limit = value + sign * 10 * (abs(value) + 1)
-            else:
-                limit = (value + bound) / 2
-            wanted = beyond(node, limit, sign)
-            # The second round is a long shot: it asks whether the bound itself is reached, and may stay unanswered.
-            is_long_shot = attempt == 1
-            if is_long_shot and bound is not None:
+                wanted = beyond(node, limit, sign)
+            elif is_long_shot:  # ask whether the bound itself is reached
                 limit = bound
-                wanted = _within(node, bound, -sign)
+                wanted = _reaches(node, limit, sign)
+            else:  # halve the gap
+                limit = (value + bound) / 2
+                wanted = beyond(node, limit, sign)
             answer = self.solve(node, wanted, effort=NARROWING_EFFORT)
             if answer is UNKNOWN and not is_long_shot:
                 break  # the solver gave up, so the gap stays

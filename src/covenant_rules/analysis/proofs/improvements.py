@@ -16,11 +16,11 @@ from attrs import evolve
 from covenant_rules.analysis.proofs.claims import SIGNS, Claim, claimed_direction, claims_of
 from covenant_rules.analysis.proofs.extremes import DOWN, UP
 from covenant_rules.analysis.proofs.losses import Losses, Step
-from covenant_rules.analysis.proofs.replay import replay, surroundings
+from covenant_rules.analysis.proofs.replay import peer_reports_to_try, replay
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures
-from covenant_rules.analysis.proofs.tidying import completed, rounded_off
+from covenant_rules.analysis.proofs.tidying import rounded_off, with_needed_figures
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.tree import Node
@@ -63,9 +63,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
     The answer is proved if no such pair of reports exists, and refuted if the real engine confirms one.
     """
     formula = reports.formula
-    total = reports.with_signed_values(
-        formula.total
-    )  # with the registered targets and the like filled in
+    total = reports.with_signed_values(formula.total)
 
     def best_and_worst_report() -> list[Figures]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
@@ -83,14 +81,15 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
             )
             node = formula.total if criterion is None else nodes[criterion].points
             sign = SIGNS[better]
-            loss = losses.find(reports.with_signed_values(node), figure, sign)
+            signed_node = reports.with_signed_values(node)
+            loss = losses.find(signed_node, figure, sign)
             if loss is IMPOSSIBLE:
                 yield evolve(undecided, verdict=Verdict.PROVED)
                 continue
             witnesses = None
             if isinstance(loss, Step):  # a loss was found; it is shown between close values
-                loss = losses.narrowed(reports.with_signed_values(node), figure, loss, sign)
-                witnesses = _replayed(reports, node, loss, sign)
+                close_pair = losses.narrowed(signed_node, figure, loss, sign)
+                witnesses = _replayed(reports, node, close_pair, sign)
             if witnesses:
                 yield evolve(undecided, verdict=Verdict.REFUTED, witnesses=witnesses)
             else:  # the solver gave up, or the engine does not confirm the loss
@@ -103,24 +102,31 @@ def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witn
     The result is the report with the worse figure and then that with the better one, if the latter really earns fewer
     points in *node*; else None. *sign* is 1 if more of the figure is better, and -1 if less is.
     """
-    is_total = node is reports.formula.total
-    scope = None if is_total else node  # for a criterion, only its own figures are shown
-    pair = [completed(reports, scope, values) for values in (step.figures, step.after)]
-
-    def still_loses(candidates: Sequence[Figures]) -> bool:
-        before, after = (
-            reports.space.value(reports.with_signed_values(node), values) for values in candidates
-        )
-        return sign * after < sign * before
-
-    # Round figures read better, as long as they still show the loss. The total is slow to compute, so there
-    # the default test (None) is used, that every criterion keeps its points.
-    lower, higher = rounded_off(reports, pair, None if is_total else still_loses)
-    worse_first = (lower, higher) if sign > 0 else (higher, lower)
+    pair = _readable_pair(reports, node, step, sign)
+    worse_first = pair if sign > 0 else pair[::-1]
     # Where units are compared, the loss may show only beside certain reports of the other units.
-    for other_units in surroundings(reports, worse_first[0]):
+    for other_units in peer_reports_to_try(reports, worse_first[0]):
         replays = (replay(reports, values, other_units) for values in worse_first)
-        worse, better = (None if taken is None else taken.witness(node) for taken in replays)
+        worse, better = (None if loaded is None else loaded.witness(node) for loaded in replays)
         if worse is not None and better is not None and better.points < worse.points:
             return worse, better
     return None
+
+
+def _readable_pair(reports: Reports, node: Node, step: Step, sign: int) -> Sequence[Figures]:
+    """Return the two reports of *step* with all figures that *node* needs, as round as the loss allows."""
+    both = (step.figures, step.after)
+    if node is reports.formula.total:
+        # The total is slow to compute, so rounding must simply keep the points of every criterion.
+        return rounded_off(
+            reports, [with_needed_figures(reports, node=None, values=values) for values in both]
+        )
+
+    def still_loses(pair: Sequence[Figures]) -> bool:
+        formula = reports.with_signed_values(node)
+        before, after = (reports.space.value(formula, values) for values in pair)
+        return sign * after < sign * before
+
+    return rounded_off(
+        reports, [with_needed_figures(reports, node, values) for values in both], still_loses
+    )

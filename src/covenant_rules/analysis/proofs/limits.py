@@ -20,7 +20,11 @@ from covenant_rules.analysis.proofs.replay import witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
-from covenant_rules.analysis.proofs.tidying import completed, rounded_off, without_needless_marks
+from covenant_rules.analysis.proofs.tidying import (
+    rounded_off,
+    with_needed_figures,
+    without_needless_marks,
+)
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import UNBOUNDED_FIGURE
 from covenant_rules.formula.tree import Constant, Node, evaluate
@@ -36,7 +40,8 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
         # The example is easier to read without exemptions and the like that do not change its total.
         keeps_value = partial(eq, extreme.value)
         figures = without_needless_marks(reports, total, extreme.figures, keeps_value)
-        witness = _farthest(reports, total, figures, sign)
+        # The search works on formulas, so its figures count only once the real engine has scored them.
+        witness = _scored_witness(reports, total, figures, sign)
         is_reached = witness is not None and witness.points == extreme.bound
         yield Answer(
             question=question,
@@ -64,19 +69,27 @@ def limit_answers(reports: Reports, allowed: Interval) -> Iterator[Answer]:
         if unrounded is not None:
             # The covenant's own limits come before its rounding, so they are rounded as a total would be.
             (stated,) = evaluate([total_of(Constant(unrounded), covenant)], {})
-            yield _limit_answer(reports, Answer(question=question, is_stated=True), stated)
+            yield _limit_answer(reports, question, stated, is_stated=True)
         callers = callers_limits.get(question)
         if callers is not None and callers != stated:  # the same limit is not asked about twice
-            yield _limit_answer(reports, Answer(question=question), callers)
+            yield _limit_answer(reports, question, callers, is_stated=False)
 
 
-def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answer:
-    """Return the answer *undecided* as proved if no total passes *limit*, or as refuted by a witness that does."""
-    undecided = evolve(undecided, limit=limit, with_marks=reports.with_marks)
-    sign = DOWN if undecided.question is Question.AT_LEAST else UP
+def _limit_answer(
+    reports: Reports, question: Question, limit: Fraction, *, is_stated: bool
+) -> Answer:
+    """Return an answer that is proved if no total passes *limit*, or refuted by a witness that does.
+
+    *is_stated* says that the covenant sets the limit, and not the caller.
+    """
+    undecided = Answer(
+        question=question, limit=limit, is_stated=is_stated, with_marks=reports.with_marks
+    )
+    sign = DOWN if question is Question.AT_LEAST else UP
     node = reports.formula.total
-    if undecided.question is Question.WITHOUT_BONUS:  # only scoring lines and penalties count
-        node = total_of(reports.formula.overall.sides.with_penalty, reports.party.covenant)
+    if question is Question.WITHOUT_BONUS:
+        points_without_bonus = reports.formula.overall.sides.with_penalty
+        node = total_of(points_without_bonus, reports.party.covenant)
 
     figures = reports.extremes.passing(reports.with_signed_values(node), limit, sign)
     if isinstance(figures, NoFigures):  # no report passes the limit, or the solver gave up
@@ -92,16 +105,16 @@ def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answe
     figures = without_needless_marks(reports, node, figures, passes)
     if any(abs(value) >= UNBOUNDED_FIGURE for value in figures.values()):
         # Such a huge figure only stands for "no limit", so figures that somebody might report are shown.
-        whole_report = completed(reports, node=None, values=figures)
+        whole_report = with_needed_figures(reports, node=None, values=figures)
         (figures,) = rounded_off(reports, [whole_report], still_passes)
-    witness = _farthest(reports, node, figures, sign)
+    witness = _scored_witness(reports, node, figures, sign)
     if witness is not None and passes(witness.points):
         return evolve(undecided, verdict=Verdict.REFUTED, witnesses=(witness,))
     return undecided
 
 
-def _farthest(reports: Reports, node: Node, figures: Figures, sign: int) -> Witness | None:
-    """Return the real report for *figures*, amid those other units with which it goes farthest."""
-    (values,) = rounded_off(reports, [completed(reports, node=None, values=figures)])
+def _scored_witness(reports: Reports, node: Node, figures: Figures, sign: int) -> Witness | None:
+    """Score *figures* with the real engine, beside those reports of other units with which *node* goes farthest."""
+    (values,) = rounded_off(reports, [with_needed_figures(reports, node=None, values=figures)])
     witnesses = witnesses_of(reports, node, values)
     return max(witnesses, key=lambda witness: sign * witness.points, default=None)

@@ -4,7 +4,7 @@ The pair is a `Step`, in which the figure rises. With the *sign* 1 the formula s
 should not rise. A search gives a step, or `IMPOSSIBLE` if it is proved that there is none, or `UNKNOWN`.
 
 The *space* holds all possible reports, with the conditions that their figures must keep. An *aggregate* is a number
-over the bloc, such as a mean or a rank. It moves with the unit's *share* in it, which is the unit's own value.
+over the bloc, such as a mean or a rank. It moves with the unit's own value in it.
 A figure's *grain* is the distance between its values.
 """
 
@@ -60,7 +60,7 @@ class Losses:
     Args:
         space: the reports.
         root: the formula whose parts will be asked about.
-        shares: for each aggregate, the unit's share in it as a formula; None if that is not known.
+        own_values: for each aggregate, the unit's own value in it as a formula; None if that is not known.
         backgrounds: gives the reports, such as the best and the worst, amid which a step is tried as well.
     """
 
@@ -68,11 +68,11 @@ class Losses:
         self,
         space: Space,
         root: Node,
-        shares: Mapping[str, Node | None],
+        own_values: Mapping[str, Node | None],
         backgrounds: Callable[[], Sequence[Figures]],
     ) -> None:
         self.space = space
-        self._shares = shares
+        self._own_values = own_values
         self._directions = directions(ranges([root]))
         self._known: dict[tuple[Node, str, int], Step | NoFigures] = {}
         self._terms: dict[Node, dict[Node, Fraction]] = {}
@@ -88,8 +88,8 @@ class Losses:
     def _aggregates_moving_with(self, figure: str) -> list[str]:
         return [
             name
-            for name, share in self._shares.items()
-            if share is None or figure in self.space.names_in(share)
+            for name, own_value in self._own_values.items()
+            if own_value is None or figure in self.space.names_in(own_value)
         ]
 
     def _moves(self, node: Node) -> Mapping[str, Direction]:
@@ -110,33 +110,41 @@ class Losses:
         if not aggregates and move in (Direction.STEADY, Direction(sign)):
             return IMPOSSIBLE  # it is proved to stay, or to move the right way
 
-        # Read the formula as a sum. Only the terms that change with the figure can cause a loss.
-        factors = self._factors_by_term(node)
-        is_sum = node not in factors  # anything else is its own only term
-        moving_terms = self._terms_reading(factors, {figure, *aggregates})
+        is_single_term = node in self._factors_by_term(node)
+        if not is_single_term:
+            return self._search_sum(node, figure, aggregates, sign, depth)
+        if isinstance(node, Apply) and node.op in RISING_OPERATORS and depth < MOST_DEPTH:
+            # A cap or a rounding can lose only if one of its arguments does.
+            answers = [self.find(argument, figure, sign, depth) for argument in node.args]
+            answer = self._infer_from_parts(node, answers, sign)
+            if answer is not UNKNOWN:
+                return answer
+        return self._ask_solver(node, figure, aggregates, sign)
 
-        # The node can lose only if one of these parts does, each with its own sign.
-        parts: list[tuple[Node, int]] = []
-        if is_sum:
-            parts = [(term, sign if factors[term] > 0 else -sign) for term in moving_terms]
-            if not parts:
-                return IMPOSSIBLE
-            if len(parts) == 1:  # nothing can make up for a single term
-                [(term, term_sign)] = parts
-                return self.find(term, figure, term_sign, depth)
-        elif isinstance(node, Apply) and node.op in RISING_OPERATORS:  # a cap or a rounding, say
-            parts = [(arg, sign) for arg in node.args]
+    def _search_sum(
+        self, node: Node, figure: str, aggregates: Sequence[str], sign: int, depth: int
+    ) -> Step | NoFigures:
+        """Search the sum *node* for a loss; only terms that read *figure* or the *aggregates* can cause one."""
+        factors = self._factors_by_term(node)
+        moving_terms = self._terms_reading(factors, {figure, *aggregates})
+        # A term that is subtracted must move the opposite way.
+        signed_terms = [(term, sign if factors[term] > 0 else -sign) for term in moving_terms]
+        if not signed_terms:
+            return IMPOSSIBLE
+        if len(signed_terms) == 1:  # nothing can make up for a single term
+            [(term, term_sign)] = signed_terms
+            return self.find(term, figure, term_sign, depth)
 
         moving_sum = sum_of(factors, moving_terms)
-        if is_sum and len(self.space.names_in(moving_sum)) <= FEW_SYMBOLS:
-            # The terms of one criterion often move against each other, so their sum is asked first.
+        if len(self.space.names_in(moving_sum)) <= FEW_SYMBOLS:
+            # The terms of one criterion often move against each other, so a small sum is asked first.
             answer = self._ask_solver(moving_sum, figure, aggregates, sign)
             if answer is not UNKNOWN:
                 return answer
-
-        # What the parts leave open goes to the solver.
-        if parts and depth < MOST_DEPTH:
-            answers = [self.find(part, figure, part_sign, depth) for part, part_sign in parts]
+        if depth < MOST_DEPTH:
+            answers = [
+                self.find(term, figure, term_sign, depth) for term, term_sign in signed_terms
+            ]
             answer = self._infer_from_parts(moving_sum, answers, sign)
             if answer is not UNKNOWN:
                 return answer
@@ -185,16 +193,19 @@ class Losses:
         """
         space = self.space
         # Name the symbols of the second report, and collect all figures that the question involves.
-        # A share is the unit's own value in an aggregate, such as its late reports in the bloc's mean.
         changing = [figure, *aggregates]
         raised = {name: evolve(space.symbols[name], name=name + RAISED) for name in changing}
-        shares = {name: share for name in aggregates if (share := self._shares[name]) is not None}
-        formulas = (node, *shares.values())
+        own_values = {
+            name: own_value
+            for name in aggregates
+            if (own_value := self._own_values[name]) is not None
+        }
+        formulas = (node, *own_values.values())
         names_read = [name for formula in formulas for name in space.names_in(formula)]
         names = space.tied_to([*changing, *names_read])
 
         affected = self._checks_of_second_report(figure, aggregates)
-        in_second = replaced([node, *affected, *shares.values()], raised)
+        in_second = replaced([node, *affected, *own_values.values()], raised)
 
         # State the question.
         greater, smaller = (node, in_second[node]) if sign > 0 else (in_second[node], node)
@@ -204,9 +215,9 @@ class Losses:
             *space.conditions_on(names),  # the first report is valid
             *(in_second[condition] for condition in affected),  # and so is the second
         ]
-        for name, share in shares.items():
-            share_change = tree.subtract(in_second[share], share)
-            conditions += _aggregate_follows(space.symbols[name], raised[name], share_change)
+        for name, own_value in own_values.items():
+            own_change = tree.subtract(in_second[own_value], own_value)
+            conditions += _aggregate_follows(space.symbols[name], raised[name], own_change)
 
         solution = space.solver.solve(conditions)
         if isinstance(solution, NoFigures):
@@ -238,13 +249,16 @@ class Losses:
     def _in_round_figures(self, conditions: Sequence[Node]) -> Figures | None:
         """Solve *conditions* again with fewer decimals, so that an example reads 89.99 and not 89.999999999999.
 
-        The result is None if no figure allows that many decimals, or if no such solution was found.
+        The result is None if all figures have few decimals anyway, or if no such solution was found.
         """
         coarser: dict[str, Node] = {}
         for symbol in tree.symbols(*conditions):
-            step = step_to_try(symbol.quantity)
-            if symbol.quantity.grain not in (None, step):
-                coarser[symbol.name] = Symbol(symbol.name, evolve(symbol.quantity, step=step))
+            readable_grain = step_to_try(symbol.quantity)  # 0.01 for a figure with 15 decimals
+            own_grain = symbol.quantity.grain
+            if own_grain is not None and own_grain != readable_grain:
+                coarser[symbol.name] = Symbol(
+                    symbol.name, evolve(symbol.quantity, step=readable_grain)
+                )
         if not coarser:
             return None
         rewritten = replaced(conditions, coarser)
@@ -302,26 +316,26 @@ class Losses:
         return step
 
 
-def _aggregate_follows(before: Symbol, after: Symbol, share_change: Node) -> list[Node]:
+def _aggregate_follows(before: Symbol, after: Symbol, own_change: Node) -> list[Node]:
     """Return conditions that tell the solver how a number over the bloc, such as a mean, follows one unit's figure.
 
-    The number goes from *before* to *after* while the unit's own value changes by *share_change*.
+    The number goes from *before* to *after* while the unit's own value changes by *own_change*.
     """
     role, (kind, *_) = split_variable_name(before.name)  # the name is like `bloc:mean:late`
     assert role is Role.BLOC
     change = tree.subtract(after, before)
-    if kind in FOLLOWING:  # a sum or a mean, say, changes by something from 0 to *share_change*
+    if kind in FOLLOWING:  # a sum or a mean, say, changes by something from 0 to *own_change*
         return [
-            tree.at_least(change, tree.minimum(share_change, tree.ZERO)),
-            tree.at_least(tree.maximum(share_change, tree.ZERO), change),
+            tree.at_least(change, tree.minimum(own_change, tree.ZERO)),
+            tree.at_least(tree.maximum(own_change, tree.ZERO), change),
         ]
-    if kind in RANKS:  # a rank never moves against the share
-        # Where the highest comes first, the change is negated, so that it always goes the way of the share.
+    if kind in RANKS:  # a rank never moves against the unit's value
+        # Where the highest comes first, the change is negated, so that it always goes the way of the value.
         aligned_change = tree.multiply(tree.constant(RANKS[kind]), change)
-        share_falls = tree.apply(Op.MORE, tree.ZERO, share_change)
-        share_rises = tree.apply(Op.MORE, share_change, tree.ZERO)
+        own_falls = tree.apply(Op.MORE, tree.ZERO, own_change)
+        own_rises = tree.apply(Op.MORE, own_change, tree.ZERO)
         return [
-            tree.any_of(share_falls, tree.at_least(aligned_change, tree.ZERO)),
-            tree.any_of(share_rises, tree.at_least(tree.ZERO, aligned_change)),
+            tree.any_of(own_falls, tree.at_least(aligned_change, tree.ZERO)),
+            tree.any_of(own_rises, tree.at_least(tree.ZERO, aligned_change)),
         ]
     return []  # nothing is stated of any other aggregate, so it may change freely

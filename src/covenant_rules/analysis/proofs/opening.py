@@ -49,11 +49,13 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
 
 
 def _reason(claims: Mapping[str, Claim]) -> Text:
-    """Return why the *claims* of some lines give their figure no direction."""
+    """Return why a figure was not examined, given the *claims* of the lines on it, by their ids."""
     if claimed_direction(claims.values()) is not None:
-        # Samples suggested a direction, but the question about it was withdrawn.
-        if stating := [line for line, claim in claims.items() if claim.is_beside_result]:
-            return phrase("because_beside_result", lines=", ".join(stating))
+        # Its direction was only guessed from sample values, and could not be proved. Either a rule states another
+        # figure as its result, so that a loss may be fair; or the solver could not decide.
+        lines = [line for line, claim in claims.items() if claim.is_beside_stated_result]
+        if lines:
+            return phrase("because_beside_result", lines=", ".join(lines))
         return phrase("because_unsettled", lines=", ".join(claims))
     for reason in NoDirection:  # the likeliest mistake comes first
         lines = [line for line, claim in claims.items() if claim.reason is reason]

@@ -24,7 +24,7 @@ from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import name_key
 from covenant_rules.text.stages import FINAL, stages_latest_first
 
-SUPPOSED_BLOC = 5  # the units around a witness where nobody has signed; no claim rests on it
+SUPPOSED_BLOC_SIZE = 5  # the units around a witness where nobody has signed; no claim rests on it
 
 
 @frozen(eq=False)
@@ -85,22 +85,24 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     """Group the units of *bloc* by what they registered, so that one proof serves each group.
 
     With *with_links*, figures from other results, such as last year's, keep their known values.
-    Without, they may be anything, as reported figures may.
+    Without, they may be anything, as reported figures may. If nobody has signed, one made-up unit stands in.
     """
-    is_signed = bool(bloc.registrations)
+    has_units = bool(bloc.registrations)
     is_open = is_open_to_all(bloc)
-    bloc = _bloc_to_prove(bloc, is_open=is_open, with_links=with_links)
-    stage = stage_of(bloc)
-    bloc_evidence = evidence_of(bloc, stage)
+    bloc_to_prove = _bloc_to_prove(bloc, is_open=is_open, with_links=with_links)
+    stage = stage_of(bloc_to_prove)
+    bloc_evidence = evidence_of(bloc_to_prove, stage)
     # Units may be registered in several named blocs, and are compared only within their own.
-    sizes = Counter(name_key(registration.bloc or "") for registration in bloc.registrations)
+    sizes = Counter(
+        name_key(registration.bloc or "") for registration in bloc_to_prove.registrations
+    )
 
     parties: dict[object, Party] = {}  # each is built from its first unit
     units: dict[object, list[str]] = {}
-    for registration in bloc.registrations:
-        # The size of the unit's bloc matters where lines compare units with each other.
+    for registration in bloc_to_prove.registrations:
+        # Where lines compare units, a sample report needs peers, and a rank is limited by the bloc's greatest size.
         members = bloc_evidence.members[bloc_evidence.bloc_of(registration)]
-        peers = (len(members) if is_signed else SUPPOSED_BLOC) - 1
+        peers = (len(members) if has_units else SUPPOSED_BLOC_SIZE) - 1
         most_units = None if is_open else _most_units(registration, sizes)
         # A proof is about all possible reports, so the unit is looked at as if it had not reported yet.
         empty_report = Report(registration.unit, stage)
@@ -109,15 +111,14 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
         # A person whose post is not known joins one party for each possible post.
         for with_post in _with_posts(before_reporting):
             evidence = UnitEvidence(bloc_evidence, with_post, empty_report)
-            key = _party_key(evidence, linked, (peers, most_units))
+            key = _party_key(evidence, linked, bloc_size=(peers, most_units))
             if key not in parties:
-                links = Links(figures={with_post.unit: linked} if linked else {})
-                alone = Bloc(bloc.covenant, (with_post,), links=links)
+                alone = _bloc_of_one(bloc_to_prove.covenant, with_post, linked)
                 parties[key] = Party(alone, stage, units=(), peers=peers, most_units=most_units)
             units.setdefault(key, []).append(with_post.unit)
     # The made-up unit of an unsigned covenant is not named to the user.
     return [
-        evolve(party, units=tuple(units[key]) if is_signed else ())
+        evolve(party, units=tuple(units[key]) if has_units else ())
         for key, party in parties.items()
     ]
 
@@ -131,6 +132,14 @@ def _bloc_to_prove(bloc: Bloc, *, is_open: bool, with_links: bool) -> Bloc:
     if not with_links:  # figures from other results may then be anything
         bloc = evolve(bloc, links=Links())
     return bloc
+
+
+def _bloc_of_one(
+    covenant: Covenant, registration: Registration, linked: dict[str, LinkedValue]
+) -> Bloc:
+    """Return a bloc of one unit without reports, which has the *linked* figures from other results."""
+    links = Links(figures={registration.unit: linked} if linked else {})
+    return Bloc(covenant, (registration,), links=links)
 
 
 def _most_units(registration: Registration, sizes: Counter[str]) -> int:
@@ -162,7 +171,7 @@ def _party_key(
     """Return all about a registration that can change its points; units with equal keys form one party."""
     covenant = evidence.covenant
     # Each symbol that the lines read is a role and a key: a plain figure is `(None, (id,))`.
-    roles = {role for line in covenant.lines for role in line.roles}
+    roles = {role_and_key for line in covenant.lines for role_and_key in line.roles}
     # Lines may read facts of the registration itself, such as how many days late it was.
     facts = sorted(key[0] for role, key in roles if role is None and key[0] in BUILT_IN_MEASURES)
     compares_with_bloc = any(role is Role.BLOC for role, _ in roles)

@@ -36,11 +36,15 @@ def phrase(key: str, **values: object) -> Text:
 
 
 def number(value: Fraction | None) -> Text:
-    """Return a number without its unit."""
+    """Return a number without its unit. One whose decimals never end stays a fraction, if that is simple.
+
+    >>> number(Fraction("1250.5")).en, number(Fraction(25, 3)).en
+    ('1,250.5', '8 1/3')
+    """
     if value is None:
         return Text.same("…")
     if decimal_places(value) is None:
-        # Two decimals could make a loss of a third look like none.
+        # Rounded to two decimals, the points before and after a small loss could look the same.
         return Text.each(partial(spoken_text, value))
     return Text.each(partial(format_number, value))
 

@@ -98,7 +98,7 @@ class Prover:
         for party in self.unlinked_parties:
             for figure, by_part in claims_by_figure(self.reports(party)).items():
                 for part, claims in by_part.items():
-                    if any(claim.is_sampled for claim in claims):
+                    if any(claim.is_sampled_amid_unknowns for claim in claims):
                         unfounded.add((figure, part, Verdict.UNDECIDED))
                     if not is_refutable(claims):
                         unfounded.add((figure, part, Verdict.REFUTED))
@@ -126,7 +126,7 @@ class Prover:
     def _reach_answers(self, party: Party) -> Iterator[Answer]:
         yield from criterion_answers(self.reports(party))
         if self.bloc.awards is not None and self.bloc.awards.classes:
-            yield from class_answers(list(self._spaces(party)), self.bloc.awards)
+            yield from class_answers(self.bloc.awards, *self._spaces(party))
 
     def _in_each_space(
         self, questions: Callable[[Reports], Iterable[Answer]], party: Party
@@ -203,6 +203,7 @@ def _merge_key(answer: Answer) -> object:
     """Return a key that is equal for answers that may be shown as one, even from other parties or periods.
 
     It is the answer without its period and its witnesses, and then as much of the witnesses as must agree.
+    That is nothing where a witness is a mere example, as of earning a criterion's full points.
     """
     measure = None if answer.figure is None else answer.figure.partition("@")[0]
     must_agree: object = None
@@ -210,7 +211,9 @@ def _merge_key(answer: Answer) -> object:
         # A loss by doing better: the two values of the figure between which it happens.
         must_agree = tuple(witness.figures.get(answer.figure) for witness in answer.witnesses)
     elif answer.question in (Question.LEAST, Question.GREATEST):
+        # The farthest total that was found, which the sentence gives if it is undecided.
         must_agree = tuple(witness.points for witness in answer.witnesses)
     elif answer.subject is None:  # a limit of the total: the whole report that passes it
         must_agree = answer.witnesses
+    # `ended_by` names the figures whose limits stop a witness's total, so it goes with the witnesses.
     return evolve(answer, figure=measure, witnesses=(), ended_by=FrozenDict()), must_agree

@@ -6,7 +6,7 @@ the real engine, which proves a yes. It may also *suppose* values that are not r
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
 from attrs import evolve
@@ -17,10 +17,10 @@ from covenant_rules.analysis.proofs.replay import Replay, replay, witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures
-from covenant_rules.analysis.proofs.tidying import completed
+from covenant_rules.analysis.proofs.tidying import with_needed_figures
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Node
-from covenant_rules.model.policy import Policy
+from covenant_rules.model.policy import ClassRule, Policy
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.progress import track_progress
 
@@ -61,7 +61,7 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
 
 def _limited_to(node: Node, witness: Witness, reports: Reports) -> Witness:
     """Return *witness* with only the values that bear on *node*."""
-    names = completed(reports, node, {})
+    names = with_needed_figures(reports, node, {})
     figures = {name: witness.figures[name] for name in names if name in witness.figures}
     supposed = {name: witness.supposed[name] for name in names if name in witness.supposed}
     return evolve(witness, figures=FrozenDict(figures), supposed=FrozenDict(supposed))
@@ -73,34 +73,36 @@ def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
         return None
     figures: dict[str, Fraction] = {}
     for node in nodes:
-        figures |= completed(
-            reports, node, reports.extremes.of(reports.with_signed_values(node), UP).figures
-        )
+        greatest = reports.extremes.of(reports.with_signed_values(node), UP)
+        figures |= with_needed_figures(reports, node, greatest.figures)
     return replay(reports, figures)
 
 
-def class_answers(spaces: Sequence[Reports], policy: Policy) -> Iterator[Answer]:
-    """Yield for each class whether its points can be earned in one of *spaces*: without special rows, or with them."""
+def class_answers(
+    policy: Policy, without_marks: Reports, with_marks: Reports | None = None
+) -> Iterator[Answer]:
+    """Yield for each class whether its points can be earned: by a plain report, or else by one with special rows."""
     for rule in policy.classes:
-        for reports in spaces:
-            # The awards say whether classes go by the rounded total or by the exact one.
-            node = reports.formula.total if policy.rounded else reports.formula.overall.points
-            undecided = Answer(question=Question.CLASS, subject=rule.id)
-            answer = _reach_answer(reports, undecided, node, rule.points)
-            if answer.verdict is Verdict.PROVED:
-                break
-        yield answer  # the first that is proved, or else that about the widest set of reports
+        answer = _class_answer(without_marks, rule, policy)
+        if answer.verdict is not Verdict.PROVED and with_marks is not None:
+            answer = _class_answer(with_marks, rule, policy)
+        yield answer
+
+
+def _class_answer(reports: Reports, rule: ClassRule, policy: Policy) -> Answer:
+    # The awards say whether classes go by the rounded total or by the exact one.
+    node = reports.formula.total if policy.rounded else reports.formula.overall.points
+    undecided = Answer(question=Question.CLASS, subject=rule.id)
+    return _reach_answer(reports, undecided, node, rule.points)
 
 
 def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -> Answer:
     """Return the answer *undecided* as proved if a witness has points in *band*, or as refuted if no report can."""
-    fixed = reports.with_signed_values(
-        node
-    )  # the formula, with the registered targets and the like filled in
-    figures = figures_within(fixed, band, reports.extremes)
+    formula = reports.with_signed_values(node)
+    figures = figures_within(formula, band, reports.extremes)
     if figures is IMPOSSIBLE:
         # The most that can be earned is told only if it is the reason; points may also jump over a band.
-        bound = reports.extremes.of(fixed, UP).bound
+        bound = reports.extremes.of(formula, UP).bound
         is_too_low = bound is not None and band.low is not None and bound <= band.low
         return evolve(undecided, verdict=Verdict.REFUTED, bound=bound if is_too_low else None)
     if isinstance(figures, NoFigures):  # the solver gave up
@@ -108,7 +110,7 @@ def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -
 
     # The figures are a proof only if the real engine agrees. A class needs a whole report, a criterion only its own.
     scope = None if undecided.question is Question.CLASS else node
-    for witness in witnesses_of(reports, node, completed(reports, scope, figures)):
+    for witness in witnesses_of(reports, node, with_needed_figures(reports, scope, figures)):
         if band.holds(witness.points):
             return evolve(undecided, verdict=Verdict.PROVED, witnesses=(witness,))
     return undecided

@@ -87,8 +87,8 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
 
 
 def witnesses_of(reports: Reports, node: Node, values: Figures) -> Iterator[Witness]:
-    """Yield the report of *values* with its points in *node*, once for each of its `surroundings`."""
-    for others in surroundings(reports, values):
+    """Yield the report of *values* with its points in *node*, once beside each of the `peer_reports_to_try`."""
+    for others in peer_reports_to_try(reports, values):
         replayed = replay(reports, values, others)
         witness = None if replayed is None else replayed.witness(node)
         if witness is not None:
@@ -147,7 +147,7 @@ def reported_value(value: Fraction, quantity: Quantity) -> Reported:
     return value
 
 
-def surroundings(reports: Reports, values: Figures) -> Iterator[Figures | None]:
+def peer_reports_to_try(reports: Reports, values: Figures) -> Iterator[Figures | None]:
     """Yield reports to try for the other units, so that the bloc's mean, rank or the like comes out as in *values*.
 
     The solver picks such numbers freely, but a real bloc must produce them, so several guesses are offered.
@@ -162,9 +162,10 @@ def surroundings(reports: Reports, values: Figures) -> Iterator[Figures | None]:
     yield own  # all units report alike
     total = reports.with_signed_values(reports.formula.total)
     for sign in (DOWN, UP):  # the peers have the worst total, or the best
-        yield {**space.default_values, **reports.extremes.of(total, sign).figures}
+        extreme_report = reports.extremes.of(total, sign).figures
+        yield {**space.default_values, **extreme_report}
     for sign in (DOWN, UP):  # they differ only in what is compared, and have its least or its most
-        yield own | _at_ends(reports, sign)
+        yield own | _compared_figures_at_ends(reports, sign)
 
 
 def _aimed_at_aggregates(reports: Reports, own: Figures) -> Figures:
@@ -194,15 +195,15 @@ def _aimed_at_aggregates(reports: Reports, own: Figures) -> Figures:
     return others
 
 
-def _at_ends(reports: Reports, sign: int) -> dict[str, Fraction]:
+def _compared_figures_at_ends(reports: Reports, sign: int) -> dict[str, Fraction]:
     """Return figures that make each value that the bloc compares as great as possible, or as small for `DOWN`."""
     figures: dict[str, Fraction] = {}
-    for share in reports.aggregates.values():
-        if share is not None:
-            extreme = reports.extremes.of(share, sign)
-            names = reports.space.tied_to(reports.space.names_in(share))
-            figures |= {
-                name: extreme.figures.get(name, reports.space.default_values[name])
-                for name in names
-            }
+    space = reports.space
+    # With each aggregate comes the formula of a unit's own value in it, such as `late` for `bloc:mean:late`.
+    for own_value in reports.aggregates.values():
+        if own_value is None:  # the unit's report does not settle it
+            continue
+        extreme = reports.extremes.of(own_value, sign)
+        for name in space.tied_to(space.names_in(own_value)):
+            figures[name] = extreme.figures.get(name, space.default_values[name])
     return figures

@@ -1,11 +1,11 @@
 """Describes all reports that one *party* of like units can give, as symbols and the conditions on them.
 
-In the covenant's formula, what the party has signed becomes a constant, and the rest stays *open*:
+In the covenant's formula, what the party has signed becomes a constant, and the rest are *unknowns*:
 
 - *figures*, named `measure` or `measure@period`;
 - *supposed* values, which a registration has yet to give, such as a target or one of its `BUILT_IN_MEASURES`,
   like the days late;
-- *aggregates* over the bloc, such as `bloc:mean:late`; the unit's own value in one is its *share*;
+- *aggregates* over the bloc, such as `bloc:mean:late`;
 - *marks*, the special rows of a report, such as an exemption or a rejection. Each is a symbol that is 1 or 0.
 
 `split_variable_name` splits a symbol's name into its role and its key; a plain figure has the role None.
@@ -24,7 +24,7 @@ from attrs import evolve
 
 from covenant_rules.analysis.proofs.extremes import Extremes
 from covenant_rules.analysis.proofs.parties import Party
-from covenant_rules.analysis.proofs.solver import Solver
+from covenant_rules.analysis.proofs.solver import Solver, nearest_allowed
 from covenant_rules.analysis.proofs.space import Space
 from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
@@ -36,6 +36,7 @@ from covenant_rules.compiled.switches import (
     split_variable_name,
 )
 from covenant_rules.formula import tree
+from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.formula.ranges import holds, ranges
 from covenant_rules.formula.rounding import RoundingMode
@@ -71,7 +72,7 @@ class Reports:
     Attributes:
         figures: the symbols that a report gives.
         supposed: the symbols that a registration still has to give: targets, the points of slots, facts.
-        aggregates: the symbols that depend on the other units, each with the unit's own share if that is known.
+        aggregates: the symbols that depend on the other units, each with the formula of the unit's own value, or None.
         marks: the symbols of marks, each with its kind and what it is said of.
     """
 
@@ -83,15 +84,15 @@ class Reports:
         self.supposed: dict[str, Symbol] = {}
         self.aggregates: dict[str, Node | None] = {}
         self.marks: dict[str, tuple[Mark, str]] = {}
-        self._open: dict[str, Symbol] = {}  # the symbols of all four kinds
+        self._unknowns: dict[str, Symbol] = {}  # the symbols of all four kinds
         self._values: dict[str, Node] = {}  # what each symbol of the covenant's formula becomes
-        self._fixed: dict[Node, Node] = {}  # and what each of its nodes becomes
+        self._filled_in: dict[Node, Node] = {}  # and what each of its nodes becomes
 
         # Find the unknowns. The figures come first. Putting the party's registered values into the formulas
         # then fills `supposed`, `aggregates` and `marks` with the symbols that remain.
         self._declare_figures()
         numbers = (number for parts in self._criteria() for number in parts.numbers)
-        self._fix(self.formula.total, self.formula.overall.sides.with_penalty, *numbers)
+        self._fill_in(self.formula.total, self.formula.overall.sides.with_penalty, *numbers)
 
         # Collect the conditions that a valid report keeps.
         conditions = [
@@ -104,33 +105,34 @@ class Reports:
         binding = [
             condition for condition in dict.fromkeys(conditions) if holds(limits[condition]) is None
         ]
-        self.space = Space(self._open, binding, solver)
+        self.space = Space(self._unknowns, binding, solver)
         self.extremes = Extremes(self.space)
 
     def with_signed_values(self, node: Node) -> Node:
         """Return a node of the covenant's formula with all that the party has signed in place."""
-        if node not in self._fixed:
-            self._fix(node)
-        return self._fixed[node]
+        if node not in self._filled_in:
+            self._fill_in(node)
+        return self._filled_in[node]
 
     @cached_property
     def allows_marks(self) -> bool:
         """Whether a mark could change the total: a rejection in an aggregate, a waiver, an absence or an exemption."""
         roles = (split_variable_name(symbol.name) for symbol in symbols(self.formula.total))
-        return bool(self._compared) or any(
-            role in (Role.WAIVED, Role.ABSENT) or (role is Role.APPLIES and _is_of_node(key[0]))
-            for role, key in roles
+        return bool(self._rejectable_in_aggregates) or any(
+            role in (Role.WAIVED, Role.ABSENT)
+            or (role is Role.APPLIES and _is_content_or_criterion(subject))
+            for role, (subject, *_) in roles
         )
 
     @cached_property
     def numbers_using(self) -> Mapping[str, list[Node]]:
-        """For each symbol, the award, bonus, penalty and points of the criteria that have it."""
-        users: dict[str, list[Node]] = {}
+        """For each unknown, those formulas of a criterion's award, bonus, penalty or points in which it occurs."""
+        formulas_by_name: dict[str, list[Node]] = {}
         for parts in self._criteria():
-            for number in dict.fromkeys(map(self.with_signed_values, parts.numbers)):
-                for name in self.space.names_in(number):
-                    users.setdefault(name, []).append(number)
-        return users
+            for formula in dict.fromkeys(map(self.with_signed_values, parts.numbers)):
+                for name in self.space.names_in(formula):
+                    formulas_by_name.setdefault(name, []).append(formula)
+        return formulas_by_name
 
     def _criteria(self) -> Iterator[Parts]:
         """Yield the formulas of each criterion whose points come from figures, in each period that counts."""
@@ -138,29 +140,30 @@ class Reports:
             nodes = self.formula.periods[period].nodes
             yield from (nodes[criterion.id] for criterion in criteria)
 
-    def _fix(self, *roots: Node) -> None:
-        """Store *roots* with the party's constants in place, and open the symbols that remain."""
+    def _fill_in(self, *roots: Node) -> None:
+        """Store *roots* with the party's constants in place, and add the symbols that remain as unknowns."""
         for symbol in symbols(*roots):
             if symbol.name not in self._values:
                 self._values[symbol.name] = self._value_of(symbol)
-        self._fixed |= replaced(roots, self._values)
+        self._filled_in |= replaced(roots, self._values)
 
     @cached_property
-    def _users(self) -> Mapping[str, list[Line]]:
+    def _lines_by_figure(self) -> Mapping[str, list[Line]]:
         """The lines that count for the party, by each figure that they look at, its own or the bloc's."""
         covenant = self.party.covenant
         participation = self.party.evidence.participation
-        users: dict[str, list[Line]] = {}
+        lines_by_figure: dict[str, list[Line]] = {}
         for period, criteria in participation.scored_from_figures.items():
             lines = (line for criterion in criteria for line in criterion.lines)
             for line in lines:
+                # A line with dates of its own counts only if the unit existed then.
                 if participation.in_force_by_name[line.id]:
                     for measure in measures_of(line, covenant):
-                        users.setdefault(id_at_period(measure, period), []).append(line)
-        return users
+                        lines_by_figure.setdefault(id_at_period(measure, period), []).append(line)
+        return lines_by_figure
 
     def _declare_figures(self) -> None:
-        """Open a symbol for each figure that the party has to report, with the values that the reader accepts."""
+        """Add an unknown for each figure that the party has to report, with the values that the reader accepts."""
         evidence = self.party.evidence
         measures = self.party.covenant.measures
         # A line may demand that a figure keeps a step, such as half points.
@@ -168,19 +171,18 @@ class Reports:
         for check in value_checks(self.party.covenant):
             if isinstance(check.node, Symbol) and check.step:
                 steps.setdefault(check.node.name, []).append(Fraction(*check.step))
-        for name in self._users:  # each figure that some line in force reads
+        for name in self._lines_by_figure:
             measure, _, period = name.partition("@")
             if measure not in measures or name in evidence.linked:
                 continue  # it is a fact of the registration, or comes from another year
-            if not evidence.is_excused_juror(
-                measure, period or None
-            ):  # as an absent juror's grade is
-                quantity = _on_grid(measures[measure].quantity, steps.get(name, []))
-                self.figures[name] = self._opened(Symbol(name, quantity))
+            if evidence.is_excused_juror(measure, period or None):
+                continue  # an absent juror gives no grade
+            quantity = _restricted_to_steps(measures[measure].quantity, steps.get(name, []))
+            self.figures[name] = self._add_unknown(Symbol(name, quantity))
         self._values |= self.figures
 
-    def _opened(self, symbol: Symbol) -> Symbol:
-        self._open[symbol.name] = symbol
+    def _add_unknown(self, symbol: Symbol) -> Symbol:
+        self._unknowns[symbol.name] = symbol
         return symbol
 
     def _value_of(self, symbol: Symbol) -> Node:
@@ -191,39 +193,37 @@ class Reports:
         """
         role, key = split_variable_name(symbol.name)
         if role is Role.BLOC:  # a mean, a rank or the like, which depends on the other units
-            self.aggregates[symbol.name] = None  # the unit's share is filled in later
-            return self._opened(symbol)
+            self.aggregates[symbol.name] = None  # the unit's own value is filled in later
+            return self._add_unknown(symbol)
         if role is Role.ABSENT:  # whether a line gives nothing for lack of a figure
             return tree.any_of(*self._causes_of_absence(symbol))
 
         registered = self.party.evidence.symbol_value(role, key)  # a value, a range, or None
         subject = key[0]  # the id of the line, criterion or figure that the symbol is about
-        if role is Role.WAIVED and self.with_marks:  # a report may waive this penalty
-            return self._mark(Mark.WAIVER, subject)
-        if (
-            role is Role.APPLIES
-            and self.with_marks
-            and registered == SWITCH_ON
-            and _is_of_node(subject)
-        ):
-            # This content or criterion applies unless the report exempts it.
-            return tree.apply(Op.NOT, self._mark(Mark.NOT_APPLICABLE, subject))
+        if self.with_marks:
+            if role is Role.WAIVED:  # a report may waive this penalty
+                return self._add_mark(Mark.WAIVER, subject)
+            applies_as_registered = role is Role.APPLIES and registered == SWITCH_ON
+            if applies_as_registered and _is_content_or_criterion(subject):
+                # It applies unless the report exempts it.
+                return tree.apply(Op.NOT, self._add_mark(Mark.NOT_APPLICABLE, subject))
         if registered is not None and registered.exact is not None:
             return Constant(registered.exact)
         if role is None and subject.partition("@")[0] not in BUILT_IN_MEASURES:
             # A figure that was not declared is read only by lines that do not count. Any allowed value will do.
-            return Constant(min(symbol.quantity.probes([Fraction(0)]), key=abs))
+            return Constant(nearest_allowed(symbol.quantity, 0))
+        return self._add_supposed(symbol, registered or symbol.quantity.range)
 
-        # What is left is not registered yet, and is supposed to be anything within its limits.
-        limits = registered or symbol.quantity.range
-        quantity = _on_grid(symbol.quantity.within(limits.low, limits.high), [])
-        self.supposed[symbol.name] = self._opened(Symbol(symbol.name, quantity))
+    def _add_supposed(self, symbol: Symbol, limits: Interval) -> Symbol:
+        """Add an unknown for a value that is not registered yet, and so may be anything within *limits*."""
+        quantity = _restricted_to_steps(symbol.quantity.within(limits.low, limits.high), steps=[])
+        self.supposed[symbol.name] = self._add_unknown(Symbol(symbol.name, quantity))
         return self.supposed[symbol.name]
 
-    def _mark(self, kind: Mark, subject: str) -> Symbol:
+    def _add_mark(self, kind: Mark, subject: str) -> Symbol:
         name = f"{kind} {subject}"
         self.marks[name] = (kind, subject)
-        return self._opened(Symbol(name, SWITCH))
+        return self._add_unknown(Symbol(name, SWITCH))
 
     def _causes_of_absence(self, absent: Symbol) -> Iterator[Node]:
         """Yield a yes-or-no unknown for each thing that can make a line give and take nothing for lack of a value.
@@ -235,56 +235,52 @@ class Reports:
         line_id, _, period = line_in_period.partition("@")
         evidence = self.party.evidence
         line = evidence.participation.lines[line_id]
-        # A fact that the registration does not give, such as its date, may never be given.
+        # The registration may lack a fact, such as its date. Whether it will still lack it is an unknown itself,
+        # for which the symbol *absent* serves.
         lacks_fact = any(
             name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in line.measures
         )
         if lacks_fact and line.when_missing is Unknown.ZERO:
-            self.supposed[absent.name] = self._opened(absent)
+            self.supposed[absent.name] = self._add_unknown(absent)
             yield absent
         if not self.with_marks:  # only complete reports are meant, so no figure is lacking
             return
         for measure in line.measures:
             figure = id_at_period(measure, period or None)
-            for kind, absent_lines in self._forfeits(figure).items():
+            for kind, absent_lines in self._absent_lines_by_mark(figure).items():
                 if line.id in absent_lines:
-                    yield self._mark(kind, figure)
+                    yield self._add_mark(kind, figure)
 
-    def _forfeits(self, figure: str) -> dict[Mark, set[str]]:
-        """Return the ids of the lines that give and take nothing if *figure* is missing, and if it is rejected.
+    def _absent_lines_by_mark(self, figure: str) -> dict[Mark, set[str]]:
+        """Return the marks that a report may put on *figure*, each with the ids of the lines that it makes absent.
 
+        The figure may be missing, or rejected (`INVALID`). A line is then absent if it counts that as zero.
         Lines that would stay undecided instead are not listed. For them the figure keeps any value, since an exemption
         or a cap can still settle the total.
         """
-        users = self._users.get(figure, [])
-        missing = {line.id for line in users if line.when_missing is Unknown.ZERO}
-        rejected = {line.id for line in users if _when_rejected(line) is Unknown.ZERO}
+        lines = self._lines_by_figure.get(figure, [])
+        missing = {line.id for line in lines if line.when_missing is Unknown.ZERO}
+        rejected = {line.id for line in lines if _when_rejected(line) is Unknown.ZERO}
         if figure in self.party.evidence.linked:  # from another year, so a report cannot omit it
             return {Mark.INVALID: rejected}
         if figure not in self.figures:  # the unit does not report it at all
             return {}
         # Rejecting differs from omitting only if it hits other lines, or takes the unit out of a mean or a rank.
-        if rejected == missing and figure not in self._compared:
+        if rejected == missing and figure not in self._rejectable_in_aggregates:
             return {Mark.MISSING: missing}  # a second mark would change nothing
         return {Mark.MISSING: missing, Mark.INVALID: rejected}
 
     @cached_property
-    def _compared(self) -> set[str]:
+    def _rejectable_in_aggregates(self) -> set[str]:
         """The figures whose rejection can take the unit out of an aggregate over the bloc."""
-        covenant = self.party.covenant
-        compared = set()
-        for figure in (*self.figures, *self.party.evidence.linked):
-            measure = figure.partition("@")[0]
-            for line in self._users.get(figure, []):
-                # The key of `bloc:mean:late` ends with the measure, which may be computed from others.
-                aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
-                is_aggregated = any(
-                    measure in underlying_measures(aggregate, covenant) for aggregate in aggregated
-                )
-                # A line that waits after a rejection has no points to examine.
-                if is_aggregated and _when_rejected(line) is not Unknown.PENDING:
-                    compared.add(figure)
-        return compared
+        return {
+            figure
+            for figure in (*self.figures, *self.party.evidence.linked)
+            for line in self._lines_by_figure.get(figure, [])
+            if _aggregates_figure(line, figure, self.party.covenant)
+            # A line that waits after a rejection has no points to examine.
+            and _when_rejected(line) is not Unknown.PENDING
+        }
 
     def _is_reported(self, node: Node) -> bool:
         """Say whether every figure in the formula *node* has a value once the unit's report is complete."""
@@ -305,7 +301,8 @@ class Reports:
         They keep the solver from offering a report that would be refused.
         """
         for check in value_checks(self.party.covenant):
-            if check.code == MARK_IS_CUT:  # only a warning, so a proof must cover such a report
+            # A grade of 12 in a criterion of 10 is only cut, with a warning, so a proof must cover such a report.
+            if check.code == MARK_IS_CUT:
                 continue
             # A single figure has its limits in its symbol, and a value with unreported figures is never checked.
             if isinstance(check.node, Symbol) or not self._is_reported(check.node):
@@ -315,7 +312,7 @@ class Reports:
                 yield tree.at_least(value, Constant(Fraction(*check.low)))
             if check.high:
                 yield tree.at_least(Constant(Fraction(*check.high)), value)
-            # A step is stated only for a value that is made of reported figures alone.
+            # Limits also bind a value with linked or registered parts. A step is stated only if it has none.
             if check.step and all(symbol.name in self.figures for symbol in symbols(check.node)):
                 # The value must be a whole number of steps.
                 steps = tree.multiply(Constant(1 / Fraction(*check.step)), value)
@@ -344,7 +341,7 @@ class Reports:
         """
         for name in list(self.aggregates):
             _, (kind, figure) = split_variable_name(name)  # such as "mean" and "late"
-            self.aggregates[name] = self._own_share(figure)
+            self.aggregates[name] = self._own_value(figure)
             rejections = self._rejections(figure)
             bound = self._bound_of_aggregate(name, kind)
             if bound is None:
@@ -362,35 +359,39 @@ class Reports:
 
         The bloc's maximum is at least the unit's own value, say. The result is None if nothing is known.
         """
-        aggregate = self._open[name]
-        share = self.aggregates[name]  # the unit's own value; None if it is not known
+        aggregate = self._unknowns[name]
+        own_value = self.aggregates[name]  # None if it is not known
         most_units = self.party.most_units  # None for a bloc of any size
         if kind.startswith("rank") and most_units is not None:
             return tree.at_least(tree.constant(most_units), aggregate)  # no rank is after the last
-        if share is None:
+        if own_value is None:
             return None
         least = aggregate.quantity.range.low
         is_never_negative = least is not None and least >= 0
         # A sum is at least each of its terms only if no other unit can report a negative value.
         if kind == "maximum" or (kind == "sum" and is_never_negative):
-            return tree.at_least(aggregate, share)
+            return tree.at_least(aggregate, own_value)
         if kind == "minimum":
-            return tree.at_least(share, aggregate)
+            return tree.at_least(own_value, aggregate)
         if kind == "mean" and is_never_negative and most_units is not None:
-            # The mean times the number of units is the sum, which includes the share.
-            return tree.at_least(tree.multiply(tree.constant(most_units), aggregate), share)
+            # The mean times the number of units is the sum, which includes the unit's value.
+            return tree.at_least(tree.multiply(tree.constant(most_units), aggregate), own_value)
         return None
 
     def _rejections(self, figure: str) -> list[Node]:
-        """Return the marks with which the unit does not count in the aggregates of *figure*."""
+        """Return the marks that reject *figure*, or a figure behind it, and so take the unit out of its aggregates."""
         if not self.with_marks:
             return []
         measure, _, period = figure.partition("@")
         behind = underlying_measures(measure, self.party.covenant)
         names = (id_at_period(source, period or None) for source in behind)
-        return [self._mark(Mark.INVALID, name) for name in names if name in self._compared]
+        return [
+            self._add_mark(Mark.INVALID, name)
+            for name in names
+            if name in self._rejectable_in_aggregates
+        ]
 
-    def _own_share(self, figure: str) -> Node | None:
+    def _own_value(self, figure: str) -> Node | None:
         """Return the formula of the value that the unit itself adds to the bloc's mean, sum or rank of *figure*.
 
         It is None if the unit's own report does not settle that value: it is computed from another number over the
@@ -412,11 +413,19 @@ class Reports:
         )
 
 
+def _aggregates_figure(line: Line, figure: str, covenant: Covenant) -> bool:
+    """Say whether *line* reads an aggregate over the bloc of *figure*, or of something that is computed from it."""
+    measure = figure.partition("@")[0]
+    # `bloc:mean:late` has the role `BLOC`, and a key that ends with the measure.
+    aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
+    return any(measure in underlying_measures(name, covenant) for name in aggregated)
+
+
 def _when_rejected(line: Line) -> Unknown:
     return line.when_invalid or line.when_missing
 
 
-def _is_of_node(subject: str) -> bool:
+def _is_content_or_criterion(subject: str) -> bool:
     """Say whether *subject* is a content or criterion, and not a period like `@h1`, which a registration decides."""
     return not subject.startswith("@")
 
@@ -428,7 +437,7 @@ def measures_of(line: Line, covenant: Covenant) -> list[str]:
     return list(dict.fromkeys(measures))
 
 
-def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:
+def _restricted_to_steps(quantity: Quantity, steps: list[Fraction]) -> Quantity:
     """Return *quantity* restricted to the values that keep its decimals, its own step and all further *steps*.
 
     The solver knows only one step for a figure, so they are merged, and the limits are moved inwards onto it.

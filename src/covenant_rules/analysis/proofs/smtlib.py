@@ -189,17 +189,17 @@ class _Writer:
             parts = " ".join(map(self.truth, node.args))
             self._define_condition(node, f"({_CONNECTIVES[node.op]} {parts})")
         else:
-            self.numbers[node] = self._named(self._operator(node))
+            self.numbers[node] = self._declare_name(self._operator(node))
             self._note_cases(node)
 
-    def _named(self, term: str, sort: str = "Real") -> str:
+    def _declare_name(self, term: str, sort: str = "Real") -> str:
         """Define a new name for *term*, and return it."""
         name = f"n{len(self.lines)}"
         self.lines.append(f"(define-fun {name} () {sort} {term})")
         return name
 
     def _define_condition(self, node: Apply, condition: str) -> None:
-        self.truths[node] = self._named(condition, "Bool")
+        self.truths[node] = self._declare_name(condition, "Bool")
         self.numbers[node] = f"(ite {self.truths[node]} 1.0 0.0)"
         self.cases[node] = [Fraction(0), Fraction(1)]
 
@@ -228,7 +228,7 @@ class _Writer:
 
     def _operator(self, node: Apply) -> str:  # noqa: C901  (one case for each operator)
         """Return the term for an arithmetic operator, after writing the declarations that it needs."""
-        args = [self.numbers[arg] for arg in node.args]
+        args = [self.numbers[arg] for arg in node.args]  # their terms, as text
         match node.op:
             case Op.LABEL:  # it only names its argument
                 return args[0]
@@ -239,25 +239,30 @@ class _Writer:
             case Op.MULTIPLY:
                 return self._product(node)
             case Op.DIVIDE:
-                return self._quotient(node, args[0], node.args[1])
+                return self._quotient(args[0], node.args[1], value_of=node)
             case Op.RATIO:  # a division that gives its third argument where the divisor is 0
-                quotient = self._quotient(node, args[0], node.args[1])
+                quotient = self._quotient(args[0], node.args[1], value_of=node)
                 return f"(ite (= {args[1]} 0.0) {args[2]} {quotient})"
             case Op.MINIMUM | Op.MAXIMUM:
                 return self._extreme(args, "<=" if node.op is Op.MINIMUM else ">=")
             case Op.WHEN:
                 return self._choice(node)
             case Op.STEPS:  # max(floor((value - threshold) / step), 0)
-                count = self._quotient(None, f"(- {args[0]} {args[1]})", node.args[2])
-                return self._extreme([self._whole(count, RoundingMode.FLOOR), "0.0"], ">=")
+                excess = f"(- {args[0]} {args[1]})"
+                count = self._quotient(excess, node.args[2])
+                return self._extreme(
+                    [self._rounded_to_whole(count, RoundingMode.FLOOR), "0.0"], ">="
+                )
             # Roundings, roots and logarithms are noted in `ordered`, so that the solver is later told that
             # a greater argument never gives a smaller result.
             case Op.ROUND if isinstance(node.data, tuple):
                 self.ordered.setdefault((node.op, node.data), []).append(node)
                 decimals, mode = node.data
                 scale = _literal(Fraction(10) ** decimals)
-                scaled = self._named(f"(* {scale} {args[0]})")
-                return self._within_range(node, f"(/ {self._whole(scaled, mode)} {scale})")
+                scaled = self._declare_name(f"(* {scale} {args[0]})")
+                return self._require_in_range(
+                    node, f"(/ {self._rounded_to_whole(scaled, mode)} {scale})"
+                )
             case Op.ROOT | Op.LOGARITHM:  # too hard to state exactly, so only the range is stated
                 self.ordered.setdefault((node.op, node.data), []).append(node)
                 return self._free_value(node)
@@ -265,10 +270,10 @@ class _Writer:
                 return self._table(node.data, args)
         raise UnknownOperatorError(node.op)
 
-    def _whole(self, value: str, mode: RoundingMode) -> str:
+    def _rounded_to_whole(self, value: str, mode: RoundingMode) -> str:
         """Return the term for *value* rounded to a whole number; at rough precision, a free value as near to it."""
         if self.precision is not Precision.ROUGH:
-            return self._named(_whole_number(value, mode))
+            return self._declare_name(_whole_number(value, mode))
         whole = self._free_value(like=None)
         self.require(_in_band(f"(- {whole} {value})", _ROUNDING_ERRORS[mode]))
         return whole
@@ -281,7 +286,7 @@ class _Writer:
             return choice
         # Bounds that are linear in a switch spare the solver from trying all combinations of switches.
         # If the choice is 3..5 with the switch on and 0..1 with it off, then `3 * switch <= choice <= 1 + 4 * switch`.
-        choice = self._named(choice)
+        choice = self._declare_name(choice)
         switch = self.numbers[condition]
         on = self._range_of(then)
         off = self._range_of(otherwise)
@@ -294,7 +299,7 @@ class _Writer:
     def _extreme(self, args: Sequence[str], comparison: str) -> str:
         best = args[0]
         for other in args[1:]:
-            best = self._named(f"(ite ({comparison} {best} {other}) {best} {other})")
+            best = self._declare_name(f"(ite ({comparison} {best} {other}) {best} {other})")
         return best
 
     def _table(self, table: Table, args: Sequence[str]) -> str:
@@ -304,7 +309,7 @@ class _Writer:
         points = self._free_value(like=None) if default is None else _literal(default)
         for row in reversed(table.rows):
             holds = " ".join(map(_in_band, args, row.bands))
-            points = self._named(f"(ite (and true {holds}) {_literal(row.points)} {points})")
+            points = self._declare_name(f"(ite (and true {holds}) {_literal(row.points)} {points})")
         return points
 
     def _product(self, node: Apply) -> str:
@@ -321,13 +326,14 @@ class _Writer:
         for factor in node.args:
             if factor in self.cases:
                 multipliers = {value: value for value in self.cases[factor]}
-                term = self._by_cases(factor, self._named(term), multipliers)
+                term = self._by_cases(factor, self._declare_name(term), multipliers)
         return term
 
-    def _quotient(self, node: Apply | None, part: str, whole: Node) -> str:
+    def _quotient(self, part: str, whole: Node, *, value_of: Apply | None = None) -> str:
         """Return the term for *part* / *whole*, which means nothing where *whole* is zero.
 
-        *node* is the operator whose value this is; None for a division inside another operator.
+        *whole* is a node, so that its cases can be looked up. *value_of* is the operator whose value this is; None
+        for a division inside another operator.
         """
         if whole in self.cases:
             # The divisor has only a few values, so multiplying by the reciprocal of each stays linear.
@@ -336,10 +342,10 @@ class _Writer:
 
         # Else the quotient becomes a new unknown, and facts about it are stated.
         self.is_linear = False
-        if node is not None:  # it will be stated that quotients by one divisor keep their order
-            self.ordered.setdefault(whole, []).append(node)
+        if value_of is not None:  # it will be stated that quotients by one divisor keep their order
+            self.ordered.setdefault(whole, []).append(value_of)
         divisor = self.numbers[whole]
-        quotient = self._free_value(node)
+        quotient = self._free_value(like=value_of)
         if self.precision is Precision.EXACT:  # quotient × divisor = part
             self.require(f"(or (= {divisor} 0.0) (= (* {quotient} {divisor}) {part}))")
         # For a positive divisor, `quotient <= 100` is the same as `part <= 100 × divisor`, which is linear.
@@ -357,16 +363,18 @@ class _Writer:
         result = f"(* {_literal(factors[first])} {value})"
         for case in others:
             is_case = f"(= {self.numbers[chooser]} {_literal(case)})"
-            result = self._named(f"(ite {is_case} (* {_literal(factors[case])} {value}) {result})")
+            result = self._declare_name(
+                f"(ite {is_case} (* {_literal(factors[case])} {value}) {result})"
+            )
         return result
 
     def _free_value(self, like: Node | None) -> str:
         """Declare a new unknown and return its name. It keeps to the range of the node *like*, if there is one."""
         name = f"f{len(self.lines)}"
         self.lines.append(f"(declare-const {name} Real)")
-        return name if like is None else self._within_range(like, name)
+        return name if like is None else self._require_in_range(like, name)
 
-    def _within_range(self, node: Node, value: str) -> str:
+    def _require_in_range(self, node: Node, value: str) -> str:
         limits = self._range_of(node)
         self.require(_in_band(value, Band(limits.low, limits.high)))
         return value

@@ -16,6 +16,7 @@ from typing import Any
 
 from covenant_rules.analysis.proofs.smtlib import Precision, Script, UnknownOperatorError, translate
 from covenant_rules.analysis.proofs.sums import replaced
+from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, evaluate, symbols
 
 # Efforts are in Z3's own steps, never in seconds: a verdict is the same on a slow machine and on a fast one.
@@ -25,7 +26,7 @@ NARROWING_EFFORT = 800_000
 PATIENCE = 6
 SMALL_SHARE = 10
 # Z3's two simplex solvers; each decides at once some questions on which the other fails.
-ARITHMETICS = (6, 2)
+ARITHMETIC_ENGINES = (6, 2)
 ROUND_DIVISORS = (100, 1000)
 
 Figures = Mapping[str, Fraction]
@@ -85,32 +86,45 @@ class Solver:
         """Ask from the easiest form of the question to the hardest, until one decides it."""
         # The rough form allows more than the truth, so its "impossible" is a proof but its solution must be checked.
         rough = translate(conditions, Precision.ROUGH)
-        values = self._linear(rough, effort)
+        values = self._ask_each_engine(rough, effort)
         if isinstance(values, NoFigures):
             return values  # impossible; or unknown, and then a finer form would be harder still
-        answer = _checked(rough, values, conditions, fixed={})
+        rough_answer = _checked(rough, values, conditions, fixed={})
+        # A solution with round divisors reads better than the rough one, so it is preferred.
+        figures = self._solve_with_round_divisors(conditions, effort // 2)
+        if figures is not None:
+            return figures
+        if rough_answer is not UNKNOWN:  # it passed the check
+            return rough_answer
 
-        # Try the divisors at round values, such as 100. The question is then mostly linear, and its solution reads
-        # better than the rough one, so it is preferred. A failure here proves nothing.
+        linear = translate(conditions, Precision.LINEAR)
+        linear_answer = _checked(
+            linear, self._ask_each_engine(linear, effort), conditions, fixed={}
+        )
+        # The exact form tells more only if unknowns are multiplied or divided.
+        if linear_answer is not UNKNOWN or rough.is_linear:
+            return linear_answer
+        # It is the hardest, and gets only one engine and a share of the effort.
+        exact = translate(conditions, Precision.EXACT)
+        exact_values = self._answer(exact, effort // SMALL_SHARE, ARITHMETIC_ENGINES[0])
+        return _checked(exact, exact_values, conditions, fixed={})
+
+    def _solve_with_round_divisors(self, conditions: Sequence[Node], effort: int) -> Figures | None:
+        """Return a solution with the divisors at round values, such as 100, which makes the question mostly linear.
+
+        None proves nothing, since other divisors were not tried.
+        """
         for fixed in _round_divisors(conditions):
             simpler = replaced(conditions, {name: Constant(fixed[name]) for name in fixed})
             script = translate([simpler[condition] for condition in conditions], Precision.LINEAR)
-            figures = _checked(script, self._linear(script, effort // 2), conditions, fixed)
+            figures = _checked(script, self._ask_each_engine(script, effort), conditions, fixed)
             if not isinstance(figures, NoFigures):
                 return figures
-        if answer is UNKNOWN:  # the rough solution failed the check
-            linear = translate(conditions, Precision.LINEAR)
-            answer = _checked(linear, self._linear(linear, effort), conditions, fixed={})
-        # The exact form tells more only if unknowns are multiplied or divided. It gets a share of the effort.
-        if answer is UNKNOWN and not rough.is_linear:
-            exact = translate(conditions)
-            values = self._answer(exact, effort // SMALL_SHARE, ARITHMETICS[0])
-            answer = _checked(exact, values, conditions, fixed={})
-        return answer
+        return None
 
-    def _linear(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
+    def _ask_each_engine(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
         """Ask a linear question of each of Z3's engines for arithmetic, until one decides it."""
-        for arithmetic in ARITHMETICS:
+        for arithmetic in ARITHMETIC_ENGINES:
             values = self._answer(script, effort, arithmetic)
             if values is not UNKNOWN:
                 return values
@@ -169,11 +183,16 @@ def _checked(
         figures[symbol.name] = value * (symbol.quantity.grain or 1)
     for symbol in symbols(*conditions):
         if symbol.name not in figures:
-            # It dropped out of the question when a divisor was fixed, so an allowed value near zero will do.
-            figures[symbol.name] = min(symbol.quantity.probes([Fraction(0)]), key=abs)
+            # Putting in the *fixed* figures simplified it away, as a factor of 0 does. So any allowed value will do.
+            figures[symbol.name] = nearest_allowed(symbol.quantity, 0)
         if not symbol.quantity.range.contains(figures[symbol.name]):
             return UNKNOWN
     return figures if all(evaluate(conditions, figures)) else UNKNOWN
+
+
+def nearest_allowed(quantity: Quantity, wanted: int) -> Fraction:
+    """Return an allowed value of *quantity* that is at or near *wanted*."""
+    return min(quantity.probes([Fraction(wanted)]), key=lambda value: abs(value - wanted))
 
 
 def _round_divisors(conditions: Sequence[Node]) -> Iterator[Figures]:
@@ -185,11 +204,8 @@ def _round_divisors(conditions: Sequence[Node]) -> Iterator[Figures]:
     divisors = symbols(*(node.args[1] for node in operators if node.op in (Op.DIVIDE, Op.RATIO)))
     if not divisors:
         return
+    for wanted in ROUND_DIVISORS:
+        yield {symbol.name: nearest_allowed(symbol.quantity, wanted) for symbol in divisors}
     # `probes` gives, in rising order, the allowed values around a number and at the ends of the range.
-    for wanted in map(Fraction, ROUND_DIVISORS):
-        yield {
-            symbol.name: min(symbol.quantity.probes([wanted]), key=lambda x: abs(x - wanted))
-            for symbol in divisors
-        }
     largest = Fraction(ROUND_DIVISORS[-1])
     yield {symbol.name: symbol.quantity.probes([largest])[-1] for symbol in divisors}

@@ -24,8 +24,8 @@ from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Symbol, arrange
 
-FINE_GRAIN = Fraction(1, 100)  # for the values to try of a figure that takes any decimals
-FINEST_TRIED = Fraction(1, 10**9)
+HUNDREDTH = Fraction(1, 100)  # for the values to try of a figure that takes any decimals
+FINEST_GRAIN_TRIED = Fraction(1, 10**9)
 ROUND_NUMBERS = (0, 1, 10, 100, 1000)
 FAR = 1_000_000  # stands for an end that is open
 MOST_CANDIDATES = 60
@@ -44,15 +44,15 @@ def simplicity_key(value: Fraction) -> tuple[int, Fraction]:
 def step_to_try(quantity: Quantity) -> Fraction:
     """Return the distance between the values of *quantity* that are tried: its grain, unless that is too fine.
 
-    A figure without a declared measure has 15 decimals, of which the reader takes the last for noise.
+    A figure without a declared measure has 15 decimals, but `load` takes the last ones for the noise of a float.
     It is tried in hundredths, or finer if its whole range is narrower than that.
     """
     grain = quantity.grain
     if grain is None:
-        return FINE_GRAIN
-    if grain >= FINEST_TRIED:
+        return HUNDREDTH
+    if grain >= FINEST_GRAIN_TRIED:
         return grain
-    step = FINE_GRAIN
+    step = HUNDREDTH
     limits = quantity.range
     if limits.low is not None and limits.high is not None:
         while step > max(limits.high - limits.low, grain):
@@ -163,7 +163,7 @@ class Space:
         return list(groups.values())
 
     def value(self, node: Node, figures: Figures) -> Fraction:
-        """Return the exact value of *node*; a symbol that *figures* lack has its plain value."""
+        """Return the exact value of *node*; a symbol that *figures* lack has its default value."""
         return self._compute(node, ChainMap(figures, self.default_values))  # type: ignore[arg-type]
 
     def _compute(self, node: Node, figures: Figures) -> Fraction:

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from covenant_rules.analysis.proofs.claims import Claim, NoDirection
 from covenant_rules.analysis.proofs.improvements import claims_by_line
-from covenant_rules.analysis.proofs.parties import SUPPOSED_BLOC, is_open_to_all
+from covenant_rules.analysis.proofs.parties import SUPPOSED_BLOC_SIZE, is_open_to_all
 from covenant_rules.analysis.proofs.phrases import figure_title, indented, listed, number, phrase
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
 from covenant_rules.compiled.bloc import Bloc, fill
@@ -114,16 +114,16 @@ def covenant_by_measure(bloc: Bloc) -> dict[str, Covenant]:
 def claims_by_measure(bloc: Bloc) -> dict[str, dict[str, Claim]]:
     """Return the claims on each measure, by line.
 
-    Where units filled a slot differently, one line may have several claims on a figure. One that leaves the figure
-    unexamined then wins, so that the reader can be told its reason.
+    Where units filled a slot differently, one line may have several claims on a figure. One that explains why the
+    figure has no direction then wins, so that the reader can be told. Being a mere divisor needs no explanation.
     """
     by_measure: dict[str, dict[str, Claim]] = {}
     for covenant in _signed_covenants(bloc):
         for line, claims in claims_by_line(covenant).items():
             for measure, claim in claims.items():
                 by_line = by_measure.setdefault(measure, {})
-                leaves_unexamined = claim.reason not in (None, NoDirection.DIVISOR)
-                if line not in by_line or leaves_unexamined:
+                has_reason_to_tell = claim.reason not in (None, NoDirection.DIVISOR)
+                if line not in by_line or has_reason_to_tell:
                     by_line[line] = claim
     return by_measure
 
@@ -191,7 +191,7 @@ def reports_meant(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
         yield phrase("any_bloc")  # the limits were examined for any number of units
     examples_have_peers = any(witness.others for answer in answers for witness in answer.witnesses)
     if examples_have_peers and not bloc.registrations:
-        yield phrase("supposed_bloc", count=SUPPOSED_BLOC)
+        yield phrase("supposed_bloc", count=SUPPOSED_BLOC_SIZE)
 
 
 def _signed_covenants(bloc: Bloc) -> list[Covenant]:

@@ -1,6 +1,6 @@
 """Makes the sample reports of a proof easy to read: round figures, and no special row that is not needed.
 
-The *space* holds all possible reports. Its *plain* values are near zero, and checks *tie* some figures together, such
+The *space* holds all possible reports. Its default values are near zero, and checks *tie* some figures together, such
 as a part and its whole. A *mark* is a special row, such as an exemption, as a value of 1 or 0.
 """
 
@@ -16,7 +16,9 @@ from covenant_rules.analysis.proofs.space import Space, simplicity_key
 from covenant_rules.formula.tree import Node
 
 
-def completed(reports: Reports, node: Node | None, values: Figures) -> dict[str, Fraction]:
+def with_needed_figures(
+    reports: Reports, node: Node | None, values: Figures
+) -> dict[str, Fraction]:
     """Return all figures that a report needs for the formula *node*, or for the whole covenant if it is None.
 
     They come from *values*. One that is lacking there gets a valid value near zero.
@@ -26,17 +28,17 @@ def completed(reports: Reports, node: Node | None, values: Figures) -> dict[str,
         return {**space.default_values, **values}
     # The names are read before targets are filled in: a figure that a target of 0 cancels must still be reported.
     names = [name for name in space.names_in(node) if name in space.symbols]
-    # For the bloc's mean or the like, the unit must report its own share in it.
+    # For the bloc's mean or the like, the unit must report its own value in it.
     for name in list(names):
-        if (share := reports.aggregates.get(name)) is not None:
-            names += space.names_in(share)
+        if (own_value := reports.aggregates.get(name)) is not None:
+            names += space.names_in(own_value)
     return {name: values.get(name, space.default_values[name]) for name in space.tied_to(names)}
 
 
 def without_needless_marks(
     reports: Reports, node: Node, values: Figures, suffices: Callable[[Fraction], bool]
 ) -> Figures:
-    """Return *values* with only those marks that *node* needs for a value that *suffices*."""
+    """Return *values* without each mark that can go while the value of the formula *node* still *suffices*."""
     for name in reports.marks:
         if values.get(name):
             unmarked = {**values, name: Fraction(0)}

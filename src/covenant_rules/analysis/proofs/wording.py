@@ -128,7 +128,7 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
 
     # A least or greatest total is simply stated. Any other answer is worded with its verdict.
     if answer.question in EXTREMES:
-        lines = [phrase("sentence", sentence=sentence), *_ending_lines(answer, covenant)]
+        lines = [phrase("sentence", sentence=sentence), *_uncapped_figure_lines(answer, covenant)]
         return Text.joined(f"\n{INDENT}", lines)
     lines = [phrase(str(answer.verdict), sentence=sentence)]
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
@@ -156,20 +156,28 @@ def _guessing_lines(answer: Answer, covenant: Covenant) -> list[str]:
         for line in criterion.lines
         if (claim := claims[line.id].get(measure)) and claim.sign == SIGNS[answer.better]
     }
-    return list(agreeing) if all(claim.is_guessed for claim in agreeing.values()) else []
+    return (
+        list(agreeing) if all(claim.is_sampled_beside_figure for claim in agreeing.values()) else []
+    )
 
 
-def _ending_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:
-    """Yield the figures on whose limits a least or greatest total rests."""
-    if endless := _endless_figures(answer):
-        yield phrase("uncapped", figures=listed([figure_title(name, covenant) for name in endless]))
+def _uncapped_figure_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:
+    """Yield the lines of text that say where no cap ends a least or greatest total, but only a figure's own limit.
+
+    That is "Nothing caps the effect of …" for a figure without a declared limit. Otherwise each figure is listed with
+    its limit, such as the 50 initiatives that may be reported at most.
+    """
+    if unlimited := _unlimited_figures(answer):
+        yield phrase(
+            "uncapped", figures=listed([figure_title(name, covenant) for name in unlimited])
+        )
     elif answer.ended_by:
         yield phrase(key_for_count("ended_by", len(answer.ended_by)))
         for name, limit in answer.ended_by.items():
             yield indented(_figure_line(name, limit, covenant))
 
 
-def _endless_figures(answer: Answer) -> list[str]:
+def _unlimited_figures(answer: Answer) -> list[str]:
     """Return the figures without a declared limit that move a least or greatest total ever farther."""
     return [name for name, limit in answer.ended_by.items() if abs(limit) >= UNBOUNDED_FIGURE]
 
@@ -196,7 +204,7 @@ def _extreme(answer: Answer) -> Text:
     name = phrase(str(answer.question))
     # A figure without a declared limit has a huge one instead, so a huge total means that there is no end.
     is_endless = any(abs(witness.points) >= UNBOUNDED_POINTS for witness in answer.witnesses)
-    if is_endless or _endless_figures(answer):
+    if is_endless or _unlimited_figures(answer):
         return phrase(f"no_{answer.question}")
     if answer.verdict is Verdict.PROVED:
         return phrase("extreme", name=name, points=number(answer.bound))
