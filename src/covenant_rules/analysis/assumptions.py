@@ -15,7 +15,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
 from functools import partial
-from itertools import chain
 from typing import Any, cast
 
 from attrs import evolve, field, frozen
@@ -214,22 +213,22 @@ def _symbolic_criterion(criterion: Criterion, assumed: AssumedSymbols) -> Criter
 
 
 def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> AssumedSymbols:
-    """Return *assumed* with each setting or target restated as a setting of every line that it reaches.
+    """Return *assumed* with each setting or target restated as a setting of single lines.
 
-    An assumption may name a criterion, and then means each of its lines that shares the setting.
+    An assumption may name a criterion, and then means each of its lines that fixes the shared setting. A line that
+    leaves the number to each unit's registration is changed only by an assumption that names this very line.
     """
-    settings = {}
+    symbol_by_subject = {}  # by the id of the line or criterion, and the name of the setting
     restated = {}
     for assumption, symbol in assumed.items():
         if assumption.kind in (Assumed.SETTING, Assumed.TARGET):
-            settings[assumption.where, assumption.name] = symbol
+            symbol_by_subject[assumption.where, assumption.name] = symbol
         else:
             restated[assumption] = symbol
-    lines = {line.id: line for line in covenant.lines}
-    for (line_id, setting), symbol in settings_by_line(covenant, settings).items():
-        is_written_in_line = setting in lines[line_id].settings
-        is_named_directly = (line_id, setting) in settings
-        if is_written_in_line or is_named_directly:
+    fixed_settings = {line.id: line.settings for line in covenant.lines}
+    for (line_id, setting), symbol in settings_by_line(covenant, symbol_by_subject).items():
+        is_named_directly = (line_id, setting) in symbol_by_subject
+        if setting in fixed_settings[line_id] or is_named_directly:
             # The key only says which number is meant, so it needs no values.
             restated[Assumption(Assumed.SETTING, line_id, values=(), name=setting)] = symbol
     return restated
@@ -320,6 +319,8 @@ def _with_thresholds(formula: Node, assumed: AssumedSymbols) -> Node:
 
 # What is wrong with assumptions
 
+Fault = tuple[str, Diagnostic]
+
 
 def assumption_errors(
     bloc: Bloc, assumptions: Sequence[Assumption]
@@ -345,62 +346,60 @@ def assumption_errors(
         else:
             # Without a unit, it is checked against the covenant as each unit has filled its slots.
             covenants = list(distinct.values()) if unit is None else [filled[unit]]
-            all_faults = chain(
-                _faults(assumption, covenants),
-                _threshold_faults(assumption, covenants, assumptions),
-                _standard_faults(assumption, covenants, assumptions),
+            fault = (
+                _own_fault(assumption, covenants)
+                or _threshold_fault(assumption, covenants, assumptions)
+                or _standard_fault(assumption, covenants, assumptions)
             )
-            # Each check relies on those before it having passed, so no more than one fault may be read.
-            first_fault = next(all_faults, None)
-            if first_fault is not None:
-                yield index, *first_fault
+            if fault is not None:
+                yield index, *fault
         seen_subjects.add(subject)
 
 
-def _faults(
-    assumption: Assumption, covenants: Sequence[Covenant]
-) -> Iterator[tuple[str, Diagnostic]]:
-    """Yield the faults of an assumption: an unknown id, an unknown name, or values that are not allowed.
-
-    Only the first may be read, since each check relies on those before it.
-    """
+def _own_fault(assumption: Assumption, covenants: Sequence[Covenant]) -> Fault | None:
+    """Return the first fault of an assumption taken alone: an unknown id or name, or values that are not allowed."""
     where = assumption.where
     name = assumption.name
     quantities_by_id = _assumable_quantities(assumption, covenants)
     if where not in quantities_by_id:
         suggestion = did_you_mean(where, quantities_by_id)
         ids = ", ".join(quantities_by_id) or "—"
-        yield "of", diagnostic("E830", id=where, known=ids, suggestion=suggestion)
+        return "of", diagnostic("E830", id=where, known=ids, suggestion=suggestion)
     quantities = quantities_by_id[where]
     if name not in quantities:
         suggestion = did_you_mean(name, quantities)
         names = ", ".join(quantities)
-        yield "name", diagnostic("E831", id=where, name=name, known=names, suggestion=suggestion)
+        return "name", diagnostic("E831", id=where, name=name, known=names, suggestion=suggestion)
     quantity = quantities[name]
     if not assumption.range.within(quantity.range):
-        yield "values", diagnostic("E833", range=assumption.range, limits=quantity.range_text)
+        return "values", diagnostic("E833", range=assumption.range, limits=quantity.range_text)
     if assumption.kind is Assumed.EVIDENCE:  # each value must be one that a report could give
         try:
             for value in assumption.values:
                 quantity.check(value)
         except NumberError as error:
-            yield "values", error.diagnostics[0]
+            return "values", error.diagnostics[0]
     if assumption.kind in (Assumed.SETTING, Assumed.BAND):
         # A new setting or band may break the line's formula. Units that filled a slot differently may lack the line,
         # so it is checked in the first covenant that has it.
         lines_by_covenant = (_lines_meant(assumption, covenant) for covenant in covenants)
         for line in next(filter(None, lines_by_covenant)):
-            yield from _line_faults(evolve(assumption, where=line.id), line)
+            if fault := _line_fault(evolve(assumption, where=line.id), line):
+                return fault
+    return None
 
 
 def _assumable_quantities(
     assumption: Assumption, covenants: Sequence[Covenant]
 ) -> dict[str, dict[str, Quantity]]:
-    """Return, by id and name, the quantity of each number that an assumption of this kind may change."""
+    """Return, by id and name, the quantity of each number that an assumption of this kind may change.
+
+    Several lines or units may have the same number with different limits, and the assumed values must fit all of them.
+    So if they do not fit one, that quantity is returned, for the caller to refuse them.
+    """
     quantities: dict[str, dict[str, Quantity]] = defaultdict(dict)
     for covenant in covenants:
         for where, name, quantity in _assumable_numbers(assumption.kind, covenant):
-            # Each line and unit that has the number must be able to take the values, so one that cannot is kept.
             if name not in quantities[where] or not assumption.range.within(quantity.range):
                 quantities[where][name] = quantity
     return quantities
@@ -439,17 +438,19 @@ def _assumable_numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str,
 
 def _numbers_of_lines(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
     """Yield the id, name and quantity of each number of *kind* in the lines, once for each id that may name it."""
-    aliases = setting_names(covenant)  # such as the criterion's id, for a setting of its line
+    # The setting `("1.1/1", "target")` of a line may also go by its criterion, as `("1.1", "target")`.
+    aliases = setting_names(covenant)
     for criterion in covenant.criteria:
         for line in criterion.lines:
             quantities = dict(_numbers_of_line(kind, line))
             if kind is Assumed.TARGET and criterion.slot is not None:
-                # In a slot, the unit wrote the line itself, so a fixed number there is its target too.
+                # A unit that fills a slot writes its own target into the line, as a fixed number.
                 for target in targets_of(line):
                     if isinstance(target.node, Constant):
                         quantities[target.setting] = target.node.quantity
             for name, quantity in quantities.items():
-                for where, _ in aliases.get((line.id, name), [(line.id, name)]):
+                own_key = (line.id, name)
+                for where, _same_name in aliases.get(own_key, [own_key]):
                     yield where, name, quantity
 
 
@@ -476,36 +477,36 @@ def _table(line: Line) -> Table | None:
     return None if table is None or len(table.columns) > 1 else table
 
 
-def _line_faults(assumption: Assumption, line: Line) -> Iterator[tuple[str, Diagnostic]]:
-    """Yield the faults of an assumed setting or band, by checking *line* again for its whole range of values."""
+def _line_fault(assumption: Assumption, line: Line) -> Fault | None:
+    """Return the first fault of an assumed setting or band, by checking *line* again for its whole range of values."""
     table = _table(line)
     at = assumption.at
     if assumption.kind is Assumed.BAND and (table is None or at is None or not table.find([at])):
         # No row holds the value that should name the band.
         limits = ", ".join(map(str, limits_of(table) if table else ()))
-        yield "at", diagnostic("E837", id=line.id, at=at, limits=limits)
+        return "at", diagnostic("E837", id=line.id, at=at, limits=limits)
     try:
         points = range_of(_symbolic_line(line, assumed_symbols([assumption])).formula)
     except CovenantError:  # for some value the formula has no result, as when it divides by zero
-        yield "values", diagnostic("E834", id=line.id, range=assumption.range)
-        return
+        return "values", diagnostic("E834", id=line.id, range=assumption.range)
     # A rule promises a range of points, and no bonus or penalty may be negative.
     keeps_promise = fits_declared_result(line.rule.reading.promise, points, line.points)
     is_negative_amount = line.effect is not Effect.AWARD and (points.low or 0) < 0
     if not keeps_promise or is_negative_amount:
-        yield "values", diagnostic("E835", id=line.id, range=assumption.range, points=points)
+        return "values", diagnostic("E835", id=line.id, range=assumption.range, points=points)
+    return None
 
 
-def _standard_faults(
+def _standard_fault(
     assumption: Assumption, covenants: Sequence[Covenant], assumptions: Sequence[Assumption]
-) -> Iterator[tuple[str, Diagnostic]]:
-    """Yield the faults of assuming other standard points for a criterion.
+) -> Fault | None:
+    """Return the first fault of assuming other standard points for a criterion.
 
     Some rules give fixed points, such as a table's, which do not follow the standard: a table that gives 10 points
     does not fit a standard of 8. Each such line is checked at the least and at the greatest assumed standard.
     """
     if assumption.kind is not Assumed.STANDARD:
-        return
+        return None
     settings = [other for other in assumptions if other.kind is Assumed.SETTING and other.values]
     for covenant in covenants:
         for line in _lines_with_fixed_points(assumption.where, covenant):
@@ -521,15 +522,18 @@ def _standard_faults(
                 try:
                     points = range_of(_symbolic_line(line, symbols, Constant(standard)).formula)
                 except CovenantError:  # the formula has no result for some value
-                    yield "values", diagnostic("E834", id=line.id, range=assumption.range)
-                    return
+                    return "values", diagnostic("E834", id=line.id, range=assumption.range)
                 if not fits_declared_result(line.rule.reading.promise, points, standard):
                     problem = diagnostic("E835", id=line.id, range=assumption.range, points=points)
-                    yield "values", problem
+                    return "values", problem
+    return None
 
 
 def _lines_with_fixed_points(criterion_id: str, covenant: Covenant) -> list[Line]:
-    """Return the lines that share the standard of their criterion, and whose rules do not fit every standard."""
+    """Return the lines that are worth all of a criterion's points, but whose rules give fixed points.
+
+    A rule that always gives 10 points for a yes is one: it would exceed an assumed standard of 8.
+    """
     return [
         line
         for criterion in covenant.criteria
@@ -539,15 +543,15 @@ def _lines_with_fixed_points(criterion_id: str, covenant: Covenant) -> list[Line
     ]
 
 
-def _threshold_faults(
+def _threshold_fault(
     assumption: Assumption, covenants: Sequence[Covenant], assumptions: Sequence[Assumption]
-) -> Iterator[tuple[str, Diagnostic]]:
-    """Yield the faults of an assumed threshold: the table has no such limit, or a new place of it breaks the table.
+) -> Fault | None:
+    """Return the fault of an assumed threshold: the table has no such limit, or a new place of it breaks the table.
 
     Other *assumptions* may move the neighbouring limits at the same time.
     """
     if assumption.kind is not Assumed.THRESHOLD:
-        return
+        return None
     # Units that filled a slot differently may have different tables under one id.
     lines = (line for covenant in covenants for line in covenant.lines)
     tables = {
@@ -561,7 +565,7 @@ def _threshold_faults(
     # The limit to be moved must exist in one of them.
     if all(assumption.at not in limits_of(table) for table in tables):
         limits = ", ".join(str(limit) for table in tables for limit in limits_of(table))
-        yield "at", diagnostic(NO_SUCH_LIMIT, id=assumption.where, at=assumption.at, limits=limits)
+        return "at", diagnostic(NO_SUCH_LIMIT, id=assumption.where, at=assumption.at, limits=limits)
     # No new place may cross a neighbouring limit, or leave a value in two rows or in none.
     for table, line in tables.items():
         source = line.sources.get(table.columns[0])  # the figure that the table looks up
@@ -569,4 +573,5 @@ def _threshold_faults(
         place = first_bad_move(table, quantity, cast("Fraction", assumption.at), moves)
         if place is not None:
             limits = ", ".join(map(str, limits_of(table)))
-            yield "values", diagnostic(BROKEN_TABLE, id=line.id, value=place, limits=limits)
+            return "values", diagnostic(BROKEN_TABLE, id=line.id, value=place, limits=limits)
+    return None

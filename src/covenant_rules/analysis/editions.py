@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from itertools import repeat, zip_longest
 from typing import Any
 
@@ -38,7 +39,7 @@ from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import Dates, Period, Rounding, Slot
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.language import Text, number_text, word, words
+from covenant_rules.text.language import Language, Text, number_text, word, words
 
 
 @frozen
@@ -121,16 +122,16 @@ class _Walk:
     """Builds a bloc between two editions. It offers each change to *accepts*, and carries out those that it accepts.
 
     Attributes:
-        restated: by the id of each part whose standard points differ, whether the new ones were accepted.
-        new_rules: by the id of each slot whose scoring rule differs, whether the new one was accepted.
+        points_accepted: by the id of each part whose standard points differ, whether the new ones were accepted.
+        rule_accepted: by the id of each slot whose scoring rule differs, whether the new one was accepted.
 
     In its methods, *where* is the id at which a difference is shown. *unit_prefix* is `UNIT:` inside a registration,
     and else empty. *criterion* is the id of the criterion that the walk is in.
     """
 
     accepts: Callable[[CovenantChange], bool]
-    restated: dict[str, bool] = field(factory=dict)
-    new_rules: dict[str, bool] = field(factory=dict)
+    points_accepted: dict[str, bool] = field(factory=dict)
+    rule_accepted: dict[str, bool] = field(factory=dict)
 
     def choose(self, where: str, about: str, name: Text, old: Any, new: Any) -> Any:
         """Offer the change of one value, and return *new* if it is accepted, else *old*."""
@@ -154,7 +155,7 @@ class _Walk:
         old_rules, rules, new_rules = map(_slot_rules, (old.covenant, covenant, new.covenant))
         for slot in old_rules.keys() & new_rules.keys():
             if old_rules[slot] != new_rules[slot]:
-                self.new_rules[slot] = rules.get(slot) == new_rules[slot]
+                self.rule_accepted[slot] = rules.get(slot) == new_rules[slot]
         registrations = self.members(old, new, "registrations")
         return evolve(old, covenant=covenant, reports=reports, registrations=registrations)
 
@@ -184,7 +185,7 @@ class _Walk:
                 about, title = _field_label(kind, name)
                 updates[name] = self.choose(where, about, title, old_value, new_value)
                 if name == "points":  # a criterion's lines will follow its standard points
-                    self.restated[where] = updates[name] == new_value
+                    self.points_accepted[where] = updates[name] == new_value
 
         if kind is Line and self.accepts_formula(old, new, where, unit_prefix, criterion):
             updates |= {name: getattr(new, name) for name in _FORMULA_FIELDS}
@@ -198,14 +199,16 @@ class _Walk:
     ) -> bool:
         """Offer all differences in the formula of a line as one change, and say whether the new formula is taken."""
         differences = _formula_differences(where, old, new, is_registered=bool(unit_prefix))
-        offered = [difference for difference in differences if difference.about != "standard"]
-        # New standard points are listed at the line if its criterion keeps its own,
-        # or if they go into a formula that changes in other ways too.
-        if criterion not in self.restated or (offered and old.rule.takes_points):
-            offered = differences
-        if offered:
-            return self.accepts(tuple(offered))
-        return self.restated.get(criterion, False)  # the line follows its criterion's points
+        if criterion not in self.points_accepted:  # the criterion keeps its standard points
+            return bool(differences) and self.accepts(tuple(differences))
+        # The criterion's new points were offered already, so they are no change of the line's own.
+        own_differences = [
+            difference for difference in differences if difference.about != "standard"
+        ]
+        if not own_differences:
+            return self.points_accepted[criterion]
+        # But a rule that reads the points gets the new ones with its new formula, so there they are listed again.
+        return self.accepts(tuple(differences if old.rule.takes_points else own_differences))
 
     def members(
         self, old: Any, new: Any, name: str, unit_prefix: str = "", criterion: str = ""
@@ -222,19 +225,16 @@ class _Walk:
             before, after = old_members.get(key), new_members.get(key)
             id_, title = _id_and_title(key, about)
             where = unit_prefix + id_
-            # Going into a registration or a criterion, the walk remembers which one it is in.
-            inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
-            inner_criterion = key if name in ("criteria", "slots") else criterion
+            is_filling = name == "slots" and before and after
+            is_part_of_both = type(before) is type(after) and about != "target"
             if before == after:
                 chosen[key] = before
-            elif name == "slots" and key in self.new_rules and before and after:
-                # A unit's filling of a slot whose scoring rule changed. That change was offered with the covenant,
-                # so only what differs beyond it is offered here. While the old rule holds, so does the old filling.
-                under_new_rule = _under_rule_of(after, before)
-                changed = self.part(under_new_rule, after, where, inner_prefix, inner_criterion)
-                chosen[key] = changed if self.new_rules[key] else before
-            elif type(before) is type(after) and about != "target":
-                # Both editions have this member, so it is compared field by field.
+            elif is_filling and key in self.rule_accepted:
+                chosen[key] = self.filling_under_changed_rule(before, after, key, unit_prefix)
+            elif is_part_of_both:
+                # Going into a registration or a criterion, the walk remembers which one it is in.
+                inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
+                inner_criterion = key if name in ("criteria", "slots") else criterion
                 chosen[key] = self.part(before, after, where, inner_prefix, inner_criterion)
             else:  # it was added, removed or replaced, or is the number of a target
                 old_text, new_text = _member_text(before, id_), _member_text(after, id_)
@@ -244,6 +244,15 @@ class _Walk:
         # None stands for a member whose removal was accepted, or whose addition was not.
         kept = {key: part for key, part in chosen.items() if part is not None}
         return kept if isinstance(getattr(old, name), Mapping) else tuple(kept.values())
+
+    def filling_under_changed_rule(self, old: Any, new: Any, slot: str, unit_prefix: str) -> Any:
+        """Offer the changes in a unit's filling of a *slot* whose scoring rule differs, and return the filling.
+
+        The new rule was offered with the covenant, so only what differs beyond it is offered here. That is done even
+        while the old rule holds, so that every walk offers the same changes; but the old filling then stays.
+        """
+        changed = self.part(_under_rule_of(new, old), new, unit_prefix + slot, unit_prefix, slot)
+        return changed if self.rule_accepted[slot] else old
 
 
 def _compared_fields(kind: Any) -> list[str]:
@@ -462,13 +471,14 @@ def _rows(table: object, line: Line) -> dict[Text, Text]:
         return {}
     columns = [line.sources[name].quantity for name in table.columns]
 
-    def bands(row: Sequence[Band]) -> Text:
-        return Text.each(lambda language: ", ".join(map(band_text, row, repeat(language), columns)))
+    def bands_text(bands: Sequence[Band], language: Language) -> str:
+        pairs = zip(bands, columns, strict=False)
+        return ", ".join(band_text(band, language, quantity) for band, quantity in pairs)
 
-    rows = [(bands(row.bands), row.points) for row in table.rows]
+    rows = [(Text.each(partial(bands_text, row.bands)), row.points) for row in table.rows]
     if table.otherwise is not None:
         rows.append((word("changes.otherwise"), table.otherwise))
-    return {band: value_text(points) or band for band, points in rows}
+    return {bands: Text.each(partial(number_text, points)) for bands, points in rows}
 
 
 # Blocs between two editions

@@ -1,5 +1,6 @@
 """Finds the results that lie farthest from their targets, where a typing mistake in either number shows first.
 
+A *gap* is how far a result lies from its target.
 Exact numbers are pairs of numerator and denominator here, or None where a figure is missing.
 """
 
@@ -57,10 +58,14 @@ def farthest_results(units: Iterable[UnitEvidence]) -> list[Gap]:
 
 
 def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Gap]:
-    """Return each target once, although its bonus and each of its periods repeat it."""
+    """Return only the widest gap of each target, which its bonus and each of its periods would repeat.
+
+    A ratio cannot be compared with a difference, so a target may keep one gap of each kind.
+    """
     widest: dict[object, Gap] = {}
     for gap in _gaps(evidence):
-        key = (frozenset(gap.target.line.measures), gap.has_ratio)
+        figures = frozenset(gap.target.line.measures)  # the same for a scoring line and its bonus
+        key = (figures, gap.has_ratio)
         if key not in widest or gap.distance > widest[key].distance:
             widest[key] = gap
     return widest.values()

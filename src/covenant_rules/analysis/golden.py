@@ -47,6 +47,14 @@ class Turn(NamedTuple):
     limit: Node
 
 
+class _Crossing(NamedTuple):
+    """The *figures* of a report that lies on a *turn*, or just on one *side* of it."""
+
+    turn: Turn
+    side: int
+    figures: Figures
+
+
 def golden_cases(bloc: Bloc) -> Iterator[tuple[Bloc, Mapping[str, Text]]]:
     """Yield each case as a bloc with its reports, and what each unit's report is about.
 
@@ -229,29 +237,45 @@ class Trial:
         One measure after the other is moved through its range and left at its best end. Then all go back, each to its
         worst end. Wherever that passes a limit assigned to this unit, the figures on and beside it make reports.
         """
-        first_passed_from: dict[Turn, Figures] = {}  # the figures amid which each was first met
-        shown_failing: set[Turn] = set()  # those with a report that floating point gets wrong
+        passed: set[Turn] = set()
+        shown: set[Turn] = set()  # those that were passed before the figures last moved
+        shown_failing: set[Turn] = set()
         extremes = []
         figures = self.least
         names = list(self.measures)
         for sign, extreme, order in ((1, "best", names), (-1, "worst", names[::-1])):
             for measure in order:
-                for turn, side, beside in self._passed_turns(figures, measure):
-                    # A limit is met again and again, but shown only the first time. A later report exactly on it
-                    # is added only if it is the first to catch a program that computes with doubles.
-                    is_first_pass = first_passed_from.setdefault(turn, figures) is figures
-                    may_show_failure = side == _ON_THE_LIMIT and turn not in shown_failing
-                    if not (is_first_pass or may_show_failure):
-                        continue
-                    if self._fails_in_doubles(beside):
-                        shown_failing.add(turn)
-                        about = self._description(turn, side, measure, beside)
-                        yield self._report(beside), word("golden.doubles").filled(about)
-                    elif is_first_pass:
-                        yield self._report(beside), self._description(turn, side, measure, beside)
-                figures = self._at_end(figures, measure, sign)
+                crossings = list(self._crossings(figures, measure))
+                yield from self._new_rows(crossings, measure, shown, shown_failing)
+                passed.update(crossing.turn for crossing in crossings)
+                at_end = self._at_end(figures, measure, sign)
+                if at_end is not None:
+                    figures = at_end
+                    shown |= passed
             extremes.append((self._report(figures), word(f"golden.{extreme}")))
         yield from reversed(extremes)
+
+    def _new_rows(
+        self,
+        crossings: Sequence[_Crossing],
+        measure: str,
+        shown: set[Turn],
+        shown_failing: set[Turn],
+    ) -> Iterator[tuple[Report, Text]]:
+        """Yield a report with its description for each of *crossings* whose turn is not *shown* yet.
+
+        A turn is shown again only by a report exactly on it that is the first to catch a program that computes with
+        doubles. The turns with such a report are added to *shown_failing*.
+        """
+        for turn, side, figures in crossings:
+            is_new = turn not in shown
+            may_be_first_failure = side == _ON_THE_LIMIT and turn not in shown_failing
+            if (is_new or may_be_first_failure) and self._fails_in_doubles(figures):
+                shown_failing.add(turn)
+                about = self._description(turn, side, measure, figures)
+                yield self._report(figures), word("golden.doubles").filled(about)
+            elif is_new:
+                yield self._report(figures), self._description(turn, side, measure, figures)
 
     def _description(self, turn: Turn, side: int, measure: str, figures: Figures) -> Text:
         """Return which part turns, at which limit, and by which measure."""
@@ -259,17 +283,14 @@ class Trial:
         limit_text = getattr(turn.value, "quantity", ANY).text(limit)
         return word(f"golden.{_SIDE_NAMES[side]}").filled(self.turns[turn], limit_text, measure)
 
-    def _at_end(self, figures: Figures, measure: str, sign: int) -> Figures:
-        """Return *figures* with *measure* at the allowed end that earns most, or least if *sign* is -1."""
+    def _at_end(self, figures: Figures, measure: str, sign: int) -> Figures | None:
+        """Return *figures* with *measure* at the end that earns most, or least for -1; None if neither is allowed."""
         at_ends = [{**figures, measure: end} for end in _ends(self.measures[measure].range)]
         allowed: list[Figures] = [moved for moved in at_ends if self._allows(moved)]
-        return max(allowed, key=lambda moved: sign * self.total(moved)[0], default=figures)
+        return max(allowed, key=lambda moved: sign * self.total(moved)[0], default=None)
 
-    def _passed_turns(self, figures: Figures, measure: str) -> Iterator[tuple[Turn, int, Figures]]:
-        """Yield the reports on and beside each assigned limit that is passed when only *measure* changes in *figures*.
-
-        Each comes after its turn and its side: 1 above the limit, 0 on it, and -1 below.
-        """
+    def _crossings(self, figures: Figures, measure: str) -> Iterator[_Crossing]:
+        """Yield the reports on and beside each assigned turn that is passed if only *measure* changes in *figures*."""
         # Fill in all other figures, so that each turn becomes a formula of this measure alone.
         nodes = tree.arrange(node for turn in self.assigned for node in turn)
         other_figures = {name: figures[name] for name in self.known - {measure}}
@@ -286,7 +307,7 @@ class Trial:
             for figure, side in dict.fromkeys(neighbours):
                 beside = {**figures, measure: figure}
                 if self._allows(beside):
-                    yield turn, side, beside
+                    yield _Crossing(turn, side, beside)
 
     def _allows(self, figures: Figures) -> bool:
         """Say whether a report may give *figures* together."""

@@ -160,7 +160,8 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     unscored: CovenantChange = ()  # the differences since the last step
     for count, change in enumerate(all_changes, start=1):
         unscored += change
-        if count % changes_per_step:
+        is_step_complete = count % changes_per_step == 0
+        if not is_step_complete:
             continue
         standings = _scored(with_first_changes(start, new, count), stage)
         if standings is not None:  # else it takes the next change to make a valid covenant

@@ -106,7 +106,9 @@ class Peers:
         points = card.contents[content.id].points.exact
         if points is None:  # yet the total is known, so these points cannot change it
             return []
-        if not _counts_parts(content, card):  # it is exempt or stated, or a criterion is still open
+        if not _is_scored_by_criteria(
+            content, card
+        ):  # it is exempt or stated, or a criterion is still open
             return [self._reason(content, content, card)]
         of_criteria = [self._reason(content, criterion, card) for criterion in content.criteria]
         # What the criteria do not explain was taken by the content's own caps and scaling.
@@ -120,11 +122,11 @@ class Peers:
         The node is either *content* itself or one of its criteria.
         """
         kind = CONTENT if node is content else CRITERION
-        earned = _earned(node, kind, card)
+        earned = _earned(content, node, card)
         points = earned.points.exact or Fraction(0)
         # The leaders are the same for all units, so they are found once.
         if node.id not in self._best:
-            points_by_unit = self._comparable_points(content, node, kind)
+            points_by_unit = self._comparable_points(content, node)
             most = max(points_by_unit.values(), default=points)
             leaders = tuple(unit for unit in points_by_unit if points_by_unit[unit] == most)
             self._best[node.id] = most, leaders
@@ -141,27 +143,28 @@ class Peers:
         )
 
     def _comparable_points(
-        self, content: Content, node: Content | Criterion, kind: str
+        self, content: Content, node: Content | Criterion
     ) -> dict[str, Fraction]:
-        """Return the points in *node* of each unit for which it counts, where they are known."""
+        """Return the known points of each unit in *node*, which is *content* itself or one of its criteria."""
         points = {}
         for unit, card in self.cards.items():
-            if kind == CONTENT or _counts_parts(content, card):
-                earned = _earned(node, kind, card)
+            # Where a unit's content is exempt, stated as a whole or still open, its criteria are not compared.
+            if node is content or _is_scored_by_criteria(content, card):
+                earned = _earned(content, node, card)
                 if earned.applies and earned.points.exact is not None:
                     points[unit] = earned.points.exact
         return points
 
 
-def _earned(node: Content | Criterion, kind: str, card: Scorecard) -> Earned:
-    return (card.contents if kind == CONTENT else card.criteria)[node.id]
+def _earned(content: Content, node: Content | Criterion, card: Scorecard) -> Earned:
+    return (card.contents if node is content else card.criteria)[node.id]
 
 
 def _total_lost(losses: Iterable[Reason]) -> Fraction:
     return sum((reason.lost for reason in losses), Fraction(0))
 
 
-def _counts_parts(content: Content, card: Scorecard) -> bool:
+def _is_scored_by_criteria(content: Content, card: Scorecard) -> bool:
     """Say whether the points of a content come from its criteria, all of them known."""
     score = card.contents[content.id]
     known = all(card.criteria[c.id].points.exact is not None for c in content.criteria)

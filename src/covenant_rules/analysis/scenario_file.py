@@ -160,9 +160,10 @@ def _usage(kind: Assumed) -> str:
 
 
 def _key_in_file(kind: Assumed, field: str, shape: AssumeShape) -> str:
-    """Return the key under which the field of an assumption is written."""
+    """Return the key of an entry at which to show a fault in *field*: `values`, `at`, `unit`, `of` or `name`."""
     if field == "values":
         return "values" if shape.values is not None else "from"
-    if field in ("at", "unit"):
+    if field in ("at", "unit") or (field == "of" and shape.of is not None):
         return field
-    return "of" if field == "of" and shape.of is not None else str(kind)
+    # The key of the kind holds the name, as in `setting: each`; or without `of` the id, as in `weight: "1.1"`.
+    return str(kind)

@@ -53,23 +53,23 @@ def as_intervals(totals: Totals) -> list[Interval]:
 
 
 @frozen(eq=False)
-class _Form:
+class _SplitFormulas:
     """The formulas of `Totals`, cut in two, for units that signed alike and whose figures scenarios change alike.
 
     Attributes:
         roots: the uncut formulas.
-        changing: the symbols of figures and targets that scenarios change.
+        changing_symbols: the symbols of figures and targets that scenarios change.
         fixed: the largest parts of the formulas that they do not change.
         rest: the formulas over those parts.
     """
 
     roots: tuple[Node, ...]
-    changing: frozenset[str]
+    changing_symbols: frozenset[str]
     fixed: Formulas
     rest: Calculation
 
     @classmethod
-    def of(cls, roots: tuple[Node, ...], changing: frozenset[str]) -> _Form:
+    def of(cls, roots: tuple[Node, ...], changing: frozenset[str]) -> _SplitFormulas:
         """Cut the formulas *roots* into the parts that no scenario changes, and the rest, so that only that is redone.
 
         `a + b + c * ?0` becomes `#0 * ?0 + #1`, with the fixed parts `c` and `a + b`. Scenarios change the symbols of
@@ -117,33 +117,35 @@ class _Form:
 class _Unit:
     """A ranked unit, with its *card* and *evidence* at the first value of every assumption."""
 
-    def __init__(self, card: Scorecard, evidence: UnitEvidence, form: _Form) -> None:
+    def __init__(self, card: Scorecard, evidence: UnitEvidence, split: _SplitFormulas) -> None:
         self.card = card
         self.evidence = evidence
-        self.form = form
-        self.numbers = list(form.rest.start)
-        fixed = evaluate_with_generated_code(form.fixed, evidence).results
-        for number, pair in enumerate(fixed):
-            self.numbers[form.places[f"{_FIXED}{number}"]] = pair
-        self.has_gaps = bool(form.changing) or None in fixed
+        self.split = split
+        # The numbers from which every scenario starts: the constants, and this unit's fixed parts.
+        self.numbers = list(split.rest.start)
+        fixed_values = evaluate_with_generated_code(split.fixed, evidence).results
+        for index, value in enumerate(fixed_values):
+            self.numbers[split.places[f"{_FIXED}{index}"]] = value
+        # What scenarios change may be unknown too, such as the bloc's mean while another unit has not reported.
+        self.may_have_gaps = bool(split.changing_symbols) or None in fixed_values
 
     def totals(self, values: Sequence[Pair], bloc_evidence: BlocEvidence) -> Totals:
         """Return the totals in one scenario, as ranges if a missing figure leaves any of them open.
 
         *values* are those of the assumptions, and *bloc_evidence* has the figures and targets that they assume.
         """
-        form = self.form
+        split = self.split
         numbers = self.numbers.copy()  # with the fixed parts in place
-        for place, number in form.assumed:
+        for place, number in split.assumed:
             numbers[place] = values[number]
         # Figures and targets that the scenario changes are read from its evidence. An unknown one stays None.
-        for name in form.changing:
+        for name in split.changing_symbols:
             value = bloc_evidence.of(self.card.unit).symbol_value(*split_variable_name(name))
             if value is not None and value.exact is not None:
-                numbers[form.places[name]] = value.exact.as_integer_ratio()
-        form.rest.run(numbers, has_gaps=self.has_gaps)
-        totals = tuple([numbers[place] for place in form.rest.results])
-        if self.has_gaps and None in totals:
+                numbers[split.places[name]] = value.exact.as_integer_ratio()
+        split.rest.run(numbers, has_gaps=self.may_have_gaps)
+        totals = tuple([numbers[place] for place in split.rest.results])
+        if self.may_have_gaps and None in totals:
             return self._ranges(values, bloc_evidence)
         return totals  # type: ignore[return-value]
 
@@ -161,16 +163,16 @@ class _Unit:
     @cached_property
     def formulas(self) -> tuple[Node, ...]:
         """The totals as formulas of what scenarios change, and of what nobody reported."""
-        order = self.form.order
+        order = self.split.order
         symbols = [node for node in order if isinstance(node, Symbol)]
         known = {
             name: value.exact
             for name, value in known_values(self.card.filled, symbols, self.evidence).items()
-            if value.exact is not None and name not in self.form.changing
+            if value.exact is not None and name not in self.split.changing_symbols
         }
         filled_in: dict[Node, Node] = {}
         tree.put_in(order, known, filled_in)
-        return tuple(filled_in[root] for root in self.form.roots)
+        return tuple(filled_in[root] for root in self.split.roots)
 
     @cached_property
     def _open_calculation(self) -> Calculation:
@@ -186,11 +188,11 @@ class ScenarioTotals:
         self._assumptions = assumptions
         # Assumptions about the covenant become symbols. Those about figures and targets change the units' inputs.
         self._symbols = assumed_symbols(assumptions)
-        self._about_units = [
+        self._unit_assumptions = [
             assumption for assumption in assumptions if assumption not in self._symbols
         ]
         self._roots: dict[tuple[object, ...], tuple[Node, ...]] = {}
-        self._forms: dict[tuple[object, ...], _Form] = {}
+        self._splits: dict[tuple[object, ...], _SplitFormulas] = {}
         self._targets = {
             registration.unit: self._assumed_targets(registration)
             for registration in bloc.registrations
@@ -208,7 +210,7 @@ class ScenarioTotals:
         first_scenario = self._assuming([assumption.values[0] for assumption in assumptions])
         evidence = evidence_of(first_scenario, stage)
         self.units = [
-            _Unit(card, evidence.of(card.unit), self._form(evidence.of(card.unit)))
+            _Unit(card, evidence.of(card.unit), self._split_formulas(evidence.of(card.unit)))
             for card in score_units(first_scenario, stage)
             if card.status in (Status.FINAL, Status.PENDING)
         ]
@@ -228,7 +230,7 @@ class ScenarioTotals:
         }
         return settings_by_line(fill(self._bloc.covenant, registration), numbers) if numbers else {}
 
-    def _form(self, evidence: UnitEvidence) -> _Form:
+    def _split_formulas(self, evidence: UnitEvidence) -> _SplitFormulas:
         """Return the formulas of one unit's totals, cut into what is fixed and what scenarios change.
 
         Building and cutting them is slow, so both results are kept for other units. The formulas depend on the signed
@@ -238,15 +240,15 @@ class ScenarioTotals:
         stated = frozenset(evidence.report.stated)
         varying_inputs = frozenset(self._varying_inputs(evidence.registration))
         roots_key = (id(evidence.covenant), stated, tuple(targets.items()))
-        form_key = (*roots_key, varying_inputs)
-        if form_key not in self._forms:
+        split_key = (*roots_key, varying_inputs)
+        if split_key not in self._splits:
             if roots_key not in self._roots:
                 self._roots[roots_key] = self._build_roots(evidence.covenant, stated, targets)
             roots = self._roots[roots_key]
             names = (symbol.name for symbol in tree.symbols(*roots))
             changing = frozenset(name for name in names if _rests_on(name, varying_inputs))
-            self._forms[form_key] = _Form.of(roots, changing)
-        return self._forms[form_key]
+            self._splits[split_key] = _SplitFormulas.of(roots, changing)
+        return self._splits[split_key]
 
     def _build_roots(
         self, covenant: Covenant, stated: frozenset[str], targets: Mapping[Key, int]
@@ -268,8 +270,11 @@ class ScenarioTotals:
         return (formula.overall.points, formula.total, compared, *formula.ties)
 
     def _varying_inputs(self, registration: Registration) -> Iterator[str]:
-        """Yield the measures, lines and roles whose symbols may differ between scenarios for one unit."""
-        for assumption in self._about_units:
+        """Yield what may differ between scenarios for one unit, as parts of the names of symbols.
+
+        `late` stands for that figure, `1.1/1` for `target:1.1/1:…`, and `bloc:` for every number over the bloc.
+        """
+        for assumption in self._unit_assumptions:
             yield f"{Role.BLOC}:"  # any unit's figure may move the bloc's mean and the like
             if assumption.unit in (None, registration.unit, *registration.merged_from):
                 yield assumption.where
@@ -282,7 +287,7 @@ class ScenarioTotals:
         *values* has one value for each assumption. Those about the covenant are symbols in formulas, and not used here.
         """
         bloc = self._bloc
-        if not self._about_units:
+        if not self._unit_assumptions:
             return bloc
         stage = self._stage
         reports = {(report.unit, report.stage): report for report in bloc.reports}
@@ -309,7 +314,11 @@ class ScenarioTotals:
 
 
 def _unshared(registration: Registration) -> Registration:
-    """Return *registration* with fillings of its own; the numbers of shared ones would hide assumed targets."""
+    """Return *registration* with fillings that share no formula with those of other units.
+
+    A shared filling is scored with the targets in its `arguments`, and so would ignore an assumed target.
+    The copies have no `arguments`, and are scored from their own lines.
+    """
     slots = {
         slot: Filling(filling.items, filling.title, filling.combine, filling.ready)
         for slot, filling in registration.slots.items()

@@ -245,7 +245,7 @@ def _score_scenarios(
     """
     scorer = ScenarioTotals(bloc, assumptions, stage)
     first_cards = [unit.card for unit in scorer.units]
-    blocs = _indexes_by_bloc(first_cards)
+    indexes_by_bloc = _indexes_by_bloc(first_cards)
     # Most scenarios repeat the totals or ranks of another one. Keeping one copy of each lets millions fit in memory.
     interned: dict[object, Any] = {}
     totals_by_pick: dict[Pick, Sequence[Totals]] = {}
@@ -255,7 +255,7 @@ def _score_scenarios(
         totals = scorer.of([assumption.values[index] for assumption, index in chosen])
         # `setdefault(x, x)` gives the copy of x that was stored first.
         totals_by_pick[pick] = list(map(interned.setdefault, totals, totals))
-        places = _places(first_cards, totals, blocs, bloc.covenant)
+        places = _places(first_cards, totals, indexes_by_bloc, bloc.covenant)
         places_by_pick[pick] = interned.setdefault(places, places)
 
     def cards_of(unit_index: int) -> list[Scorecard]:
