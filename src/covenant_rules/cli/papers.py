@@ -239,6 +239,7 @@ def _stage_of_movement(movement: Bloc, wanted: str | None, blocs: list[Bloc]) ->
     year = next((bloc.covenant for bloc in blocs if not bloc.covenant.themed), None)
     # The stages of a movement that began earlier are not those of this year, whatever their names.
     if year is not None and began_before(movement.covenant, year):
+        # Where the order of its last stages is open, none decides, and the user's choice settles it.
         return movement.deciding_stage or wanted
     return wanted
 

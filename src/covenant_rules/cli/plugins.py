@@ -128,13 +128,9 @@ def show_command(name: str, *, as_json: Json = False, lang: Lang = None) -> int:
     if sector is None:
         known = [plugin.sector for plugin in registry.plugins]
         suggestion = did_you_mean(name, known)
-        raise PluginError(
-            [
-                diagnostic(
-                    UNKNOWN_SECTOR, sector=name, sectors=", ".join(known), suggestion=suggestion
-                )
-            ]
-        )
+        sectors = ", ".join(known)
+        problem = diagnostic(UNKNOWN_SECTOR, sector=name, sectors=sectors, suggestion=suggestion)
+        raise PluginError([problem])
     if as_json:
         _print_json(_sector_data(sector))
     else:
@@ -339,11 +335,11 @@ def new_command(name: str, *, into: Path = Path(), as_json: Json = False, lang: 
         text=True,
         check=False,
     )
-    closing = (check.stdout or check.stderr).strip()
+    kit_output = (check.stdout or check.stderr).strip()
     if as_json:
-        _print_json({"folder": str(folder), "kit": closing, "passed": check.returncode == 0})
+        _print_json({"folder": str(folder), "kit": kit_output, "passed": check.returncode == 0})
     else:
-        write(f"{say('commands.written', language, folder)}\n{closing}\n")
+        write(f"{say('commands.written', language, folder)}\n{kit_output}\n")
     return check.returncode
 
 

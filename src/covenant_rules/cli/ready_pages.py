@@ -142,18 +142,21 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
     an explanation.
     """
     indicator = indicator_of(ready)
-    # A criterion that is scored from its indicator even without settings has only the shared ones.
-    own_settings = () if is_scored_from_indicator(ready, {}) else ready.settings
+    # A criterion without lines of its own is scored from its indicator alone, and has only the shared settings.
+    has_no_own_lines = is_scored_from_indicator(ready, settings={})
+    own_settings = () if has_no_own_lines else ready.settings
     for name in own_settings:
         text = f"  with: {name}{_default_or_need(ready, name, language)}"
         is_shared = indicator is not None and name in indicators.SETTINGS
         yield f"{text}: {say(f'ready.about_{name}', language)}" if is_shared else text
     if indicator is None:
         return
-    # A criterion with an `each` of its own does not take the shared settings of a bonus.
+    # Where the author declared the indicator, `each` always means the shared bonus for an excess. Where it was only
+    # inferred, an optional `each` adds the criterion's own bonus line, which takes none of the shared bonus settings.
     has_own_bonus = indicators.EACH_SETTING in ready.optional and not indicator.is_declared
     for name in indicators.SETTINGS:
-        if name in own_settings or (has_own_bonus and name in indicators.BONUS_SETTINGS):
+        is_listed_above = name in own_settings
+        if is_listed_above or (has_own_bonus and name in indicators.BONUS_SETTINGS):
             continue
         text = f"  with: {name}"
         if name in indicator.defaults:
@@ -162,7 +165,10 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
 
 
 def _default_or_need(ready: Ready, setting: str, language: Language) -> str:
-    """Return what follows the name of a *setting*: its default, the line that it adds, or that it is required."""
+    """Return what follows the name of a *setting*: its default, the line that it adds, or that it is required.
+
+    Nothing follows an optional `each`, since an indicator's explanation of it says that it adds a bonus.
+    """
     if setting in ready.defaults:
         return f" = {_inline_yaml(ready.defaults[setting])}"
     if setting in ready.optional and setting == indicators.EACH_SETTING:

@@ -88,7 +88,7 @@ def _scoring(
         yield map(task, folders)
         return
     with worker_pool(workers) as pool:
-        yield map_in_order(pool, task, folders, deque())
+        yield map_in_order(pool, task, folders, pending=deque())
 
 
 def _score_quietly(folder: Folder, stage: str | None) -> ScoredFolder:
