@@ -132,7 +132,8 @@ def target_ratio(
     of_target = ratio(actual, maximum(target, 0), if_zero=0)
     if better == "higher":
         return points * when(actual >= target, 1, clamp(of_target, 0, 1))
-    # With a divisor of at least 1, proofs and advice can see that the points fall as the result rises.
+    # A missed ceiling above 0 has a result above it, so this is target / actual. It is written with a divisor of
+    # at least 1, so that proofs and advice can see that the points fall as the result rises.
     share = when(target > 0, 1 / maximum(of_target, 1), 0)
     return points * when(actual <= target, 1, share)
 

@@ -69,7 +69,7 @@ def definition_of(sector: LoadedSector, name: str) -> Definition | None:
     # The other kinds have a prefix in their names: `profile: `, `use: ` or `indicator: `.
     profile = sector.profiles.get(name.removeprefix(f"{PROFILE}{sector.id}."))
     if profile is not None:
-        return Definition("profile", _without_capped_key(with_scalars_as_text(profile.slots)))
+        return Definition("profile", _parts_to_hash(profile.slots))
     ready = sector.ready.get(definition_id(name))
     if ready is not None and name.startswith(USE):
         return _ready_definition(ready)
@@ -125,10 +125,10 @@ def _quantity_parts(quantity: Quantity) -> list[object]:
 def _measure_definition(measure: Measure) -> Definition:
     """Return the definition of *measure*. Its limits stand apart, since a later release may widen them."""
     unlimited = measure.quantity.within(None, None)
+    # Its values, how the figures of merged units are joined, and how it is computed.
     parts = [_quantity_parts(unlimited), measure.merge, measure.computed]
-    parts_as_text = _without_capped_key(with_scalars_as_text(parts))
     scale = title_scale(measure.title.vi)
-    return Definition("measure", parts_as_text, measure.quantity.range, scale=scale)
+    return Definition("measure", _parts_to_hash(parts), measure.quantity.range, scale=scale)
 
 
 def _ready_definition(ready: Ready) -> Definition:
@@ -144,8 +144,9 @@ def _ready_definition(ready: Ready) -> Definition:
         ready.points,
     ]
     source = ready.source
-    citation = (str(source), source.read, source.since, source.until)
-    return Definition("ready", _without_capped_key(with_scalars_as_text(parts)), notes=citation)
+    way_of_reading = source.read  # the text itself, a quotation or the press
+    citation = (str(source), way_of_reading, source.since, source.until)
+    return Definition("ready", _parts_to_hash(parts), notes=citation)
 
 
 def with_scalars_as_text(value: object) -> Any:
@@ -157,11 +158,15 @@ def with_scalars_as_text(value: object) -> Any:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _without_capped_key(part: object) -> object:
-    """Return *part* of a definition without the key `capped`.
+def _parts_to_hash(parts: object) -> object:
+    """Return the *parts* of a definition with every scalar as its text, and without the key `capped`.
 
     `percent_of` has written that key since 0.4, for older plugins too, which must not count as changed.
     """
+    return _without_capped_key(with_scalars_as_text(parts))
+
+
+def _without_capped_key(part: object) -> object:
     if isinstance(part, Mapping):
         return {key: _without_capped_key(inner) for key, inner in part.items() if key != "capped"}
     if isinstance(part, list):

@@ -133,12 +133,15 @@ class Indicator:
         """Return the scoring line of the indicator, for the *settings* that a covenant gives."""
         if settings.get(AGAINST) == LEADER:
             # Points depend on the unit's own target and on the leader's excess, for which there is one rule.
-            evidence = {"actual": self.achieved}
+            # A unit without work, whose ratio is 0 of 0, must not lead.
+            evidence = {"actual": self.figure_worst_if_no_work}
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
         # Otherwise `below`, what a miss earns, picks the rule. Against the bloc, it defaults to a proportion.
         default_below = "proportion" if AGAINST in settings else self.defaults["below"]
+        below = settings.get("below", default_below)
         return {
-            "award": RULE_BY_BELOW.get(settings.get("below", default_below), TARGET_MET_RULE),
+            # The fallback is for an unknown choice, which is not checked here.
+            "award": RULE_BY_BELOW.get(below, TARGET_MET_RULE),
             "with": {TARGET: self._target(settings), "better": self.better},
             "from": {"actual": self.figure},
         }
@@ -148,7 +151,7 @@ class Indicator:
         is_relative = settings.get("counted", self.defaults["counted"]) == "relative"
         line = {
             "bonus": RELATIVE_EXCESS_RULE if is_relative else EXCESS_RULE,
-            "only_if": "full",
+            "only_if": "full",  # the unit has earned all standard points
             "with": {
                 TARGET: self._target(settings),
                 "per": "$per",
@@ -156,7 +159,7 @@ class Indicator:
                 "better": self.better,
                 "steps_of": "$steps_of",
             },
-            "from": {"actual": self.achieved},
+            "from": {"actual": self.figure_worst_if_no_work},
         }
         if is_capped:
             line["at_most"] = "$most"
@@ -168,12 +171,12 @@ class Indicator:
             return "$target"
         if settings[AGAINST] == "best":
             best = "maximum" if self.better == "higher" else "minimum"
-            # `achieved` counts 0 of 0 as the worst value, so that a unit without work cannot set the best.
-            return {"from": {"bloc": best, "of": self.achieved}}
+            # A unit without work, whose ratio is 0 of 0, must not set the best.
+            return {"from": {"bloc": best, "of": self.figure_worst_if_no_work}}
         return {"from": {"bloc": "mean", "of": self.figure}}
 
     @property
-    def achieved(self) -> Any:
+    def figure_worst_if_no_work(self) -> Any:
         """The figure, with a ratio of 0 to 0 at its worst value, so that a unit without work gets no bonus."""
         if not isinstance(self.figure, Mapping) or "ratio" not in self.figure:
             return self.figure

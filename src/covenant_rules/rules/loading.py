@@ -311,17 +311,21 @@ def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
 
     def stop(alarm: int, frame: FrameType | None) -> None:
         interrupted = None if frame is None else frame.f_code
-        if interrupted is _by_alarm.__code__:
-            return  # the plugin has ended
+        # An alarm that strikes in `_by_alarm` itself comes during the clean-up below.
+        has_work_ended = interrupted is _by_alarm.__code__
+        if has_work_ended:
+            return
         alarms.append(alarm)
-        if len(alarms) > 1:
-            # The plugin has caught the first `_TimeIsUp`, perhaps in a loop around a bare `except`.
-            # Alarms now come at short, varying intervals, so that one strikes outside its `try`.
-            microseconds = 1 + len(alarms) % 50
-            signal.setitimer(signal.ITIMER_REAL, microseconds / 1_000_000, 1)
-            if interrupted is not None and interrupted.co_filename.startswith("<frozen importlib"):
-                return  # the import is ending, and must release its locks
-        raise _TimeIsUp
+        if len(alarms) == 1:
+            raise _TimeIsUp
+        # The plugin has caught the first `_TimeIsUp`, perhaps in a loop around a bare `except`.
+        # Alarms now come at varying intervals of 1 to 50 microseconds, so that one strikes outside its `try`.
+        microseconds = 1 + len(alarms) % 50
+        signal.setitimer(signal.ITIMER_REAL, microseconds / 1_000_000, 1)
+        # So fast an alarm may also strike while the failed import releases its locks, which it must finish.
+        filename = "" if interrupted is None else interrupted.co_filename
+        if not filename.startswith("<frozen importlib"):
+            raise _TimeIsUp
 
     signal.signal(signal.SIGALRM, stop)
     # The alarm repeats every second, in case the plugin catches it.
@@ -406,9 +410,13 @@ def _load(claim: Claim) -> Outcome:
     return Outcome(PluginStatus.LOADED, loaded, committed=_committed(sector, claim.target))
 
 
-@lru_cache(maxsize=100)  # an upgrade replaces the file, while a running process keeps its sector
+@lru_cache(maxsize=100)
 def _committed(_sector: Sector, target: str) -> Committed | None:
-    """Return the fingerprints beside the module of the entry point *target*; None if that has no file."""
+    """Return the fingerprints beside the module of the entry point *target*; None if that has no file.
+
+    *_sector* only serves as the cache's key. The file is read once for each imported sector, since an upgrade may
+    replace it while the process still runs the old code.
+    """
     module = sys.modules.get(target.partition(":")[0])
     source = getattr(module, "__file__", None)
     if not source:

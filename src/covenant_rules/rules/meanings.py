@@ -82,8 +82,10 @@ def _edition_of(name: str, registry: Registry) -> str | None:
         return name
     prefix = f"{name}@"
     numbers = [int(pinned.removeprefix(prefix)) for pinned in editions if pinned.startswith(prefix)]
-    if numbers:  # a name without an edition
-        return bare_names((name, number) for number in numbers)[name]
+    if numbers:
+        # A name without an edition means the first of a core rule, and the newest of any other.
+        pinned_by_bare_name = bare_names((name, number) for number in numbers)
+        return pinned_by_bare_name[name]
     if name in registry:  # the former name of a renamed rule
         return edition_name(registry[name])
     return None

@@ -117,9 +117,10 @@ def _removed_message(name: str) -> str:
 
 
 def _change_of_limits(name: str, before: Interval, now: Interval) -> str | None:
+    """Return a message for the author if the limits of a measure changed in a way that can alter results."""
     if not before.within(now):
         return f"`{name}` has narrower limits: allow {before} again"
-    # Only of a figure that starts at 0 does scoring know that 0 means no work.
+    # Scoring takes 0 cases for "this unit had no work" only if the measure starts at 0, so that limit must stay.
     if before.low == 0 and now.low != 0:
         return f"`{name}` no longer starts at 0: {ADVICE_OF_NEW_ID}"
     return None

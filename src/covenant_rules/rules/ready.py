@@ -31,6 +31,10 @@ from covenant_rules.text.memo import once_per_value
 Read = Literal["text", "quotation", "press"]
 PLACEHOLDER = "$"  # before the name of a setting, where its value belongs
 
+WRONG_SETTING = "P200"
+UNUSED_SETTING = "P201"
+MALFORMED_INDICATOR = "P202"
+
 
 def day_text(day: date) -> Text:
     """Return a day as reports write it."""
@@ -244,20 +248,22 @@ class Ready(AddedFields):
         >>> clearance.filling(target=75)["lines"][0]["with"]
         {'target': 75, 'below': 'nothing'}
         """
-        # Choose the lines: the criterion's own, or ones built from its indicator if those cannot take these settings.
-        ready = with_bonus_for_work(self)
-        if is_scored_from_indicator(self, settings):
+        if is_scored_from_indicator(self, settings):  # its own lines cannot take these settings
             settings = {common_setting_name(self, name): value for name, value in settings.items()}
             settings_as_text = {name: str(value) for name, value in settings.items()}
-            ready = with_indicator_lines(self, settings_as_text)
-        # Every `$name` in the lines needs a value, and every given setting must fill one or have chosen a rule.
-        values = {**ready.defaults, **settings}
-        template = ready.template(settings)
+            adapted = with_indicator_lines(self, settings_as_text)
+        else:  # its own lines stay, but a unit without work gets no bonus from them
+            adapted = with_bonus_for_work(self)
+
+        # Every `$name` in the lines needs a value. Every given setting must fill one, or choose a rule as `below` does.
+        values = {**adapted.defaults, **settings}
+        template = adapted.template(settings)
         missing = set(placeholders(template)) - values.keys()
-        unknown = settings.keys() - {*ready.settings, *rule_selecting_settings(ready, settings)}
+        usable = {*adapted.settings, *rule_selecting_settings(adapted, settings)}
+        unknown = settings.keys() - usable
         if missing or unknown:
             known = ", ".join(all_settings(self))
-            raise RuleError(diagnostic("P200", name=self.id, settings=known))
+            raise RuleError(diagnostic(WRONG_SETTING, name=self.id, settings=known))
         title = {"vi": self.title.vi, "en": self.title.en}
         return {"title": title, **_filled(template, values)}
 
@@ -266,10 +272,10 @@ def check_ready(ready: Ready) -> Iterator[Diagnostic]:
     """Yield what is wrong with a definition as its author wrote it."""
     for name in (*ready.defaults, *ready.optional):
         if name not in ready.settings:
-            yield diagnostic("P201", name=ready.id, setting=name)
-    lines = ready.definition.get("lines", ())
-    if ready.indicator and not indicators.is_well_written(ready.indicator, len(lines)):
-        yield diagnostic("P202", name=ready.id, keys=", ".join(indicators.KEYS))
+            yield diagnostic(UNUSED_SETTING, name=ready.id, setting=name)
+    line_count = len(ready.definition.get("lines", ()))  # an indicator may name one by its position
+    if ready.indicator and not indicators.is_well_written(ready.indicator, line_count):
+        yield diagnostic(MALFORMED_INDICATOR, name=ready.id, keys=", ".join(indicators.KEYS))
 
 
 @once_per_value
@@ -308,7 +314,8 @@ def is_scored_from_indicator(
     # It has no lines of its own.
     if not ready.definition.get("lines"):
         return True
-    # The source fixes the standard points, and the covenant gives others.
+    # The source fixes the standard points, and the covenant gives others. The indicator's lines need a target,
+    # so without a default they can step in only if the covenant gives one, which is the next case.
     has_other_points = None not in (points, ready.points) and points != ready.points
     if has_other_points and TARGET in indicator.defaults:
         return True
@@ -329,18 +336,20 @@ def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
         common_setting_name(ready, name): value for name, value in ready.defaults.items()
     }
     indicator = evolve(indicator, defaults={**indicator.defaults, **own_defaults})
-    renamed = {name: PLACEHOLDER + common_setting_name(ready, name) for name in ready.settings}
+    # Each placeholder is filled with another: that of its common name.
+    common = {name: PLACEHOLDER + common_setting_name(ready, name) for name in ready.settings}
 
     # A criterion without lines gets an empty one, for the scoring line to replace.
-    lines = _filled(ready.definition.get("lines") or [{}], renamed)
+    lines = _filled(ready.definition.get("lines") or [{}], common)
     lines[indicator.line] = indicator.award(settings)
 
-    optional = _filled(ready.optional, renamed)
+    optional = _filled(ready.optional, common)
+    # Where the author declared no indicator, and it was only inferred, the criterion keeps a bonus line of its own.
+    keeps_own_bonus = EACH_SETTING in optional and not indicator.is_declared
     if settings.get(AGAINST) == indicators.LEADER:
         # Against the bloc's leader, an excess earns part of the standard points, and no bonus.
         optional.pop(EACH_SETTING, None)
-    elif indicator.is_declared or EACH_SETTING not in optional:
-        # An own bonus line stays only beside an indicator that was inferred from the scoring line.
+    elif not keeps_own_bonus:
         optional[EACH_SETTING] = indicator.bonus(settings, is_capped="most" in settings)
     return evolve(
         ready,
@@ -361,9 +370,8 @@ def with_bonus_for_work(ready: Ready) -> Ready:
     bonus = ready.optional[EACH_SETTING]
     sources = dict(bonus["from"])
     for name, source in bonus["from"].items():
-        # `achieved` is the same ratio, counted as its worst value where it is 0 of 0.
         if source == indicator.figure:
-            sources[name] = indicator.achieved
+            sources[name] = indicator.figure_worst_if_no_work
     optional = {**ready.optional, EACH_SETTING: {**bonus, "from": sources}}
     return evolve(ready, optional=FrozenDict(optional))
 

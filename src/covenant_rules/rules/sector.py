@@ -140,21 +140,22 @@ def _mark_as_rule(function: object, wrapper: object, name: DeclaredName) -> None
     A function that is declared again keeps its first name. One that wraps another may only have copied that name
     through `functools.wraps`, so it gets the new one.
     """
-    if not hasattr(function, DECLARED_AS) or hasattr(function, "__wrapped__"):
-        attributes = getattr(function, "__dict__", {})
-        attributes[DECLARED_AS] = name
+    needs_name = not hasattr(function, DECLARED_AS) or hasattr(function, "__wrapped__")
+    if needs_name and hasattr(function, "__dict__"):
+        function.__dict__[DECLARED_AS] = name
+    # A callable that takes no attributes, such as a built-in, still has no name.
     if hasattr(function, DECLARED_AS):
         setattr(wrapper, DECLARED_AS, getattr(function, DECLARED_AS))
 
 
-def _with_names(value: Any) -> Any:
-    """Return part of a definition with names in place of rules and measures, as a record must hold it."""
+def _objects_to_ids(value: Any) -> Any:
+    """Return part of a definition with ids in place of rule functions and measures, as a record must hold it."""
     if isinstance(value, Mapping):
-        return {_with_names(key): _with_names(inner) for key, inner in value.items()}
+        return {_objects_to_ids(key): _objects_to_ids(inner) for key, inner in value.items()}
     if isinstance(value, list):
-        return [_with_names(inner) for inner in value]
+        return [_objects_to_ids(inner) for inner in value]
     if isinstance(value, tuple):
-        return tuple(map(_with_names, value))
+        return tuple(map(_objects_to_ids, value))
     if isinstance(value, Measure | Ready):
         return value.id
     return declared_name(value) if callable(value) else value
@@ -213,8 +214,11 @@ class Sector:
     ) -> Callable[[Callable[P, R]], Callable[P, R]]:
         """Declare a rule, and return the function to call in tests: it gives the points that the engine gives.
 
+        *better* says whether a `"higher"` or a `"lower"` value of its first figure is better for the unit.
         A rule may be declared once for each edition: older ones stay for the covenants and the decision
-        records that name them. *wording* says its figures in accounts and papers, such as
+        records that name them. *formerly* lists the ids that it had before it was renamed, which still find it.
+
+        *wording* says its figures in accounts and papers, such as
         `{"vi": "khám phá {solved}/{received} vụ", "en": "{solved} of {received} cases solved"}`.
         *terms* says in the same way how it scores, for forms, where its formula is hard to read; it may name settings.
 
@@ -228,7 +232,8 @@ class Sector:
         def declare(function: Callable[P, R]) -> Callable[P, R]:
             if not is_of_the_library(function):
                 keep_source(function)  # its file may change before the rule is read
-            wrapper = as_meant(function)  # which computes exactly, as the engine does
+            wrapper = as_meant(function)  # it computes with exact decimals, as the engine does
+            # Tracing and proving the rule waits until the sector is loaded.
             read = partial(
                 _build,
                 functions=(function, wrapper),
@@ -263,7 +268,8 @@ class Sector:
         """Declare a measure, which covenants know as `sector.name`.
 
         A figure that exceeds a measure that it is *part_of* gets a warning. With a *rule* nobody reports the
-        measure: it is computed *from_* other measures, *with_* these settings.
+        measure: it is computed *from_* other measures, *with_* these settings. *merge*, such as `"sum"`, says how
+        the figures of units that merge are joined.
 
         >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
         >>> people = Quantity("count", low=0, high=10**8)
@@ -280,7 +286,7 @@ class Sector:
         # Its wholes are stored as full ids; a name without a dot is one of this sector.
         if isinstance(part_of, Measure | str):
             part_of = [part_of]
-        wholes = [_with_names(whole) for whole in part_of]
+        wholes = [_objects_to_ids(whole) for whole in part_of]
         computed = {"rule": rule, "with": with_, "from": from_}
         measure = Measure(
             f"{self.id}.{name}",
@@ -288,7 +294,9 @@ class Sector:
             quantity,
             merge,
             part_of=tuple(whole if "." in whole else f"{self.id}.{whole}" for whole in wholes),
-            computed=FrozenDict({key: _with_names(part) for key, part in computed.items() if part}),
+            computed=FrozenDict(
+                {key: _objects_to_ids(part) for key, part in computed.items() if part}
+            ),
         )
         self.measures.append(measure)
         return measure
@@ -309,7 +317,7 @@ class Sector:
         if any(has(type(slot)) and not isinstance(slot, Mapping) for slot in slots):
             raise TypeError("a slot of a profile is a dict; write `model.to_dict(filling)`")
         until = until or self.until
-        profile = Profile(name, _dated(Text(vi=vi, en=en), until), _with_names(slots), until)
+        profile = Profile(name, _dated(Text(vi=vi, en=en), until), _objects_to_ids(slots), until)
         self.profiles.append(profile)
         return profile
 
@@ -362,11 +370,11 @@ class Sector:
             source,
             definition,
             reading,
-            defaults=FrozenDict(_with_names(defaults or {})),
-            optional=FrozenDict(_with_names(optional or {})),
+            defaults=FrozenDict(_objects_to_ids(defaults or {})),
+            optional=FrozenDict(_objects_to_ids(optional or {})),
             points=None if points is None else to_exact_number(points),
-            cases=_with_names(tuple(cases)),
-            indicator=FrozenDict(_with_names(indicator or {})),
+            cases=_objects_to_ids(tuple(cases)),
+            indicator=FrozenDict(_objects_to_ids(indicator or {})),
         )
 
     def condition(
@@ -391,7 +399,7 @@ class Sector:
         """
         self._check_owner(_caller())
         title = Text(vi=vi, en=en)
-        named_cases = _with_names(tuple(cases))
+        named_cases = _objects_to_ids(tuple(cases))
         definition = {"when": list(when)}
         return self._add_ready(
             Kind.CONDITION, name, title, source, definition, reading, cases=named_cases
@@ -463,7 +471,7 @@ class Sector:
             kind,
             title,
             source,
-            FrozenDict(_with_names(definition)),
+            FrozenDict(_objects_to_ids(definition)),
             reading=None if reading is None else Text(**reading),
             **more,
         )
