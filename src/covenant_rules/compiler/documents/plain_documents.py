@@ -12,7 +12,7 @@ from datetime import date
 from fractions import Fraction
 from typing import Any
 
-from attrs import has
+import attrs
 
 from covenant_rules.compiler.documents.in_memory import Default, to_yaml_text
 from covenant_rules.compiler.documents.problems import LARGEST_FILE, Document, Mark, PathKey, Places
@@ -92,7 +92,7 @@ class _Writer:
     """
 
     def __init__(self, max_lines: int, default: Default) -> None:
-        self._default = default
+        self._object_to_plain = default
         self._max_lines = max_lines
         self.lines: list[str] = []
         self.values: dict[PathKey, Mark] = {}
@@ -144,9 +144,10 @@ class _Writer:
 
     def _plain(self, value: Any) -> Any:
         """Return an object of the model, or one of its frozen mappings and lists, as a plain value."""
-        is_object = has(type(value)) and not hasattr(value, "__iter__")
-        if is_object and self._default is not None:
-            value = self._default(value)
+        # `to_yaml_text` writes whatever can be iterated as a list or a mapping, and converts only other objects.
+        is_object = attrs.has(type(value)) and not hasattr(value, "__iter__")
+        if is_object and self._object_to_plain is not None:
+            value = self._object_to_plain(value)
         if type(value) is FrozenDict:
             return dict(value)
         return list(value) if type(value) in (tuple, FrozenList) else value
