@@ -24,6 +24,7 @@ from covenant_rules.formula.quantity import (
 from covenant_rules.formula.reading import Shape
 from covenant_rules.formula.table import EVERYTHING, MOST_PROBES, Band, Row, Table, Values, coverage
 from covenant_rules.formula.typed_numbers import READ_AS_DECIMAL
+from covenant_rules.model.values import Scalar
 from covenant_rules.text.language import Language, Text
 from covenant_rules.text.semantics import undone
 
@@ -135,13 +136,13 @@ def _cell(
         number = problems.number(value, path)
         has_warning = len(problems.diagnostics) > before
         if number is not None and has_warning and undone("table-keeps-doubted-number"):
-            # For an old record, a number such as 1.000 leaves its table out, and the warning must say so.
+            # In an old record, 1.000 gets another warning, for which `compile_table` drops the whole table.
             del problems.diagnostics[before:]
             problems.add(TABLE_LEFT_OUT, path, decimal=unambiguous_text(number))
         return number
     with problems.collecting_errors(path):
         return gives.read(value.text)
-    return None
+    return None  # reached only after an error
 
 
 def _read_bands(
@@ -213,7 +214,7 @@ def _read_conditions(
     for column, written in conditions.items():
         at = (*path, column)
         if column in columns:
-            text = getattr(written, "text", "")
+            text = written.text if isinstance(written, Scalar) else ""
             bands[column] = _band(text, at, columns[column], problems) or EVERYTHING
         else:
             problems.add(UNKNOWN_COLUMN, at, key=True, column=column, columns=", ".join(columns))
@@ -233,7 +234,7 @@ def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> B
 
     with problems.collecting_errors(path, key=True):
         return Band.parse(text, read_limit)
-    return None
+    return None  # reached only after an error
 
 
 def ranges_text(ranges: Iterable[tuple[Values, Values]], columns: Columns) -> Text:

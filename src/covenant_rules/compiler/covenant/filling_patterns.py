@@ -11,6 +11,7 @@ from typing import Any
 
 from attrs import evolve, fields, frozen
 
+from covenant_rules.compiler.covenant.ready import OWN_INDICATOR
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.terms import REGISTERED
@@ -22,43 +23,44 @@ NUMBER = re.compile(r"(-?)[0-9][-0-9.,]*(.*)")
 
 
 @frozen
-class Pattern:
+class SplitFilling:
     """The parts of a written filling.
 
     Attributes:
-        key: equal for fillings that differ only in *title* and *numbers*.
+        pattern: equal for fillings that differ only in *title* and *numbers*.
         numbers: the text of each number under a `with`, by its path within the filling.
     """
 
-    key: Hashable
+    pattern: Hashable
     title: Text | None
     numbers: Mapping[PathKey, str]
 
 
-def pattern_of(shape: shapes.Filling) -> Pattern:
-    """Split a written filling into its pattern's key, its title and its numbers."""
+def split_filling(shape: shapes.Filling) -> SplitFilling:
+    """Split a written filling into its pattern, its title and its numbers."""
     numbers: dict[PathKey, str] = {}
-    title = shape.title
-    # A title that only repeats the name under `use`, or the word "indicator", is not the unit's own.
-    if title is None or title.vi == (shape.use or "indicator"):
-        return Pattern(_key(shape, (), numbers), None, numbers)
-    # The key notes that there is a title, but not which, so that units with different titles can share it.
-    untitled = _key(evolve(shape, title=None), (), numbers)
-    return Pattern(("titled", untitled), title, numbers)
+    # The compiler takes a title that only repeats the id of the ready criterion or own indicator for no title.
+    ready_id = shape.use or OWN_INDICATOR
+    if shape.title is None or shape.title.vi == ready_id:
+        pattern = _extract_numbers(shape, path=(), into=numbers)
+        return SplitFilling(pattern, title=None, numbers=numbers)
+    # The pattern notes that there is a title, but not which, so that units with different titles can share it.
+    untitled = _extract_numbers(evolve(shape, title=None), path=(), into=numbers)
+    return SplitFilling(("titled", untitled), shape.title, numbers)
 
 
-def _key(value: Any, path: PathKey, numbers: dict[PathKey, str]) -> Hashable:
-    """Return a hashable copy of *value* in which the numbers of settings are left out, and add those to *numbers*.
+def _extract_numbers(value: Any, path: PathKey, into: dict[PathKey, str]) -> Hashable:
+    """Put the numbers of the settings in *value* *into* a dict, and return a hashable copy of all the rest.
 
-    So `{with: {target: 90%}}` and `{with: {target: 85%}}` get the same key. A number elsewhere, as in a table, stays
-    in the key, since fillings that differ in it cannot share a formula.
+    So `{with: {target: 90%}}` and `{with: {target: 85%}}` give equal results. A number elsewhere, as in a table, stays
+    in the copy, since fillings that differ in it cannot share a formula.
     """
     if isinstance(value, Scalar):
         number = NUMBER.fullmatch(value.text)
         is_setting = path[-2:-1] == ("with",)  # it stands directly under a `with`
         if number is None or not is_setting:
             return value
-        numbers[path] = value.text
+        into[path] = value.text
         return number.groups()  # its sign and its unit
 
     # Take a container apart into its parts, each under the key or index by which a file writes it.
@@ -75,7 +77,8 @@ def _key(value: Any, path: PathKey, numbers: dict[PathKey, str]) -> Hashable:
         ]
     else:
         return (value,)
-    return type(value), *[(name, _key(part, (*path, name), numbers)) for name, part in parts]
+    copies = [(name, _extract_numbers(part, (*path, name), into)) for name, part in parts]
+    return type(value), *copies
 
 
 def with_registered(value: Any, path: PathKey) -> Any:

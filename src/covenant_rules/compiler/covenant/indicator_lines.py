@@ -91,8 +91,12 @@ def with_one_award(
     return evolve(filling, lines=kept, combine=None)
 
 
-def with_plain_leader(ready: Ready, indicator: Indicator) -> Ready:
-    """Return *ready* with the indicator's declared figure in its scoring line, if that compares with the leader."""
+def with_declared_figure(ready: Ready, indicator: Indicator) -> Ready:
+    """Return *ready* with the indicator's figure as declared, in a scoring line that compares with the bloc's leader.
+
+    That line was built with a figure that counts 0 of 0 as the worst value. But a unit without work may still meet
+    its target, and the compiled line itself keeps such a unit from exceeding it.
+    """
     lines: list[Any] = list(ready.definition["lines"])
     line = lines[indicator.line]
     if line.get("award") != AGAINST_LEADER:

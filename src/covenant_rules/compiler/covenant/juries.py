@@ -101,22 +101,25 @@ def _is_kept(method: str, place: int, count: Node) -> Node:
 
 
 def _sorted(values: Sequence[Node]) -> list[Node]:
-    """Return formulas for *values* in rising order; each of them rises with every value."""
+    """Return formulas for the least of *values*, the second least, and so on.
+
+    A sorting network needs only minima and maxima, so proofs can see that a higher mark never lowers a result.
+    """
     ordered = list(values)
-    for left, right in _comparisons(len(ordered)):
+    for left, right in _sorting_network(len(ordered)):
         pair = (ordered[left], ordered[right])
         ordered[left] = tree.minimum(*pair)
         ordered[right] = tree.maximum(*pair)
     return ordered
 
 
-def _comparisons(size: int) -> Iterator[tuple[int, int]]:
+def _sorting_network(size: int) -> Iterator[tuple[int, int]]:
     """Yield the pairs of positions that a bitonic sorting network compares; it stays shallow for large juries.
 
     Each level merges sorted blocks into blocks of twice the size. A mask gives each position its partner by XOR:
     first its mirror image in the block, then partners at halving distances.
 
-    >>> list(_comparisons(4))
+    >>> list(_sorting_network(4))
     [(0, 1), (2, 3), (0, 3), (1, 2), (0, 1), (2, 3)]
     """
     for level in range(1, (size - 1).bit_length() + 1):

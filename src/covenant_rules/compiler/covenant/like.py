@@ -20,13 +20,17 @@ if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import PathKey, Problems
 
 UNKNOWN_MEASURE = "E230"
+_GROUP_KEYS = tuple(map(str, Combine))  # `sum`, `mean` and `best_of`, under which lines are nested
 
 
 def copy_criterion(
     original: shapes.Criterion, shape: shapes.Criterion, path: PathKey, problems: Problems
 ) -> shapes.Criterion:
     """Return a copy of *original* with the measures of *shape*, and with every other key that *shape* writes."""
-    new_names = {old: getattr(new, "text", "") for old, new in (shape.from_ or {}).items()}
+    # Only a measure can replace another. A list or a mapping becomes "", which is later refused as unknown.
+    new_names = {
+        old: new.text if isinstance(new, Scalar) else "" for old, new in (shape.from_ or {}).items()
+    }
     renamer = _Renamer(new_names, _evidence_measures(original))
     # The wording and the documents speak of the original's subject.
     copy = evolve(renamer.criterion(original), wording=None, documents=None)
@@ -53,7 +57,7 @@ def _evidence_measures(criterion: shapes.Criterion) -> set[str]:
 def _walk_lines(lines: Sequence[shapes.Line] | None) -> Iterator[shapes.Line]:
     for line in lines or ():
         yield line
-        for group in map(str, Combine):
+        for group in _GROUP_KEYS:
             yield from _walk_lines(getattr(line, group))
 
 
@@ -79,10 +83,11 @@ class _Renamer:
         )
 
     def _line(self, line: shapes.Line) -> shapes.Line:
-        groups: dict[str, Any] = {
-            group: tuple(map(self._line, getattr(line, group) or ())) or None
-            for group in map(str, Combine)
-        }
+        """Return a line, or a group with all lines inside it, with its measures renamed."""
+        groups: dict[str, Any] = {}
+        for key in _GROUP_KEYS:
+            members = getattr(line, key)
+            groups[key] = tuple(map(self._line, members)) if members else None
         from_, with_ = self._sources(line.from_), self._settings(line.with_)
         return evolve(line, from_=from_, with_=with_, **groups)
 

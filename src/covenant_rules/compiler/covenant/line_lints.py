@@ -166,12 +166,16 @@ def _find_reversed_pair(line: Line) -> _Pair | None:
 
 
 def _with_figure_as_variable(formula: Node, source: Source) -> tuple[Node, Symbol]:
-    """Return *formula* and its variable for *source*; a computed figure, such as a ratio, is replaced by a new one."""
+    """Return *formula* with one variable for the figure *source*, and that variable.
+
+    A measure with its declared values is such a variable already. A new one replaces a computed figure, such as
+    a ratio, and a measure to which the line has given a step.
+    """
     if isinstance(source.node, Symbol) and source.node.quantity is source.quantity:
         return formula, source.node
-    variable = Symbol("", source.quantity)
-    computed = {source.clamped, source.node}
-    return rewrite(formula, lambda node: variable if node in computed else node), variable
+    variable = Symbol(name="", quantity=source.quantity)  # no measure has this name
+    figure_nodes = {source.clamped, source.node}  # with and without a clamp to its limits
+    return rewrite(formula, lambda node: variable if node in figure_nodes else node), variable
 
 
 def _limits_in(formula: Node) -> list[Fraction]:
@@ -192,13 +196,10 @@ def _find_pair_out_of_order(table: Table, values: Sequence[Fraction]) -> _Pair |
     With the points 2, 4, 3, 6, that is the step from 4 to 3. A value between two rows that `otherwise` decides is
     a gap, not a step of the table.
     """
-    rows = [(value, table.find([value])) for value in values]
-    covered = [value for value, row in rows if row is not None]
-    samples = [
-        _Sample(value, table.points([value]))
-        for value, row in rows
-        if row is not None or not covered or not covered[0] < value < covered[-1]
-    ]
+    covered = [value for value in values if table.find([value]) is not None]
+    between_rows = {value for value in values if covered and covered[0] < value < covered[-1]}
+    in_gaps = between_rows - set(covered)
+    samples = [_Sample(value, table.points([value])) for value in values if value not in in_gaps]
     rising = [(left, right) for left, right in pairwise(samples) if left.points < right.points]
     falling = [(left, right) for left, right in pairwise(samples) if left.points > right.points]
     if not rising or not falling:

@@ -7,7 +7,7 @@ But a slot with one rule for all units takes only an indicator and its target, s
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiler.covenant.slot_rules import SlotRule, left_to_units
@@ -16,7 +16,7 @@ from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import TARGET, Indicator
 from covenant_rules.rules.ready import (
     PLACEHOLDER,
-    Kind,
+    Ready,
     common_setting_name,
     indicator_of,
     with_indicator_lines,
@@ -31,33 +31,45 @@ def as_indicator(entry: Any, rule: SlotRule, registry: Registry) -> Any:
 
     An entry with the title and the figures of a ready indicator becomes `{use: ID, with: SETTINGS}`.
     """
-    for sector in registry.sectors.values():
-        for ready in sector.ready.values():
-            # The entry does not name the ready criterion that it was made from, so that is found by title.
-            title = {"vi": ready.title.vi, "en": ready.title.en}
-            if ready.kind is not Kind.CRITERION or entry.get("title") != title:
-                continue
-            indicator = indicator_of(ready)
-            if indicator is None:
-                continue
-            # The entry holds either the criterion's own lines or the standard lines of its indicator.
-            standard = with_indicator_lines(ready, {})
-            for variant in (ready, standard):
-                if _first_sources(variant.definition) != _first_sources(entry):
-                    continue
-                # Read the entry's value wherever the definition has a placeholder, such as `$target`.
-                # Keep only the settings that the slot leaves to units, since its rule fixes the others.
-                allowed = left_to_units(rule, ready)
-                settings = {
-                    common_setting_name(ready, name): value
-                    for template in (standard, variant)  # where both have a setting, the later wins
-                    for name, value in _placeholder_values(template.definition, entry)
-                    if common_setting_name(ready, name) in allowed
-                }
-                if TARGET in settings:
-                    settings[TARGET] = _target_under(rule, settings[TARGET], indicator)
-                return {"use": ready.id, "with": settings}
+    for ready in registry.ready_criteria:
+        # The entry does not name the ready criterion that it was made from, so that is found by title.
+        if entry.get("title") != {"vi": ready.title.vi, "en": ready.title.en}:
+            continue
+        indicator = indicator_of(ready)
+        if indicator is None:
+            continue
+        if definitions := _possible_definitions(entry, ready):
+            settings = _settings_left_to_units(entry, definitions, ready, rule)
+            if TARGET in settings:
+                settings[TARGET] = _target_under(rule, settings[TARGET], indicator)
+            return {"use": ready.id, "with": settings}
     return _as_own_indicator(entry, rule)
+
+
+def _possible_definitions(entry: Any, ready: Ready) -> list[Mapping[str, Any]]:
+    """Return the definitions of *ready* that *entry* may have been filled from: the standard lines, and its own.
+
+    Both may read the same figures, and then cannot be told apart. The list is empty if the entry reads other figures.
+    """
+    standard = with_indicator_lines(ready, {}).definition
+    figures = _figures_of_first_line(entry)
+    if figures == _figures_of_first_line(ready.definition):
+        return [standard, ready.definition]
+    return [standard] if figures == _figures_of_first_line(standard) else []
+
+
+def _settings_left_to_units(
+    entry: Any, definitions: Sequence[Mapping[str, Any]], ready: Ready, rule: SlotRule
+) -> dict[str, object]:
+    """Return what *entry* has for placeholders such as `$target`, except for settings that the slot's *rule* fixes."""
+    allowed = left_to_units(rule, ready)
+    settings = {}
+    for definition in definitions:  # where two have a setting, the later wins
+        for name, value in _placeholder_values(definition, entry):
+            common_name = common_setting_name(ready, name)
+            if common_name in allowed:
+                settings[common_name] = value
+    return settings
 
 
 def _as_own_indicator(entry: Any, rule: SlotRule) -> Any:
@@ -83,7 +95,7 @@ def _target_under(rule: SlotRule, target: object, indicator: Indicator) -> objec
     return REGISTERED if is_relative and str(target) == "0" else target
 
 
-def _first_sources(filling: Mapping[str, Any]) -> object:
+def _figures_of_first_line(filling: Mapping[str, Any]) -> object:
     """Return what the first line reads: two sectors may give one title to different figures."""
     first, *_ = filling.get("lines") or [{}]
     return to_plain(first.get("from"))

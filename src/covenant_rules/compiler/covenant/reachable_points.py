@@ -219,7 +219,7 @@ def _check_limits(
 ) -> None:
     """Warn of each cap under the `limits` of *node* that lies beyond what can be reached, given the caps below it.
 
-    A floor of zero is never reported. A cap that units read as a promise, such as a bonus, has its own warning.
+    A floor of zero is never reported.
     """
     if _has_uncapped_slot(node):
         return  # what a unit fills that slot with may give or take any amount
@@ -229,18 +229,21 @@ def _check_limits(
     for step in formula.steps[_steps_key(node)]:
         if step.limited is None:  # this step is no cap
             continue
-        kind, cap = CAPS[step.kind], caps[step.kind]
+        name = step.kind  # such as `bonus` or `floor`
+        cap = caps[name]
+        is_lower_limit = CAPS[name].lowest
         reachable = range_of(step.limited, switches)  # the points just before this cap
-        # A lower limit is compared with the least of them, and an upper limit with the most.
-        end = reachable.low if kind.lowest else reachable.high
-        if end is None or (step.kind == "floor" and cap == 0):
+        end = reachable.low if is_lower_limit else reachable.high
+        if end is None or (name == "floor" and cap == 0):
             continue
-        is_out_of_reach = end > cap if kind.lowest else end < cap
+        is_out_of_reach = end > cap if is_lower_limit else end < cap
         if is_out_of_reach:
-            keys = step.kind.split("_")  # `net_low` is written as `net: {low: …}`
-            wording = word("files.at_least") if kind.lowest else word("files.at_most")
+            keys = name.split("_")  # `net_low` is written as `net: {low: …}`
+            wording = word("files.at_least") if is_lower_limit else word("files.at_most")
+            # Units read `bonus: 10` as "up to 10 can be earned", so such a cap misleads. Any other is just useless.
+            misleads_units = CAPS[name].promised
             problems.add(
-                CAP_OUT_OF_REACH if kind.promised else CAP_WITHOUT_EFFECT,
+                CAP_OUT_OF_REACH if misleads_units else CAP_WITHOUT_EFFECT,
                 (*path, "limits", *keys),
                 node=node.id,
                 limit=".".join(keys),

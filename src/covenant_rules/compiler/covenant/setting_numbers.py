@@ -25,7 +25,7 @@ from covenant_rules.formula.quantity import (
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.semantics import undone
 
-_USUAL = re.compile(r"[0-9]+(\.[0-9]{1,2})?")
+_UP_TO_TWO_DECIMALS = re.compile(r"[0-9]+(\.[0-9]{1,2})?")  # such a number is always plain
 
 
 def read_setting(
@@ -40,23 +40,8 @@ def read_setting(
 
     *rounded_as* finds the quantity that a computed number is fitted to. That takes time, and few numbers need it.
     """
-    # The first case is a plain number, such as `82.5`.
-    if _USUAL.fullmatch(text) or _is_plain(text, quantity):
-        number = problems.amount(text, quantity, path)
-        # Old records took only some long decimals for the fractions that they stand for.
-        if number is not None and undone("computed-number-is-its-fraction"):
-            return _former_quotient(number, quantity)
-        is_short = len(text) <= RELIABLE_FLOAT_DIGITS and _USUAL.fullmatch(text)
-        if number is None or rounded_as is None or is_short:  # a short number is not computed
-            return number
-        # A long number may come from a spreadsheet's formula. It is rounded as a reported figure would be,
-        # so that the two compare equal. The text is read anew, since rounding *number* would round twice.
-        like_figure = fit_to_quantity(
-            quantity.read(unambiguous_decimal_text(text, quantity)), rounded_as()
-        )
-        return like_figure if quantity.range.contains(like_figure) else number
-
-    # The second case is a number as people type it, such as `4,5 tỷ`.
+    if _is_plain(text, quantity):
+        return _read_plain(text, quantity, path, problems, rounded_as)
     with problems.collecting_errors(path):
         number = read_typed(text)
         problems.warn_of_thousands(text, number, quantity, path)
@@ -64,7 +49,31 @@ def read_setting(
         if not quantity.range.contains(number):
             quantity.check(number)  # raises the error that names the limits
         return number
-    return None
+    return None  # reached only after an error
+
+
+def _read_plain(
+    text: str,
+    quantity: Quantity,
+    path: PathKey,
+    problems: Problems,
+    rounded_as: Callable[[], Quantity] | None,
+) -> Fraction | None:
+    """Return a plain number within the limits of *quantity*, fitted if it is computed; None with the problem added."""
+    number = problems.amount(text, quantity, path)
+    if number is None:
+        return None
+    # Old records took only some long decimals for the fractions that they stand for.
+    if undone("computed-number-is-its-fraction"):
+        return _former_quotient(number, quantity)
+    is_short = len(text) <= RELIABLE_FLOAT_DIGITS and _UP_TO_TWO_DECIMALS.fullmatch(text)
+    if rounded_as is None or is_short:  # a short number is not computed
+        return number
+    # A long number may come from a spreadsheet's formula. It is rounded as a reported figure would be,
+    # so that the two compare equal. The text is read anew, since rounding *number* would round twice.
+    unrounded = quantity.read(unambiguous_decimal_text(text, quantity))
+    fitted = fit_to_quantity(unrounded, rounded_as())
+    return fitted if quantity.range.contains(fitted) else number
 
 
 def _former_quotient(number: Fraction, quantity: Quantity) -> Fraction:
@@ -82,6 +91,8 @@ def _former_quotient(number: Fraction, quantity: Quantity) -> Fraction:
 
 
 def _is_plain(text: str, quantity: Quantity) -> bool:
+    if _UP_TO_TWO_DECIMALS.fullmatch(text):
+        return True
     try:
         quantity.read(unambiguous_decimal_text(text, quantity))
     except NumberError:

@@ -7,6 +7,7 @@ target. A setting that is `registered` is left to the units, as the target is by
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from fractions import Fraction
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -65,9 +66,7 @@ def checked_rule(rule: SlotRule | None, path: PathKey, problems: Problems) -> Sl
             problems.add(COMPARED_IN_A_SLOT, at, key=True)
         elif name not in known:
             problems.add_unknown_name(UNKNOWN_SETTING, at, key=True, setting=name, settings=known)
-        elif (
-            name in BONUS_SETTINGS and EACH_SETTING not in rule
-        ):  # without `each` there is no bonus
+        elif name in BONUS_SETTINGS and EACH_SETTING not in rule:  # a bonus needs `each`
             problems.add(MISSING_SETTING, at, key=True, setting=EACH_SETTING)
         elif text == REGISTERED or text in CHOICES.get(name, ()):
             valid[name] = text
@@ -84,18 +83,13 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
     The target and the step `per` are amounts of the figure, and keep a unit of measure. Other numbers are points.
     """
     is_amount = name in (TARGET, "per")
-    quantity = ANY if is_amount else STATED_POINTS
-    # Only an amount may end in a unit of measure. Any other text is read whole.
-    digits, unit = split_amount(text)
-    if not is_amount or not is_unit_of_measure(unit):
-        digits = text
-        unit = ""
     if is_amount and compound_amount(text):  # such as "1 giờ 30 phút" (1 hour 30 minutes)
         return text
+    number_text, unit = _split_off_unit(text) if is_amount else (text, "")
+    quantity = ANY if is_amount else STATED_POINTS
     problems_before = len(problems.diagnostics)
-    number = read_setting(
-        digits, quantity, path, problems, partial(parse_typed_number, quantity=quantity)
-    )
+    read_typed = partial(parse_typed_number, quantity=quantity)
+    number = read_setting(number_text, quantity, path, problems, read_typed)
     if number is not None and name != TARGET and number <= 0:  # only a target may be 0 or less
         problems.add(NOT_ABOVE_ZERO, path, setting=name)
         return None
@@ -103,9 +97,21 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
     # Old records dropped a number that got a warning, such as 1.000, which might mean a thousand.
     if number is None or (has_warning and undone("slot-keeps-doubted-number")):
         return None
+    return _unambiguous_spelling(number, text, number_text, unit)
+
+
+def _split_off_unit(text: str) -> tuple[str, str]:
+    """Return the number and the unit of measure in *text*; without a known unit, the whole text and ""."""
+    digits, unit = split_amount(text)
+    return (digits, unit) if is_unit_of_measure(unit) else (text, "")
+
+
+def _unambiguous_spelling(number: Fraction, text: str, number_text: str, unit: str) -> str:
+    """Spell a *number* that was read from *number_text*, with the per cent sign or the *unit* of its whole *text*."""
     # Reading may have turned 66.6666666666667 into 200/3. That is written as a decimal again, since a fraction
     # could take no unit of measure. It becomes 200/3 once more when it is read for a unit's figure.
-    if "/" not in digits and decimal_places(number) is None:
+    was_typed_as_decimal = "/" not in number_text
+    if was_typed_as_decimal and decimal_places(number) is None:
         number = round_to_float_precision(number)
     if has_percent_sign(text):
         return f"{unambiguous_text(number)}%"

@@ -1,4 +1,7 @@
-"""Warnings about standard points that are not the sum, or the mean, of their parts."""
+"""Warnings about standard points that are not the sum, or the mean, of their parts.
+
+A covenant's `scale` is the total that it states, such as 100 points. It may or may not include the bonuses.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +49,7 @@ def _check_content(content: Content, problems: Problems) -> None:
 
 
 def _check_scale(covenant: Covenant, problems: Problems) -> None:
-    """Warn if the contents do not come to the covenant's `scale`, which may include its bonuses.
+    """Warn if the contents do not come to the covenant's `scale`, with or without its bonuses.
 
     Without a scale, a mean of the contents is compared with the largest of them.
     """
@@ -61,13 +64,14 @@ def _check_scale(covenant: Covenant, problems: Problems) -> None:
             )
         return
 
-    bonuses = _bonuses_in_scale(covenant)
-    if scale == reached or scale - reached in bonuses:
+    bonus_totals = _possible_bonus_totals(covenant)
+    if scale == reached or scale - reached in bonus_totals:
         return
     if covenant.combine is Combine.MEAN:
         problems.add(MEAN_MISSES_POINTS, ("scale",), node=covenant.id, mean=reached, points=scale)
     else:
-        problems.add(SUM_MISSES_SCALE, ("scale",), sum=reached, bonus=max(bonuses), scale=scale)
+        largest_bonus = max(bonus_totals)
+        problems.add(SUM_MISSES_SCALE, ("scale",), sum=reached, bonus=largest_bonus, scale=scale)
 
 
 def _combined(
@@ -80,19 +84,16 @@ def _combined(
     return rationals.sum_fractions(map(amount, parts))
 
 
-def _bonuses_in_scale(covenant: Covenant) -> list[Fraction]:
-    """Return the totals of bonus that a scale may include.
-
-    That is the covenant's own cap. Without one, offices may count the caps of contents only, those of criteria too,
-    or also those of lines.
-    """
+def _possible_bonus_totals(covenant: Covenant) -> list[Fraction]:
+    """Return the whole bonus of a covenant, by each of the ways in which an office may count it into the `scale`."""
     if covenant.limits.bonus is not None:
         return [covenant.limits.bonus]
-    return [
-        _bonus_of_contents(covenant, lambda _: _NOTHING),
-        _bonus_of_contents(covenant, lambda criterion: criterion.limits.bonus or _NOTHING),
-        _bonus_of_contents(covenant, _bonus_of_criterion),
-    ]
+    caps_of_contents = _bonus_of_contents(covenant, of_criterion=lambda _: _NOTHING)
+    with_caps_of_criteria = _bonus_of_contents(
+        covenant, of_criterion=lambda criterion: criterion.limits.bonus or _NOTHING
+    )
+    with_caps_of_lines = _bonus_of_contents(covenant, of_criterion=_bonus_of_criterion)
+    return [caps_of_contents, with_caps_of_criteria, with_caps_of_lines]
 
 
 def _bonus_of_contents(

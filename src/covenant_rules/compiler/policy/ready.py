@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve
 
 from covenant_rules.compiler.covenant.measures import compile_source
-from covenant_rules.compiler.covenant.ready import find_ready
+from covenant_rules.compiler.covenant.ready import use_ready
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.rules.ready import Kind, Ready
@@ -38,18 +38,18 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
     if not isinstance(own, list):
         return document
     defined = {getattr(entry.get("id"), "text", "") for entry in own if isinstance(entry, dict)}
-    taken: dict[str, PathKey] = {}  # the ready conditions in use, with where each is first named
+    ready_conditions: dict[str, PathKey] = {}  # those in use, with where each is first named
     for section in SECTIONS:
         rules = awards.get(section)
         if isinstance(rules, list):
             awards[section] = [
-                _expand_rule(rule, (section, number), defined, taken, scope)
+                _expand_rule(rule, (section, number), defined, ready_conditions, scope)
                 for number, rule in enumerate(rules)
             ]
     # Each of them becomes a named condition of the file.
     conditions = awards.get("conditions", [])
     assert isinstance(conditions, list)
-    for name, path in taken.items():
+    for name, path in ready_conditions.items():
         ready = scope.ready[name]
         scope.problems.places.aliases["conditions", len(conditions)] = path
         title = {"vi": ready.title.vi, "en": ready.title.en}
@@ -60,11 +60,15 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
 
 
 def _expand_rule(
-    rule: Plain, path: PathKey, defined: set[str], taken: dict[str, PathKey], scope: LineScope
+    rule: Plain,
+    path: PathKey,
+    defined: set[str],
+    ready_conditions: dict[str, PathKey],
+    scope: LineScope,
 ) -> Plain:
     """Return a rule, such as a class or an award, with its ready quota written out and its legal sources cited.
 
-    The ready conditions that it names are added to *taken*, unless the file has *defined* that name itself.
+    The ready conditions that it names are added to *ready_conditions*, unless the file has *defined* that name itself.
     """
     if not isinstance(rule, dict):
         return rule
@@ -77,16 +81,16 @@ def _expand_rule(
         # A name without an installed sector is left to the ordinary check of names.
         if name in defined or "." not in name or scope.registry.sector_missing(name):
             continue
-        ready = find_ready(name, Kind.CONDITION, at, scope)
+        ready = use_ready(name, Kind.CONDITION, at, scope)
         if ready is not None:
             _use_measures(to_plain(ready.definition), at, scope)
-            taken.setdefault(name, at)
+            ready_conditions.setdefault(name, at)
             cited.append(ready)
 
     # A ready quota, such as `quota: {use: SECTOR.NAME}`.
     quota = rule.get("quota")
     if isinstance(quota, dict) and isinstance(use := quota.get("use"), Scalar):
-        ready = find_ready(use.text, Kind.QUOTA, (*path, "quota", "use"), scope)
+        ready = use_ready(use.text, Kind.QUOTA, (*path, "quota", "use"), scope)
         if ready is not None:
             rule["quota"] = _expand_quota(quota, ready, (*path, "quota"), scope)
             cited.append(ready)
