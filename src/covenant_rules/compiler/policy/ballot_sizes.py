@@ -42,11 +42,14 @@ def _size_at_year_end(bloc: Bloc) -> int:
 def _sizes_at_year_start(bloc: Bloc) -> Iterator[int]:
     """Yield the numbers of units that the bloc may have had on its first day, with those that merged away since."""
     first_day = bloc.covenant.year.first
+    # These units name no later day as their first.
     existing = [unit for unit in bloc.registrations if not unit.active.after(first_day)]
-    units = {unit.unit for unit in existing}.union(roster_of(bloc).successors)
-    yield len(units)
-    # A successor without a date may have been founded by its merger.
-    yield len(units) - sum(len(unit.merged_from) > 1 for unit in existing)
+    former_ids = roster_of(bloc).successors.keys()  # it maps each former unit to its successors
+    size = len({unit.unit for unit in existing} | former_ids)
+    yield size
+    # A unit that was merged from several may have been founded by that merger, although it names no later day.
+    merged = [unit for unit in existing if len(unit.merged_from) > 1]
+    yield size - len(merged)
 
 
 def _sizes_before_one_change(bloc: Bloc, size: int) -> Iterator[int]:

@@ -15,7 +15,7 @@ from covenant_rules.awards.words import condition_text
 from covenant_rules.compiler.policy.class_coverage import find_gaps
 from covenant_rules.compiler.policy.context import Context
 from covenant_rules.formula.quantity import ANY
-from covenant_rules.formula.table import Band, Coverage, Row, Table, coverage
+from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.model.conditions import AllOf
 from covenant_rules.model.policy import ClassRule
 from covenant_rules.scoring.possible_points import can_exceed
@@ -44,7 +44,8 @@ def check_classes(context: Context) -> None:
     for number in covered.idle:  # the classes whose points are all taken by those above
         if classes[number].id not in reached_otherwise:
             problems.add(UNREACHABLE_CLASS, ("classes", number, "points"), name=classes[number].id)
-    _check_uncovered_points(classes, limits, covered, problems)
+    uncovered = [points for (points,) in covered.uncovered]  # the table has one column
+    _check_uncovered_points(classes, limits, uncovered, problems)
     _check_overlaps(classes, problems)
     # The best class may end at a limit, such as 100, that a unit can pass with a bonus.
     top = top_of_classes(policy)
@@ -61,19 +62,26 @@ def check_classes(context: Context) -> None:
 
 
 def _check_uncovered_points(
-    classes: Sequence[ClassRule], limits: Sequence[Fraction], covered: Coverage, problems: Problems
+    classes: Sequence[ClassRule],
+    limits: Sequence[Fraction],
+    uncovered: Sequence[Fraction],
+    problems: Problems,
 ) -> None:
-    """Report the first range of points that no class holds, at the class that ends just below it, else the last."""
-    # Points above the highest limit need no class, nor do those under a lowest limit of 0 or less.
-    needed = Band(None if limits[0] > 0 else limits[0], limits[-1])
-    uncovered = next((points for (points,) in covered.uncovered if needed.holds(points)), None)
-    if uncovered is None:
+    """Report the first range of points that no class holds, at the class that ends just below it, else the last.
+
+    *limits* are those of all classes in rising order, and *uncovered* are sample totals that lie in no class.
+    """
+    # Totals above the highest limit need no class. Lower ones do, unless the classes already reach down to 0.
+    reaches_zero = limits[0] <= 0
+    needs_class = Band(low=limits[0] if reaches_zero else None, high=limits[-1])
+    sample = next((points for points in uncovered if needs_class.holds(points)), None)
+    if sample is None:
         return
     # Widen that one sample to the nearest limits on both sides: 69.5 lies in the gap between 69 and 70.
     # An end belongs to the gap only if it is the sample itself.
-    low = max((limit for limit in limits if limit <= uncovered), default=None)
-    high = min(limit for limit in limits if limit >= uncovered)
-    gap = Band(low, high, low == uncovered, high == uncovered)
+    low = max((limit for limit in limits if limit <= sample), default=None)
+    high = min(limit for limit in limits if limit >= sample)
+    gap = Band(low, high, with_low=low == sample, with_high=high == sample)
     ending_below = (number for number, rule in enumerate(classes) if rule.points.high == low)
     path = ("classes", next(ending_below, len(classes) - 1), "points")
     problems.add(POINTS_WITHOUT_CLASS, path, points=gap.written(exact_text))

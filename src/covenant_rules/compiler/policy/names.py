@@ -1,6 +1,6 @@
 """Replace names by ids in the facts of `awards.yaml`, which may call units, people, awards and ballots by their titles.
 
-A field's type says what it names by a *mark*, as in `Annotated[str, "award"]`. A *path* is a place in the file.
+A field's type says which *sort* of thing it names, as in `Annotated[str, "award"]`. A *path* is a place in the file.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
         due=tuple(shape.reports),
         year=shape.facts or Facts(),
     )
-    resolver = _Resolver(_names(policy, bloc), problems)
+    resolver = _Resolver(_lookups_by_sort(policy, bloc), problems)
     return evolve(shape, facts=resolver.resolve(shape.facts, Facts, ("facts",)))
 
 
@@ -44,7 +44,7 @@ def plain_with_ids(awards: dict[str, Any], bloc: Bloc) -> dict[str, Any]:
     """Return the plain values of the `awards.yaml` of *bloc* with ids, for what edits or converts them."""
     if bloc.awards is None or not awards.get("facts"):
         return awards
-    resolver = _Resolver(_names(bloc.awards, bloc), Problems(Places("", ()), []))
+    resolver = _Resolver(_lookups_by_sort(bloc.awards, bloc), Problems(Places("", ()), []))
     return awards | {"facts": resolver.resolve(awards["facts"], Facts, ("facts",))}
 
 
@@ -56,11 +56,8 @@ def is_earlier_id(name: str) -> bool:
     return name.isascii() and name.islower() and " " not in name
 
 
-def _names(policy: Policy, bloc: Bloc) -> dict[str, UnitNames]:
-    """Return, for each kind of name that the facts use, a lookup from titles to ids.
-
-    The kinds are the marks on the fields' types, such as "award" in `Annotated[str, "award"]`.
-    """
+def _lookups_by_sort(policy: Policy, bloc: Bloc) -> dict[str, UnitNames]:
+    """Return, for each sort of name that the facts use, a lookup from titles to ids."""
     units = {registration.unit: registration.title for registration in bloc.registrations}
     people = {person.person: person.title for person in policy.year.people}
     titles = {
@@ -74,44 +71,44 @@ def _names(policy: Policy, bloc: Bloc) -> dict[str, UnitNames]:
         "ballot": _titles(policy.ballots),
         "report": _titles(policy.due),
     }
-    return {mark: UnitNames(known) for mark, known in titles.items()}
+    return {sort: UnitNames(known) for sort, known in titles.items()}
 
 
 @frozen
 class _Resolver:
-    names: Mapping[str, UnitNames]
+    """Replaces names by ids. Later checks know only the result, so the file's places are copied to its paths."""
+
+    lookups: Mapping[str, UnitNames]  # by sort
     problems: Problems
 
-    def resolve(self, value: Any, kind: Any, path: PathKey) -> Any:
+    def resolve(self, value: Any, declared_type: Any, path: PathKey) -> Any:
         """Return a copy of *value* with ids in place of names, at any depth.
 
-        The value is walked together with its declared type *kind*, since only the type says which strings are names,
-        and of what. It may be an object of the model, or the same as dicts and lists.
+        The value is walked together with its declared type, since only the type says which strings are names, and of
+        what. It may be an object of the model, or the same as dicts and lists.
         """
         if value is None:
             return None
-        arguments = [argument for argument in get_args(kind) if argument is not type(None)]
-        is_optional = len(arguments) < len(get_args(kind))
+        inner_types = [inner for inner in get_args(declared_type) if inner is not type(None)]
+        is_optional = len(inner_types) < len(get_args(declared_type))
         if is_optional:  # `T | None` is treated as `T`
-            return self.resolve(value, arguments[0], path)
-        if get_origin(kind) is Annotated:  # a name
-            mark = kind.__metadata__[0]
-            return self._id_for(value, mark, path)
+            return self.resolve(value, inner_types[0], path)
+        if get_origin(declared_type) is Annotated:  # a name
+            return self._id_for(value, sort=declared_type.__metadata__[0], path=path)
         if isinstance(value, tuple | list):
-            item_kind = arguments[0]
-            # In a list of units or people, a name with a comma may have been split into several items.
-            items = self._whole_names(value, path) if item_kind == Who else value
-            return type(value)(
-                self.resolve(item, item_kind, (*path, number)) for number, item in enumerate(items)
-            )
-        if kind is Text:  # a title, which names nothing
+            return self._resolve_list(value, item_type=inner_types[0], path=path)
+        if declared_type is Text:  # a title, which names nothing
             return value
-        if isinstance(value, Mapping) and attrs.has(kind):  # an object as plain values
-            fields = fields_by_key(kind)
-            return {key: self.resolve(value[key], fields[key].type, (*path, key)) for key in value}
+        if isinstance(value, Mapping) and not attrs.has(declared_type):
+            key_type, value_type = inner_types[0], inner_types[1]
+            return self._resolve_mapping(value, key_type, value_type, path)
+        return self._resolve_fields(value, declared_type, path)
+
+    def _resolve_fields(self, value: Any, declared_type: Any, path: PathKey) -> Any:
+        """Return an object of the model, or the dict that writes one, with ids in its fields; any other value stays."""
         if isinstance(value, Mapping):
-            key_kind, value_kind = arguments[0], arguments[1]
-            return self._resolve_mapping(value, key_kind, value_kind, path)
+            fields = fields_by_key(declared_type)
+            return {key: self.resolve(value[key], fields[key].type, (*path, key)) for key in value}
         if attrs.has(type(value)):
             changes = {
                 field.name: self.resolve(getattr(value, field.name), field.type, (*path, key))
@@ -120,66 +117,77 @@ class _Resolver:
             return evolve(value, **changes)
         return value
 
-    def _whole_names(self, pieces: Sequence[str], path: PathKey) -> list[str]:
+    def _resolve_list(self, written: Any, item_type: Any, path: PathKey) -> Any:
+        lists_units_or_people = item_type == Who
+        items = self._rejoin_split_names(written, path) if lists_units_or_people else written
+        return type(written)(
+            self.resolve(item, item_type, (*path, number)) for number, item in enumerate(items)
+        )
+
+    def _rejoin_split_names(self, pieces: Sequence[str], path: PathKey) -> list[str]:
         """Return a list of units or people in which the names that were split at their commas are whole again."""
+        units_and_people = self.lookups["person"]  # a field of that sort takes units too
         places = self.problems.places.values
         names: list[str] = []
         start = 0
         while start < len(pieces):
-            name, count = _first_name(pieces[start : start + MAX_PIECES], self.names["person"])
-            if (*path, start) in places:  # later checks know only the new position
+            name, count = _leading_name(pieces[start : start + MAX_PIECES], units_and_people)
+            if (*path, start) in places:  # the name's new index gets the place of its first piece
                 places[*path, len(names)] = places[*path, start]
             names.append(name)
             start += count
         return names
 
     def _resolve_mapping(
-        self, mapping: Mapping[str, Any], key_kind: Any, value_kind: Any, path: PathKey
+        self, mapping: Mapping[str, Any], key_type: Any, value_type: Any, path: PathKey
     ) -> dict[str, Any]:
         """Return *mapping* with ids in its keys and values, and report two keys that name the same thing."""
         resolved = {}
         for name, value in mapping.items():
-            key = self.resolve(name, key_kind, (*path, name))
-            if key in resolved:
-                self.problems.add(LISTED_TWICE, (*path, name), key=True, id=key)
-            resolved[key] = self.resolve(value, value_kind, (*path, name))
-            if key != name:  # the key was a title, and has become an id
-                is_nested = isinstance(value, tuple | Mapping) or attrs.has(type(value))
-                self._keep_places((*path, name), (*path, key), is_nested=is_nested)
+            written_path = (*path, name)
+            own_id = self.resolve(name, key_type, written_path)
+            if own_id in resolved:
+                self.problems.add(LISTED_TWICE, written_path, key=True, id=own_id)
+            resolved[own_id] = self.resolve(value, value_type, written_path)
+            if own_id != name:  # later diagnostics about the id must point to the title
+                has_parts = isinstance(value, tuple | Mapping) or attrs.has(type(value))
+                self._copy_places(written_path, (*path, own_id), with_parts=has_parts)
         return resolved
 
-    def _keep_places(self, written: PathKey, resolved: PathKey, *, is_nested: bool) -> None:
-        """Copy the place of the path *written* to the path *resolved*, and if *is_nested* all places under it.
-
-        Later checks know only the id, and can then still point to where the name stands.
-        """
+    def _copy_places(self, old: PathKey, new: PathKey, *, with_parts: bool) -> None:
+        """Give the path *new* the place of the path *old*; *with_parts*, do the same for all paths under *old*."""
         places = self.problems.places
-        for marks in (places.keys, places.values):
-            for path in list(marks) if is_nested else [written]:
-                if path in marks and path[: len(written)] == written:
-                    marks.setdefault((*resolved, *path[len(written) :]), marks[path])
+        for place_by_path in (places.keys, places.values):
+            if with_parts:
+                paths = [path for path in place_by_path if path[: len(old)] == old]
+            else:  # a single value needs no search through the file
+                paths = [old] if old in place_by_path else []
+            for path in paths:
+                inner_steps = path[len(old) :]
+                place_by_path.setdefault((*new, *inner_steps), place_by_path[path])
 
-    def _id_for(self, name: str, mark: str, path: PathKey) -> str:
+    def _id_for(self, name: str, sort: str, path: PathKey) -> str:
         """Return the id that *name* stands for; an unknown name stays, and an ambiguous one is reported."""
-        if mark == "earlier" and is_earlier_id(name):
+        # An earlier year may have had an award that this year lacks. Its id must not be taken for a similar one.
+        if sort == "earlier" and is_earlier_id(name):
             return name
-        ids = self.names[mark].matches(name)
+        ids = self.lookups[sort].matches(name)
         if len(ids) > 1:
             is_key = path[-1] == name
             self.problems.add(AMBIGUOUS_NAME, path, key=is_key, name=name, ids=", ".join(ids))
         return ids[0] if ids else name
 
 
-def _first_name(pieces: Sequence[str], known: UnitNames) -> tuple[str, int]:
-    """Return the name that *pieces* begin with, and how many of them it takes.
+def _leading_name(pieces: Sequence[str], known: UnitNames) -> tuple[str, int]:
+    """Return the first name in a list that was split at commas, and how many of its *pieces* that name takes.
 
     “Sở Văn hóa” and “Thể thao và Du lịch” are one name if a unit has it. Pieces that each name somebody stay apart.
     """
-    ids = [known.matches(piece) for piece in pieces]
+    names_somebody = [len(known.matches(piece)) == 1 for piece in pieces]
     for count in range(len(pieces), 1, -1):  # the longest name first
-        if all(len(matches) == 1 for matches in ids[:count]):  # each piece names somebody itself
+        if all(names_somebody[:count]):
             break
-        # A workbook has already put an id for a piece that is another unit's whole title.
+        # Reading a workbook turns a piece that is another unit's whole title into that unit's id. This undoes it.
         titles = [
             known.titles[piece].vi if piece in known.titles else piece for piece in pieces[:count]
         ]

@@ -107,18 +107,21 @@ def check_measures(context: Context) -> None:
     """Report conditions on measures that are unknown or lack their period, and on months in a year without dates."""
     covenant = context.bloc.covenant
     first_period = covenant.period_ids[0]
+    by_period = context.measures  # all measures, under names such as `late@q1` if there are periods
+    resolved = context.policy.measures  # those that conditions have named correctly
     for reference in context.references:
         if reference.sort == "months" and None in (covenant.year.first, covenant.year.last):
             context.problems.add(MONTHS_WITHOUT_YEAR, reference.path)
-        if reference.sort != "measure" or reference.name in context.policy.measures:
+        if reference.sort != "measure" or reference.name in resolved:
             continue
         # `late@:sum` is the measure `late` over the whole year, and `late@q1` that of one period.
         name, over_the_year, _ = reference.name.partition(OVER_THE_YEAR)
         path = context.path_of(evolve(reference, name=name))
-        if id_at_period(name, first_period) in context.measures:  # it exists, but only by period
+        if id_at_period(name, first_period) in by_period:  # it exists, but only by period
             context.problems.add(PERIOD_NOT_NAMED, path, measure=name, period=first_period)
         else:
-            known = all_measures_of(covenant) if over_the_year else context.measures
+            # Over the whole year a measure is named without a period, so the error lists the bare ids.
+            known = all_measures_of(covenant) if over_the_year else by_period
             context.require_known("measure", name, known, path)
 
 

@@ -42,24 +42,24 @@ def references_in(value: Any, value_type: Any, path: PathKey) -> Iterator[Refere
     """Yield every reference in *value*, a part of the model, by walking it together with its declared type."""
     if value is None:
         return
-    arguments = [argument for argument in get_args(value_type) if argument is not type(None)]
-    is_optional = len(arguments) < len(get_args(value_type))
+    inner_types = [inner for inner in get_args(value_type) if inner is not type(None)]
+    is_optional = len(inner_types) < len(get_args(value_type))
     is_stated = getattr(value_type, "__metadata__", ()) == ("stated",)  # `Stated[…]` is no sort
     if isinstance(value, conditions.Condition):
         yield from _references_in_condition(value, path)
     elif isinstance(value, Base):  # the base of a quota, such as `class tot, kha`
         yield from (Reference(value.kind, name, path) for name in value.names)
     elif is_optional or is_stated:  # `T | None` and `Stated[T]` are treated as `T`
-        yield from references_in(value, arguments[0], path)
+        yield from references_in(value, inner_types[0], path)
     elif get_origin(value_type) is Annotated:  # a name, such as `Annotated[str, "award"]`
         yield Reference(value_type.__metadata__[0], value, path)
     elif isinstance(value, tuple):
         for number, item in enumerate(value):
-            yield from references_in(item, arguments[0], (*path, number))
+            yield from references_in(item, inner_types[0], (*path, number))
     elif isinstance(value, Mapping):
         for key, item in value.items():
-            yield from references_in(key, arguments[0], (*path, key))
-            yield from references_in(item, arguments[1], (*path, key))
+            yield from references_in(key, inner_types[0], (*path, key))
+            yield from references_in(item, inner_types[1], (*path, key))
     elif attrs.has(type(value)):
         for key, field in fields_by_key(type(value)).items():
             yield from references_in(getattr(value, field.name), field.type, (*path, key))

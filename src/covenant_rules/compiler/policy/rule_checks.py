@@ -136,19 +136,24 @@ def _suits(condition: conditions.Condition, *, people: bool) -> bool:
 
 
 def check_ballots(context: Context) -> None:
-    """Report a required share of 0, a ballot without members, and a quorum that does not say who counts for it."""
+    """Report a ballot that needs no votes, one without members, and a quorum that does not say who counts for it."""
     problems = context.problems
     for number, ballot in enumerate(context.shape.ballots):
         path = ("ballots", number)
-        if not ballot.passes.least:  # `none` is allowed only for a quorum
+        # `least` is the required fraction, such as 2/3. It is 0 for `none`, which only a quorum may be.
+        if not ballot.passes.least:
             problems.add(INVALID_SHARE, (*path, "passes"), share=NONE)
         if ballot.members == 0:
             problems.add(INVALID_AMOUNT, (*path, "members"), value=0)
         if ballot.quorum.share.least and ballot.quorum.counts is None:
             context.add_missing_key("counts", (*path, "quorum"), Denominator)
+
+
+def check_shares_of_non_leaders(context: Context) -> None:
+    """Report each entry under `shares` that reserves a share of 0 of an award for people who are not leaders."""
     for number, share in enumerate(context.shape.shares):
         if not share.non_leaders.least:
-            problems.add(INVALID_SHARE, ("shares", number, "non_leaders"), share=NONE)
+            context.problems.add(INVALID_SHARE, ("shares", number, "non_leaders"), share=NONE)
 
 
 def check_ballot_results(context: Context) -> None:
