@@ -20,7 +20,7 @@ from covenant_rules.text.language import Text
 
 MAX_RELATED = 5
 # A value that is so many times below all others is nearer to them if it is read as a fraction.
-FAR = 12
+FAR_BELOW_FACTOR = 12
 # A highest limit from this up to 1 is taken for a fraction: a covenant hardly asks for 0.7 % and no more.
 LEAST_SUSPECT_FRACTION = Fraction(7, 10)
 FRACTION_ALONE = "W503"
@@ -102,7 +102,9 @@ def fraction_scale_warnings(
         least_plausible, most_plausible = WHOLE / 2, WHOLE
 
     # A value is suspect if it is far below the usual, and the greatest suspect times 100 fits that range.
-    suspects = [(value, unit, span) for value, unit, span in small if value * FAR < usual]
+    suspects = [
+        (value, unit, span) for value, unit, span in small if value * FAR_BELOW_FACTOR < usual
+    ]
     if not suspects:
         return
     greatest_meant = max(value * 100 for value, _, _ in suspects)
