@@ -69,10 +69,10 @@ def covenant_of(
         contents = []
         for content in listed:
             require_type(content, model.Content, "criteria[…]")
-            contents.append(evolve(content, criteria=_with_figures(content.criteria, declarer)))
+            contents.append(evolve(content, criteria=_declare_figures(content.criteria, declarer)))
         return declarer.covenant(title, contents, {"combine": combine, **terms})
 
-    listed = _with_figures(listed, declarer)
+    listed = _declare_figures(listed, declarer)
     points = _standard_points(listed, combine)
     content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
@@ -98,12 +98,15 @@ def _check_keywords(terms: Mapping[str, Any]) -> None:
             )
 
 
-def _with_figures(criteria: Iterable[model.Criterion], declarer: Declarer) -> list[model.Criterion]:
+def _declare_figures(
+    criteria: Iterable[model.Criterion], declarer: Declarer
+) -> list[model.Criterion]:
+    """Return *criteria* with a measure for each figure that their rules take; *declarer* collects the new measures."""
     require_list(criteria, "criteria")
     declared = []
     for criterion in criteria:
         require_type(criterion, model.Criterion, "criteria[…]")
-        declared.append(declarer.with_own_figures(criterion))
+        declared.append(declarer.declare_own_figures(criterion))
     return declared
 
 

@@ -41,8 +41,11 @@ def single_criterion_covenant(
     if not measures and len(declarer.measures) == 1:
         ((name, measure),) = declarer.measures.items()
         declarer.measures[name] = evolve(measure, title=criterion.title)
-    content = model.Content("_", criterion.title, criterion.points, [criterion])
-    return declarer.covenant(criterion.title, [content], {"covenant": "criterion"})
+    # A covenant needs a content, and both need an id; that of a covenant is its field `covenant`.
+    content = model.Content(
+        id="_", title=criterion.title, points=criterion.points, criteria=[criterion]
+    )
+    return declarer.covenant(criterion.title, [content], terms={"covenant": "criterion"})
 
 
 def on_usual_terms(
@@ -69,9 +72,9 @@ class Declarer:
     registry: Registry
     measures: dict[str, model.Measure]
     # The measure of each parameter that `from` leaves out; one that is not here is added under its own name.
-    default_names: dict[str, str] = field(factory=dict)
+    measure_by_parameter: dict[str, str] = field(factory=dict)
     own_figures: dict[str, list[str]] = field(factory=dict)  # those named after each criterion
-    all_or_none: set[str] = field(factory=set)  # the criteria whose `yes` is their standard points
+    default_yes_no: set[str] = field(factory=set)  # `core.yes_no` criteria without settings
 
     def covenant(
         self, title: str | Text, contents: Sequence[model.Content], terms: Mapping[str, Any]
@@ -80,35 +83,37 @@ class Declarer:
         covenant = on_usual_terms(title, contents, self.measures, terms)
         return with_reported_settings(covenant, self.registry)
 
-    def with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
+    def declare_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Return *criterion* with figures that are named after it, so that two criteria with one rule share none.
 
         An only figure gets the criterion's id, and several get `ID_PARAMETER`. They are added to the measures.
         """
         _check_types(criterion)
         if criterion.criteria is not None:  # a heading
-            parts = [self.with_own_figures(part) for part in criterion.criteria]
+            parts = [self.declare_own_figures(part) for part in criterion.criteria]
             return evolve(criterion, criteria=parts)
         if criterion.like is not None:
-            return self._like_with_own_figures(criterion)
-        # A trial run finds the parameters that have no source, and how many figures there are.
-        trial = Declarer(self.registry, {})
+            return self._declare_figures_of_copy(criterion)
+
+        # A trial run on an empty declarer shows what the criterion reads.
+        trial = Declarer(self.registry, measures={})
         trial.criterion(criterion)
+        without_source = list(trial.measure_by_parameter)  # the parameters that `from_` leaves out
+        has_several_figures = len(trial.measures) > 1  # also counting those that `from_` names
+
         own_id = key_text(criterion.id)
-        names = {parameter: f"{own_id}_{parameter}" for parameter in trial.default_names}
+        names = {parameter: f"{own_id}_{parameter}" for parameter in without_source}
         if len(names) == 1:
             names = dict.fromkeys(names, own_id)
         self.own_figures[own_id] = list(names.values())
 
         earlier = set(self.measures)
         # This copy of the declarer shares its measures, and so adds to them.
-        criterion = evolve(self, default_names=names).criterion(criterion)
+        criterion = evolve(self, measure_by_parameter=names).criterion(criterion)
         # The new measures take the criterion's title; several of them are told apart by their names.
         added = [name for name in self.measures if name not in earlier]
         for name in added:
-            title = criterion.title
-            if len(trial.measures) > 1:
-                title = _title_among_several(criterion, name)
+            title = _figure_title(criterion, name) if has_several_figures else criterion.title
             self.measures[name] = evolve(self.measures[name], title=title)
         return criterion
 
@@ -121,16 +126,16 @@ class Declarer:
         if criterion.indicator is not None:
             self._declare(criterion.indicator.figure, Quantity(Unit.ANY, decimals=None))
         rule_without_edition = str(criterion.rule).partition("@")[0]
-        # Without settings, a yes earns all the points and a no earns none.
         if rule_without_edition == YES_NO and not criterion.with_:
-            criterion = self._with_all_or_none(criterion)
+            criterion = self._with_default_yes_no(criterion)
         return self._with_sources(criterion, criterion.rule)
 
-    def _with_all_or_none(self, criterion: model.Criterion) -> model.Criterion:
-        self.all_or_none.add(key_text(criterion.id))
+    def _with_default_yes_no(self, criterion: model.Criterion) -> model.Criterion:
+        """Return *criterion* with the settings by which a yes earns all its points and a no none, and note that."""
+        self.default_yes_no.add(key_text(criterion.id))
         return evolve(criterion, with_={"yes": criterion.points, "no": 0})
 
-    def _like_with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
+    def _declare_figures_of_copy(self, criterion: model.Criterion) -> model.Criterion:
         """Give a criterion that is `like` another a copy of each figure that is named after that one.
 
         If `b` is like `a`, it reads `b_actual` in place of `a_actual`, unless its own `from_` replaces that.
@@ -138,15 +143,16 @@ class Declarer:
         own_id = key_text(criterion.id)
         original_id = key_text(criterion.like)
         has_own_rule = criterion.with_ or criterion.rule or criterion.lines
-        if original_id in self.all_or_none and not has_own_rule:
-            criterion = self._with_all_or_none(criterion)  # its points may differ from the other's
+        if original_id in self.default_yes_no and not has_own_rule:
+            # A yes earns the original's full points. In the copy it must earn the copy's, which may differ.
+            criterion = self._with_default_yes_no(criterion)
         replacements = dict(criterion.from_ or {})
         for name in self.own_figures.get(original_id, ()):
             if name in replacements:
                 continue
             own_name = own_id + name.removeprefix(original_id)
             replacements[name] = own_name
-            title = _title_among_several(criterion, own_name)
+            title = _figure_title(criterion, own_name)
             self.measures.setdefault(own_name, evolve(self.measures[name], title=title))
             self.own_figures.setdefault(own_id, []).append(own_name)
         return evolve(criterion, from_=replacements or None)
@@ -175,7 +181,7 @@ class Declarer:
         # A parameter that `from_` leaves out reads the measure chosen for it, or else one of its own name.
         for parameter in parameters:
             if parameter not in (leaf.from_ or {}):
-                sources[parameter] = self.default_names.setdefault(parameter, parameter)
+                sources[parameter] = self.measure_by_parameter.setdefault(parameter, parameter)
         sources.update(leaf.from_ or {})
         for parameter, source in sources.items():
             self._declare(source, _quantity(rule, parameter, leaf))
@@ -187,7 +193,7 @@ class Declarer:
             self.measures[name] = measure_for(name, quantity)
 
     def _is_known(self, name: str) -> bool:
-        if name in self.default_names.values():  # it may have a dot, as the id `1.2` has
+        if name in self.measure_by_parameter.values():  # it may have a dot, as the id `1.2` has
             return name in self.measures
         # A name with a dot is a sector's, whose misspelling must be reported.
         return name in self.measures or name in BUILT_IN_MEASURES or "." in name
@@ -217,7 +223,7 @@ def _check_types(item: model.Criterion | model.Line) -> None:
                 _check_types(part)
 
 
-def _title_among_several(criterion: model.Criterion, figure: str) -> Text:
+def _figure_title(criterion: model.Criterion, figure: str) -> Text:
     """Return a figure's title, such as "Revenue (actual)"; one with its criterion's id has just that one's title."""
     own_id = key_text(criterion.id)
     if figure == own_id:
