@@ -8,6 +8,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.files.tabular.tables import MANY_ROWS
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 FILES = m.Criterion("files", "Files", 60, rule="core.achievement", with_={"target": 100})
@@ -30,6 +31,14 @@ def error_paths(covenant, **parts):
 @pytest.mark.parametrize("key", ["files", "level", "agreed:files"])
 def test_a_figure_is_refused_at_its_row(huge, key):
     assert error_paths(COVENANT, reports=[ROW, ROW | {"unit": "hoa", key: huge, "note": "x"}]) == [f"[1].{key}"]
+
+
+@pytest.mark.parametrize("text", ["1e5000", "1e-5000", "1e200", "NaN", "sNaN", "Infinity"])
+def test_a_list_that_is_read_by_columns_refuses_it_at_its_row(text):
+    rows = [ROW | {"unit": f"u{number}", "files": Decimal(50)} for number in range(MANY_ROWS + 1)]
+    rows[7]["files"] = Decimal(text)
+
+    assert error_paths(COVENANT, reports=rows) == ["[7].files"]
 
 
 @pytest.mark.parametrize("key", ["files", "level"])

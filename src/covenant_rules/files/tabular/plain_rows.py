@@ -24,7 +24,6 @@ from covenant_rules.text.memo import MemoizedFunction
 
 ROWS_AT_ONCE = 1024
 MAX_KNOWN_CELLS = 2**14  # of one type and quantity
-MAX_EXPONENT = 100  # the fraction of a far larger `Decimal` takes minutes to write out
 _READ_TYPES = frozenset({str, int, float, bool, Fraction, Decimal, date})
 
 
@@ -113,8 +112,4 @@ def _figure(key: str, vocabulary: Vocabulary, cell: object) -> Fraction | None:
 
 def _decimal_figure(key: str, vocabulary: Vocabulary, text: str) -> Fraction | None:
     """Return the figure of a `Decimal` that was turned into *text*; an empty cell became `"None"`."""
-    if text == str(None):
-        return None
-    cell = Decimal(text)
-    is_usual = cell.is_finite() and abs(cell.adjusted()) <= MAX_EXPONENT
-    return exact_figure(key, cell, vocabulary) if is_usual else None
+    return None if text == str(None) else exact_figure(key, Decimal(text), vocabulary)
