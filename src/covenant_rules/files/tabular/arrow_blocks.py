@@ -40,7 +40,7 @@ class ArrowBlocks:
         for start in track_progress(range(0, len(self), BLOCK_ROWS), "file"):
             rows = self._table.slice(start, BLOCK_ROWS)
             lines = range(start + 1, start + 1 + len(rows))
-            yield Block(lines, [_texts(column) for column in rows.columns], {})
+            yield Block(lines, [_texts(column) for column in rows.columns], uneven={})
 
     def grid(self, numbers: Iterable[int]) -> Grid:
         """Return a grid of the header and the rows with these *numbers*, as `read_arrow` would read them."""

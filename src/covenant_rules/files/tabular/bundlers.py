@@ -44,7 +44,8 @@ from covenant_rules.text.memo import MemoizedFunction
 
 WEIGHT_SCALE = 10**6  # makes a whole number of a coefficient with up to six decimals
 SUM_BITS = 128
-_MAX_ROWS_BITS = 32  # no file has 2**32 rows
+# While each task adds less than this, no sum outgrows its bits, since no file has 2**32 rows.
+_TOO_LARGE_ADDEND = 2 ** (SUM_BITS - 32)
 
 
 class NotPlainError(Exception):
@@ -80,7 +81,7 @@ class FigureBundler:
     def __init__(self, table: Table, vocabulary: Vocabulary) -> None:
         roles = table.layout.roles
         (self.column,) = table.layout.figures
-        self.run_columns: list[int] = []
+        self.list_columns: list[int] = []
         self._measure_column = roles[MEASURE]
         self._note_column = roles.get(NOTE)
         self._parsers = vocabulary.plain_parsers
@@ -115,8 +116,13 @@ class FigureBundler:
         return partial(_positions, tuple(unit.values), unit.lines, self.column)
 
 
+def _may_be_decimals(note: str) -> bool:
+    """Say whether a note is only digits: `95,5` may have been split into the value 95 and the note 5."""
+    return note.strip().isdigit()
+
+
 def _plain_note(text: str) -> str:
-    if text.strip().isdigit():  # `95,5` may have been split into the value 95 and the note 5
+    if _may_be_decimals(text):
         raise NotPlainError
     return cell_text(text)
 
@@ -143,9 +149,12 @@ class _List:
 class TaskBundler:
     """Bundles rows that each hold one task, with its coefficient and its four counts.
 
+    The same few texts fill most rows. So they are looked up in a `MemoizedFunction`: a dict that parses a new key,
+    and raises `NotPlainError` if that is not plain.
+
     Attributes:
         column: the column of the task's name.
-        run_columns: the columns of the list and the period, which are the same in all rows of one `add`.
+        list_columns: the columns of the list and the period, which are the same in all rows of one `add`.
     """
 
     lists_tasks = True
@@ -156,39 +165,43 @@ class TaskBundler:
         self._table = table
         self._vocabulary = vocabulary
         self._list_roles = [role for role in (LIST, PERIOD) if role in roles]
-        self.run_columns = [roles[role] for role in self._list_roles]
-        self._numbers = itemgetter(*(roles[name] - 1 for name in TASK_NUMBERS))
+        self.list_columns = [roles[role] for role in self._list_roles]
+        self._number_columns = [roles[name] for name in TASK_NUMBERS]
         self._note_column = roles.get(NOTE)
-        self._notes = MemoizedFunction(_plain_note)
-        # The same few texts fill most rows, so each distinct one is parsed only once.
-        self._names = MemoizedFunction(_task_name)
-        self._coefficients = MemoizedFunction(partial(_whole_number, COEFFICIENT, WEIGHT_SCALE))
-        self._counts = MemoizedFunction(partial(_whole_number, COUNT, 1))
+        self._name_by_text = MemoizedFunction(_task_name)
+        self._coefficient_by_text = MemoizedFunction(
+            partial(_whole_number, COEFFICIENT, WEIGHT_SCALE)
+        )
+        self._count_by_text = MemoizedFunction(partial(_whole_number, COUNT, 1))
         # A list may be spelt in several ways, which all lead to one entry under its id and period.
-        self._lists_as_written = MemoizedFunction(self._list)
-        self._lists: dict[tuple[str, str], _List] = {}
-        # What was computed for a list serves it in all periods, and a figure serves all sums of its quantity.
-        self._weights: dict[str, MemoizedFunction[tuple[str, ...], int]] = {}
-        self._figures: dict[tuple[Quantity, int], MemoizedFunction[int, Fraction]] = {}
+        self._list_by_texts = MemoizedFunction(self._list)
+        self._list_by_id_and_period: dict[tuple[str, str], _List] = {}
+        # The caches of a `_List` are shared: its weights by all its periods, and its figures by all like sums.
+        self._weights_by_list_id: dict[str, MemoizedFunction[tuple[str, ...], int]] = {}
+        self._figures_by_quantity_and_scale: dict[
+            tuple[Quantity, int], MemoizedFunction[int, Fraction]
+        ] = {}
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, line: int) -> None:
         """Add the tasks in neighbouring *rows* of one list to the sums of *unit*; the first stands on *line*.
 
-        For speed, each step maps over a slice of a whole column, and the lookups parse each distinct text only once.
+        For speed, each step maps over a slice of a whole column. Columns are numbered from 1, hence `- 1`.
         """
         # All these rows name the same list and period, so the first speaks for them.
-        list_and_period = tuple([columns[column - 1][rows.start] for column in self.run_columns])
-        task_list = self._lists_as_written[list_and_period]
+        list_and_period = tuple([columns[column - 1][rows.start] for column in self.list_columns])
+        task_list = self._list_by_texts[list_and_period]
         # Turn the five numbers of each task into the one integer that it adds to the list's sums.
-        number_columns = map(itemgetter(rows), self._numbers(columns))
-        numbers_by_task = zip(*number_columns, strict=True)
-        weights = list(map(task_list.weights.__getitem__, numbers_by_task))
+        number_columns = [columns[column - 1][rows] for column in self._number_columns]
+        weight_of = task_list.weights.__getitem__
+        weights = list(map(weight_of, zip(*number_columns, strict=True)))
         # Keep a hash of each task, by which `finish` notices one that stands twice.
-        names = map(self._names.__getitem__, columns[self.column - 1][rows])
+        name_of = self._name_by_text.__getitem__
+        names = map(name_of, columns[self.column - 1][rows])
         unit.tasks.extend(map(hash, zip(repeat(task_list), names, weights)))
-        if self._note_column is not None:
-            # The notes are not kept. Looking one up raises if it is not plain.
-            set(map(self._notes.__getitem__, columns[self._note_column - 1][rows]))
+        if self._note_column is not None:  # the notes of tasks are checked, but not kept
+            notes = set(columns[self._note_column - 1][rows])
+            if any(map(_may_be_decimals, notes)):
+                raise NotPlainError
         # Diagnostics about a sum point at the first task of its list.
         if task_list not in unit.sums:
             unit.first_lines.append(line)
@@ -215,9 +228,11 @@ class TaskBundler:
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
         if name is None or facts is None:  # an unknown list or period
             raise NotPlainError
-        if (name, facts.period) not in self._lists:
-            self._lists[name, facts.period] = self._new_list(name, facts.period, lists[name])
-        return self._lists[name, facts.period]
+        if (name, facts.period) not in self._list_by_id_and_period:
+            self._list_by_id_and_period[name, facts.period] = self._new_list(
+                name, facts.period, lists[name]
+            )
+        return self._list_by_id_and_period[name, facts.period]
 
     def _new_list(self, name: str, period: str, rules: TaskList) -> _List:
         """Return the list *name* in a *period*, sharing what other lists and periods have parsed already."""
@@ -226,24 +241,27 @@ class TaskBundler:
         # The covenant does not ask for these sums, as when the period is left out; the ordinary reader says so.
         if not all(key in measures for key in keys):
             raise NotPlainError
-        # The sums are whole numbers: coefficients are scaled by the first factor, and `task_counts` by the others.
-        scale = WEIGHT_SCALE * 100 * rules.each_fault.denominator
+        # To keep the sums whole, a task counts for so many parts that a fault takes a whole number of them.
+        # If a fault takes 12.5 %, which is 25/2, then a task has 200 parts and the fault takes 25.
+        parts_of_task = 100 * rules.each_fault.denominator
+        scale = WEIGHT_SCALE * parts_of_task  # coefficients are scaled too
         figures = []
         for key in keys:
             quantity = measures[key].quantity
             figure_by_sum = MemoizedFunction(partial(_figure, quantity, scale))
-            figures.append(self._figures.setdefault((quantity, scale), figure_by_sum))
-        weights = self._weights.setdefault(name, MemoizedFunction(partial(self._weight, rules)))
+            figures.append(
+                self._figures_by_quantity_and_scale.setdefault((quantity, scale), figure_by_sum)
+            )
+        weight_by_numbers = MemoizedFunction(partial(self._weight, rules))
+        weights = self._weights_by_list_id.setdefault(name, weight_by_numbers)
         return _List(keys, weights, figures)
 
     def _weight(self, rules: TaskList, numbers: tuple[str, ...]) -> int:
         """Return what one task adds to the packed sums; *numbers* are its coefficient and its four counts."""
         coefficient_text, *count_texts = numbers
-        counts = task_counts(*map(self._counts.__getitem__, count_texts), rules=rules)
-        coefficient = self._coefficients[coefficient_text]
-        # Each sum must still fit its bits after all rows of the file are added up.
-        may_overflow_into_next_sum = coefficient * max(counts) >> (SUM_BITS - _MAX_ROWS_BITS)
-        if may_overflow_into_next_sum:
+        counts = task_counts(*map(self._count_by_text.__getitem__, count_texts), rules=rules)
+        coefficient = self._coefficient_by_text[coefficient_text]
+        if coefficient * max(counts) >= _TOO_LARGE_ADDEND:  # a sum might overflow into the next
             raise NotPlainError
         packed = 0
         for count in reversed(counts):

@@ -149,18 +149,18 @@ class PlainRows(NamedTuple):
         figures: the figures of each row, by key.
         rows: the number of each row.
         columns: the number of the column of each key.
-        bundled: makes the cell with the bundle of one row, from its unit, figures and number.
+        cell_of_row: makes the cell with the bundle of one row, from its unit, figures and number.
     """
 
     units: Sequence[str]
     figures: Sequence[Mapping[str, Fraction]]
     rows: Sequence[int]
     columns: Mapping[str, int]
-    bundled: Callable[[str, Mapping[str, Fraction], int], Cell]
+    cell_of_row: Callable[[str, Mapping[str, Fraction], int], Cell]
 
     def cell(self, index: int) -> Cell:
         """Return the cell with the bundle of one row."""
-        return self.bundled(self.units[index], self.figures[index], self.rows[index])
+        return self.cell_of_row(self.units[index], self.figures[index], self.rows[index])
 
 
 def row_by_row(cells: Iterable[Cell]) -> Iterator[Cell]:

@@ -87,14 +87,13 @@ def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
     text = texts[chosen]
     warnings = list(_lost_letters(text, shown))
 
+    # A page that could not decode the file counts as misspelt.
+    is_surely_vietnamese = misspellings.get(VIETNAMESE) == 0 and misspellings.get(WESTERN, 1) > 0
+    do_pages_differ = texts.get(VIETNAMESE) != texts.get(WESTERN)
+    is_choice_in_doubt = do_pages_differ and not is_surely_vietnamese
     # Look for a letter that may have been misread. Text in an old Vietnamese font is wrong in either code page.
     uncertain_letter = _OLD_FONT.search(text, 0, _SAMPLE)
-    # Otherwise the choice is in doubt, unless both give the same text or only the Vietnamese one is free of
-    # misspellings. A page that could not decode the file counts as misspelt.
-    is_surely_vietnamese = misspellings.get(VIETNAMESE) == 0 and misspellings.get(WESTERN, 1) > 0
-    if not (
-        uncertain_letter or is_surely_vietnamese or texts.get(VIETNAMESE) == texts.get(WESTERN)
-    ):
+    if uncertain_letter is None and is_choice_in_doubt:
         uncertain_letter = re.search(_DIFFERS_BY_CODE_PAGE, text)
     # A warning of lost letters already sends the reader to check the file.
     if uncertain_letter and not warnings:

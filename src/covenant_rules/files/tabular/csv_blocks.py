@@ -132,14 +132,14 @@ class CsvBlocks(Sequence[str]):
         """Yield all rows of a table that has *width* columns."""
         for number in track_progress(range(len(self._starts) - 1), "file"):
             text = self._text(number)
-            if number > 0 and not text.strip("\n"):  # only blank lines
+            if not text.strip("\n"):  # only blank lines
                 continue
             lines = range(self._lines_above[number] + 1, self._lines_above[number + 1] + 1)
             columns = self._plain_columns(text, len(lines), width)
-            if columns is None:
+            if columns is None:  # it takes a real parser, and some rows may have another length
                 yield Block.of(dict(self._parsed(text.split("\n"), lines[0])), width)
             else:
-                yield Block(lines, columns, {})
+                yield Block(lines, columns, uneven={})
 
     def _plain_columns(self, text: str, rows: int, width: int) -> Columns | None:
         r"""Return the columns of a block by one split, which is faster than parsing its *rows*.

@@ -32,7 +32,8 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
     grid = table.grid
     layout = table.layout
     # A row must reach the last column that is not optional, and have nothing beyond the last label.
-    width = max(layout.header.labels)
+    labelled_columns = layout.header.labels.keys()
+    width = max(labelled_columns)
     shortest = _last_required_column(table, width)
     text_columns_after_figures = _columns_open_to_decimals(table)
     for row in table.rows:
@@ -44,16 +45,17 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
             )
             continue
         # Digits in a note or stage right after a whole number may be its decimals: `95,5`.
-        code = None
+        is_parted = False
         for column in text_columns_after_figures:
             if column <= length and values[column - 1] and _looks_parted(table, row, column):
-                # Where no figure could have these decimals, the row is kept with a warning.
-                code = PARTED_NUMBER if _may_be_parted(table, row, vocabulary) else NOTE_IS_NUMBER
+                is_parted = is_parted or _may_be_parted(table, row, vocabulary)
+                # Where no figure of the row could have decimals, the row is kept with a warning.
+                code = PARTED_NUMBER if is_parted else NOTE_IS_NUMBER
                 label = layout.header.labels[column][-1]
                 problems.append(
                     diagnostic(code, grid.span(row, column), column=label, text=values[column - 1])
                 )
-        if code != PARTED_NUMBER:
+        if not is_parted:
             yield row
 
 

@@ -60,8 +60,12 @@ def _is_summary(
         return True  # The table is too large to compare, so the label is taken at its word.
     if not unit_rows:
         return False  # There is nothing that it could sum up.
-    serial = layout.roles.get(ROW_NUMBER)
-    if serial and grid.text(unit_rows[0], serial) and not grid.text(label_rows[0], serial):
+    number_column = layout.roles.get(ROW_NUMBER)
+    if (
+        number_column
+        and grid.text(unit_rows[0], number_column)
+        and not grid.text(label_rows[0], number_column)
+    ):
         return True  # The units are numbered, and this row is not.
     label_figures = _figures_by_subject(grid, layout, label_rows)
     if not label_figures:

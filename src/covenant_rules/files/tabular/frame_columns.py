@@ -27,11 +27,13 @@ _SURE_INTEGERS = 2**24
 
 def unused_index_columns(schema: Any, vocabulary: Vocabulary | None) -> list[str]:
     """Return the columns of an Arrow schema that hold an unnamed or idle level of the index of pandas."""
+    # pandas notes a level by the name of its column, but a `RangeIndex` as a dict with its name and its ends.
     level_names = [
         level.get("name") if isinstance(level, dict) else level for level in _index_levels(schema)
     ]
     names = schema.names
-    idle = idle_levels([name for name in names if name in level_names], names, vocabulary)
+    index_columns = [name for name in names if name in level_names]
+    idle = idle_levels(index_columns, columns=names, vocabulary=vocabulary)
     return [name for name in names if name in idle or re.match(UNNAMED_LEVEL, name)]
 
 

@@ -190,7 +190,7 @@ def read_arrow(table: Any, shown: str) -> Grid:
 
 
 def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) -> Any:
-    """Return a normalised frame or the table of a file as a table of Arrow, without its `unused_index_columns`.
+    """Return a data frame, a mapping of columns or a file's table as a table of Arrow, without unused index columns.
 
     Raises:
         ReportError: it is no frame, or the package pyarrow is missing.
@@ -200,7 +200,7 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
     except ImportError as error:
         raise ReportError(diagnostic("E506", advice=install_extra_advice("columns"))) from error
     if isinstance(frame, Mapping):
-        check_columns(frame, shown, (Mapping, set, frozenset, str, bytes))
+        check_columns(frame, shown, refused=(Mapping, set, frozenset, str, bytes))
     try:
         if isinstance(frame, pyarrow.Table):
             table = frame

@@ -37,7 +37,7 @@ class CellNumber:
     """What a spreadsheet holds as a number, so that its point is no separator of thousands.
 
     Attributes:
-        shown: the whole value as a decimal; of a percentage, the number before the sign.
+        shown: all its digits, not rounded; of a percentage, the number before the sign.
         percent: whether the cell is formatted as a percentage.
         places: how many decimals its format displays, where it fixes them.
         unit: the words that its format puts after the digits, such as `tỷ`.
@@ -51,16 +51,20 @@ class CellNumber:
     label: str = ""
 
     def __str__(self) -> str:
-        """Return the whole value, with the zeros that its format adds: `1.10` may be an id."""
-        decimals = len(self.shown.partition(".")[2])
-        format_adds_zeros = decimals < (self.places or 0)
-        digits = self.displayed if format_adds_zeros else self.shown
+        """Return all its digits, with the zeros that its format adds: `1.10` may be an id.
+
+        >>> str(CellNumber("1.1", places=2)), str(CellNumber("1.234", places=2))
+        ('1.10', '1.234')
+        """
+        stored_decimals = len(self.shown.partition(".")[2])
+        format_adds_zeros = stored_decimals < (self.places or 0)
+        digits = self.rounded if format_adds_zeros else self.shown
         figure = f"{digits}%" if self.percent else digits
         return f"{self.label} {figure} {self.unit}".strip()
 
     @property
-    def displayed(self) -> str:
-        """The value as its format rounds it."""
+    def rounded(self) -> str:
+        """Its digits with exactly the decimals that its format displays."""
         if self.places is None:
             return self.shown
         with localcontext(rounding=ROUND_HALF_UP):
@@ -176,7 +180,7 @@ class Grid:
         return Box(self.value(row, column), self.span(row, column), self.problem(row, column))
 
     def problem(self, row: int, column: int) -> Diagnostic | None:
-        """Return why a cell cannot be taken as a figure, if it cannot."""
+        """Return why a cell cannot be taken as a figure: it is merged with others, or holds no usable value."""
         if (row, column) in self.merged_area_corners:
             return diagnostic(MERGED_CELL, self.span(row, column))
         value = self.value(row, column)
@@ -204,7 +208,7 @@ class Grid:
     @cached_property
     def merged_area_corners(self) -> Mapping[Position, Position]:
         """The top left cell of its merged area, for each merged cell; areas are cut off at the table's edges."""
-        anchors: dict[Position, Position] = {}
+        corners: dict[Position, Position] = {}
         last_row = max(self.values, default=0)
         count = 0
         for top, left, bottom, right in self.merged:
@@ -215,8 +219,8 @@ class Grid:
             if count > MAX_MERGED_CELLS:
                 raise ReportError(diagnostic(TOO_MANY_CELLS, self.span(top, left)))
             covered = ((row, column) for row in rows for column in columns)
-            anchors.update(dict.fromkeys(covered, (top, left)))
-        return anchors
+            corners.update(dict.fromkeys(covered, (top, left)))
+        return corners
 
     @cached_property
     def _first_rows(self) -> Mapping[int, int]:

@@ -9,7 +9,7 @@ The *sample* is the first rows under a header. A *group* is a label above severa
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import product
 from numbers import Number
 
@@ -134,51 +134,18 @@ def _name_columns(
     if {UNIT, MEASURE} <= set(texts.values()) <= allowed_in_long_table:
         # A shortcut for `unit,measure,value`, which needs no index of the measures' titles.
         return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}
-    # What each other label announces, or None. A column that is headed by a measure holds figures, and no names.
-    roles = {
-        column: column_role(text)
-        for column, text in texts.items()
-        if text not in exact and vocabulary.key_for(text) is None
-    }
-
-    def labelled(*wanted: str | None) -> list[int]:
-        return [column for role in wanted for column in roles if roles[column] == role]
-
-    # In an office's table, names may also stand under a label that does not announce them.
-    unlabelled = []
-    if UNIT not in exact:
-        sample = [row for row in sample if not _lists_names(grid, row, vocabulary)]
-        other_columns = labelled(ASIDE, TASK, None)
-        unlabelled = _may_hold_names(grid, other_columns, texts, sample, vocabulary)
-
-    # The units are in the column with the most registered names.
-    unit_columns = labelled(PERSON, UNIT)
-    unit = exact.get(UNIT) or _best_column(
-        grid, [*unit_columns, *unlabelled], sample, vocabulary.units
+    search = _ColumnSearch(grid, texts, sample, vocabulary)
+    registered_units = exact.get(UNIT) or search.registered_units()
+    tasks = exact.get(TASK) or search.tasks()
+    measures = units_of_measure = None
+    if tasks is None:  # a list of tasks has no measures
+        measures = exact.get(MEASURE) or search.measures(other_than=registered_units)
+        if measures is None:
+            measures, units_of_measure = search.split_measures(other_than=registered_units)
+    units = registered_units or search.units_by_label(
+        other_than=units_of_measure, has_measures=measures is not None
     )
-
-    task = exact.get(TASK)
-    # Labels such as `Hệ số` (coefficient) and `Được giao` (assigned) show a list of tasks.
-    if task is None and labelled(*TASK_NUMBERS) and vocabulary.covenant.tasks:
-        task = next(iter(labelled(TASK, MEASURE)), None)
-
-    # The measures are in the column with the most known titles. A list of tasks has none.
-    measure = None
-    unit_of_measure = None
-    if not task:
-        candidates = [column for column in [*labelled(MEASURE), *unlabelled] if column != unit]
-        measure = exact.get(MEASURE) or _best_column(
-            grid, candidates, sample, vocabulary.candidate_keys
-        )
-        if measure is None:
-            # A title may be split over two columns, as `Diện tích` (area) and `ha`.
-            pairs = product(candidates, labelled(UNIT_OF_MEASURE, UNIT))
-            measure, unit_of_measure = _measures_with_units(grid, pairs, sample, vocabulary)
-
-    if unit is None:  # no column holds a registered unit, so the label decides
-        candidates = [column for column in unit_columns if column != unit_of_measure]
-        unit = _unit_column_by_label(grid, candidates, texts, sample, has_measures=bool(measure))
-    columns = {UNIT: unit, MEASURE: measure, TASK: task}
+    columns = {UNIT: units, MEASURE: measures, TASK: tasks}
     return {role: column for role, column in columns.items() if column is not None}
 
 
@@ -191,76 +158,100 @@ def _exact_columns(texts: Mapping[int, str]) -> dict[str, int]:
     }
 
 
-def _unit_column_by_label(
-    grid: Grid,
-    columns: Sequence[int],
-    texts: Mapping[int, str],
-    sample: Sequence[int],
-    *,
-    has_measures: bool,
-) -> int | None:
-    """Return which of the *columns*, whose labels all announce units or people, holds their names; None if none."""
-    if has_measures:
-        # A `Đơn vị` (unit) whose cells are units of measure, such as `%` or `ha`, names nobody.
-        columns = [
-            column
-            for column in columns
-            if not _best_column(grid, [column], sample, _as_unit_of_measure)
-        ]
-    # The units' names say more than their codes, which stand under `Mã đơn vị`.
-    return min(columns, key=lambda column: texts[column].lower().startswith("mã"), default=None)
+class _ColumnSearch:
+    """Looks for the columns of names under a row with these *texts*. Each search gives None if it finds none."""
+
+    def __init__(
+        self, grid: Grid, texts: Mapping[int, str], sample: Sequence[int], vocabulary: Vocabulary
+    ) -> None:
+        self._grid = grid
+        self._texts = texts
+        self._sample = sample
+        self._vocabulary = vocabulary
+        # A program's own headers are decided already. A column that is headed by a measure holds figures.
+        self._role_by_column = {
+            column: column_role(text)
+            for column, text in texts.items()
+            if text not in (UNIT, MEASURE, TASK) and vocabulary.key_for(text) is None
+        }
+        # In an office's table, names may also stand under a label that does not announce them, such as `Mã` (code).
+        self._unannounced: list[int] = []
+        if UNIT not in texts.values():
+            self._sample = [row for row in sample if not _is_like_header(grid, row, vocabulary)]
+            unknown_label = None
+            other_columns = self._labelled(ASIDE, TASK, unknown_label)
+            self._unannounced = list(filter(self._may_hold_names, other_columns))
+
+    def registered_units(self) -> int | None:
+        """Return the column with the most names of registered units."""
+        columns = [*self._labelled(PERSON, UNIT), *self._unannounced]
+        return self._with_most_names(columns, self._vocabulary.units)
+
+    def units_by_label(self, *, other_than: int | None, has_measures: bool) -> int | None:
+        """Return the column of units or people by its label alone, for a table that names no registered unit."""
+        columns = [column for column in self._labelled(PERSON, UNIT) if column != other_than]
+        if has_measures:
+            # A `Đơn vị` (unit) whose cells are units of measure, such as `%` or `ha`, names nobody.
+            columns = [column for column in columns if not self._has_unit_of_measure(column)]
+        # The units' names say more than their codes, which stand under `Mã đơn vị`.
+        return min(
+            columns, key=lambda column: self._texts[column].lower().startswith("mã"), default=None
+        )
+
+    def tasks(self) -> int | None:
+        """Return the column of tasks, if labels such as `Hệ số` (coefficient) show that the table lists some."""
+        if self._labelled(*TASK_NUMBERS) and self._vocabulary.covenant.tasks:
+            return next(iter(self._labelled(TASK, MEASURE)), None)
+        return None
+
+    def measures(self, *, other_than: int | None) -> int | None:
+        """Return the column with the most titles of measures."""
+        columns = self._possible_measures(other_than)
+        return self._with_most_names(columns, self._vocabulary.candidate_keys)
+
+    def split_measures(self, *, other_than: int | None) -> tuple[int, int] | tuple[None, None]:
+        """Return the first two columns whose cells name a measure only together: `Diện tích` (area) and `ha`."""
+        text = self._grid.text
+        pairs = product(self._possible_measures(other_than), self._labelled(UNIT_OF_MEASURE, UNIT))
+        for names, units in pairs:
+            for row in self._sample:
+                if self._vocabulary.name_with_unit(text(row, names), text(row, units)):
+                    return names, units
+        return None, None
+
+    def _possible_measures(self, other_than: int | None) -> list[int]:
+        columns = [*self._labelled(MEASURE), *self._unannounced]
+        return [column for column in columns if column != other_than]
+
+    def _labelled(self, *roles: str | None) -> list[int]:
+        """Return the columns whose labels announce one of *roles*, in the order of these."""
+        role_of = self._role_by_column
+        return [column for role in roles for column in role_of if role_of[column] == role]
+
+    def _may_hold_names(self, column: int) -> bool:
+        """Say whether a column stands on the left, is headed by no unit, and ends the sample in no whole number."""
+        return (
+            column <= _FIRST_COLUMNS
+            and not self._vocabulary.units(self._texts[column])
+            and not any(self._grid.text(row, column).isdecimal() for row in self._sample[-2:])
+        )
+
+    def _has_unit_of_measure(self, column: int) -> bool:
+        return any(is_unit_of_measure(self._grid.text(row, column)) for row in self._sample)
+
+    def _with_most_names(
+        self, columns: Sequence[int], meanings_of: Callable[[str], Sequence[str]]
+    ) -> int | None:
+        """Return the one of *columns* with the most known names in the sample; one with two meanings counts half."""
+        scores = {}
+        for column in columns:
+            meanings = (meanings_of(self._grid.text(row, column)) for row in self._sample)
+            if score := sum(1 / len(ids) for ids in meanings if ids):
+                scores[column] = score
+        return max(scores, key=scores.__getitem__, default=None)
 
 
-def _may_hold_names(
-    grid: Grid,
-    columns: Sequence[int],
-    texts: Mapping[int, str],
-    sample: Sequence[int],
-    vocabulary: Vocabulary,
-) -> list[int]:
-    """Return those *columns* that may hold names although their labels do not say so.
-
-    Such a column stands on the left, is not headed by a unit, and has no whole number at the end of the sample.
-    """
-    return [
-        column
-        for column in columns
-        if column <= _FIRST_COLUMNS
-        and not vocabulary.units(texts[column])
-        and not any(grid.text(row, column).isdecimal() for row in sample[-2:])
-    ]
-
-
-def _best_column(
-    grid: Grid,
-    columns: Sequence[int],
-    sample: Sequence[int],
-    meanings_of: Callable[[str], Sequence[str]],
-) -> int | None:
-    """Return the one of *columns* with the most known names in the sample; None if none has any.
-
-    A name with two meanings counts half.
-    """
-    scores = {}
-    for column in columns:
-        meanings = (meanings_of(grid.text(row, column)) for row in sample)
-        if score := sum(1 / len(ids) for ids in meanings if ids):
-            scores[column] = score
-    return max(scores, key=scores.__getitem__, default=None)
-
-
-def _measures_with_units(
-    grid: Grid, pairs: Iterable[tuple[int, int]], sample: Sequence[int], vocabulary: Vocabulary
-) -> tuple[int, int] | tuple[None, None]:
-    """Return the first of the *pairs* of columns whose cells name a measure only together: `Diện tích` and `ha`."""
-    for names, units in pairs:
-        for row in sample:
-            if vocabulary.name_with_unit(grid.text(row, names), grid.text(row, units)):
-                return names, units
-    return None, None
-
-
-def _lists_names(grid: Grid, row: int, vocabulary: Vocabulary) -> bool:
+def _is_like_header(grid: Grid, row: int, vocabulary: Vocabulary) -> bool:
     """Say whether a row names several units or several measures, as only a header does."""
     values = grid.values[row][: 2 * _FIRST_COLUMNS]
     return _has_several_names(
@@ -278,8 +269,8 @@ def _has_several_names(vocabulary: Vocabulary, values: tuple[str, ...]) -> bool:
     )
 
 
-def _as_unit_of_measure(text: str) -> Sequence[str]:
-    return [text] if is_unit_of_measure(text) else []
+def _begins_right_of_names(filled_columns: Sequence[int], names: Mapping[str, int]) -> bool:
+    return bool(filled_columns) and filled_columns[0] > max(names.values())
 
 
 def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: Vocabulary) -> bool:
@@ -289,7 +280,7 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
     A unit or measure counts only if these have no column of names.
     """
     columns = grid.filled_columns(row)
-    if not columns or columns[0] <= max(names.values()):
+    if not _begins_right_of_names(columns, names):
         return False
     texts = (grid.text(row, column) for column in columns)
     return any(
@@ -305,7 +296,11 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
 def _continues_header(
     grid: Grid, row: int, top: int, names: Mapping[str, int], vocabulary: Vocabulary
 ) -> bool:
-    """Say whether a *row* under the header's row *top* still belongs to the header."""
+    """Say whether a *row* under the header's row *top* still belongs to the header, as the second does here.
+
+    Đơn vị  | Quý I    |           | Diện tích
+            | Kế hoạch | Thực hiện | ha
+    """
     name_column = min(names.values())
     merged_from_row, _ = grid.merged_area_corners.get((row, name_column), (row, name_column))
     if merged_from_row <= top:  # the label of the names is merged down into this row
@@ -313,16 +308,16 @@ def _continues_header(
     if column_role(grid.text(row, name_column)) == UNIT_OF_MEASURE:  # a row `ĐVT | % | ha`
         return True
     columns = grid.filled_columns(row)
-    if not columns or columns[0] <= max(names.values()):
+    if not _begins_right_of_names(columns, names):
         return False  # a name or a serial number begins a report
-    # A blank above one of its cells is the rest of a group such as `Quý I`. But a whole number is a figure.
-    is_under_group = any(not grid.text(top, column) for column in columns)
-    if is_under_group:
+    # A cell under a blank, as `Thực hiện` is, belongs to the group on its left. But a whole number is a figure.
+    has_cell_under_blank = any(not grid.text(top, column) for column in columns)
+    if has_cell_under_blank:
         return not any(grid.text(row, column).isdecimal() for column in columns)
-    # Otherwise it continues the header only if it gives the units of measure, as `(%)` or `ha`.
+    # Otherwise some cell must be a unit of measure: a known one, or one that completes the measure's title above it.
     return any(
         is_unit_of_measure(grid.text(row, column).strip("()"))
-        or vocabulary.name_with_unit(grid.text(top, column), grid.text(row, column))
+        or vocabulary.name_with_unit(grid.text(top, column), grid.text(row, column)) is not None
         for column in columns
     )
 
@@ -332,14 +327,17 @@ def _labels(grid: Grid, rows: Sequence[int]) -> dict[int, tuple[str, ...]]:
     labels = {}
     texts_to_left: list[str] = []
     for column in range(1, max(len(grid.values[row]) for row in rows) + 1):
-        _, merged_from_column = grid.merged_area_corners.get((rows[-1], column), (0, column))
+        lowest_cell = (rows[-1], column)
+        _, merged_from_column = grid.merged_area_corners.get(lowest_cell, lowest_cell)
         if merged_from_column != column:
             continue  # the right half of a wide column
         texts = [clean_name(grid.merged_text(row, column)) for row in rows]
         # A CSV file has no merged cells, so a group stands above its first column only.
-        # The blank cells at the top of a column therefore take the texts to their left.
+        # The blank cells at the top of a column therefore take the texts to their left, if these are a group.
+        # They are if further labels stand under them, unlike `Đơn vị` (unit) above a blank.
         blank_count = next((level for level, text in enumerate(texts) if text), 0)
-        if any(texts_to_left[blank_count:]):
+        has_group_to_left = any(texts_to_left[blank_count:])
+        if has_group_to_left:
             texts[:blank_count] = texts_to_left[:blank_count]
         texts_to_left = texts
         if any(texts):

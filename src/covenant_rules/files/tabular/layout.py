@@ -7,7 +7,8 @@ A column's *labels* are its texts in the header, from the top down. A column hol
 something that a row says of all its figures, such as its unit or note. `UNIT in header.names` means that each row
 names its unit, and likewise for `MEASURE` and `TASK`. A header that `uses_ids` is a program's.
 `vocabulary.unit_titles` has the registered units; if it is empty, any name may be a new unit.
-A *key* is a measure's id, perhaps with a period: `ho_so@h1`.
+A *key* is a measure's id, perhaps with a period: `ho_so@h1`. A *qualifier* is a label that gives only a period,
+a stage or a unit of measure.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 from functools import cached_property
+from itertools import pairwise
 from typing import NamedTuple
 
 from attrs import evolve, field, frozen
@@ -33,7 +35,7 @@ from covenant_rules.files.tabular.labels import (
     names_other_figures,
     stage_id,
 )
-from covenant_rules.files.tabular.result_headers import plain_labels
+from covenant_rules.files.tabular.result_headers import with_usual_wording
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.unit_headers import is_written_as_name, stages_named_like_units
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -45,8 +47,8 @@ from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import usual_stage
 
 MAX_FOREIGN_NAMES = 1_000  # more take too long to compare, and are refused rather than skipped
-_RESERVED = (UNIT, MEASURE, STAGE, NOTE, BLOC)  # as headers, these never mean a measure
-_ROW_FACTS = (STAGE, NOTE, EVIDENCE, BLOC, ROW_NUMBER, UNIT_OF_MEASURE)
+_RESERVED_HEADERS = (UNIT, MEASURE, STAGE, NOTE, BLOC)  # as headers, these never mean a measure
+_ROLES_OF_ANY_TABLE = (STAGE, NOTE, EVIDENCE, BLOC, ROW_NUMBER, UNIT_OF_MEASURE)
 _LIKE_ID = re.compile(r"[a-z0-9_.:@/-]+")  # `ho_so@h1`
 _COLUMN_NUMBER = re.compile(r"\(?[0-9]{1,3}\)?")  # `(3)`
 # `Thực hiện năm 2026` (result of 2026), or just `2026`.
@@ -109,41 +111,42 @@ class Layout:
 def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     """Return the meaning of the columns under *header*."""
     # First take the columns whose labels are known as they stand.
-    roles, column_by_figures, repeated, others = _known_columns(header, vocabulary)
-    known = {column: figures for figures, column in column_by_figures.items()}
+    known = _known_columns(header, vocabulary)
+    figures = dict(known.figures)
+    repeated = dict(known.repeated)
 
-    # Then those that word their results otherwise, such as `Ước thực hiện` (estimated result). If two mean the same,
-    # both are skipped; but where the table has no other figures, they are refused as repeated.
-    worded = _worded_results(others, column_by_figures, header, vocabulary)
-    for figures, columns in worded.items():
-        if len(columns) == 1 or not column_by_figures:
-            first, *later = columns
-            known[first] = figures
-            repeated |= dict.fromkeys(later, first)
-            others = [column for column in others if column not in columns]
+    # Then those that word their results otherwise, such as `Ước thực hiện` (estimated result).
+    reworded = _reworded_results(known.others, known.figures.values(), header, vocabulary)
+    for meaning, (first, *later) in reworded.items():
+        # Several with one meaning are all skipped if the table has other figures, and else refused as repeated.
+        if later and known.figures:
+            continue
+        figures[first] = meaning
+        repeated |= dict.fromkeys(later, first)
 
     # Of the rest, a column that may be a new unit or a misspelt measure is still read, and all others are skipped.
-    unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
-    skipped = [column for column in others if column not in unmatched]
+    rest = [column for column in known.others if column not in figures and column not in repeated]
+    unmatched = _unmatched_figures(rest, figures.values(), header, vocabulary)
+    skipped = [column for column in rest if column not in unmatched]
     # A program's column with an unknown id is an error.
     unknown = [column for column in skipped if is_unknown_id(header.labels[column][-1], header)]
-    names_new_units = bool(unmatched) and UNIT not in roles and not vocabulary.unit_titles
+    names_new_units = bool(unmatched) and UNIT not in known.roles and not vocabulary.unit_titles
     return Layout(
         header,
-        roles,
-        dict(sorted((known | unmatched).items())),
+        known.roles,
+        dict(sorted((figures | unmatched).items())),
         tuple(skipped),
         repeated,
         tuple(unknown),
-        is_recognised=bool(known) or names_new_units or TASK in roles,
+        is_recognised=bool(figures) or names_new_units or TASK in known.roles,
     )
 
 
 class _KnownColumns(NamedTuple):
-    """The columns of a header, sorted by their labels; *roles* and *repeated* are as in `Layout`."""
+    """The columns of a header, sorted by their labels; all but the *others* are as in `Layout`."""
 
     roles: dict[str, int]
-    column_by_figures: dict[Figures, int]
+    figures: dict[int, Figures]
     repeated: dict[int, int]
     others: list[int]
 
@@ -157,8 +160,8 @@ def _known_columns(header: Header, vocabulary: Vocabulary) -> _KnownColumns:
     for column, labels in header.labels.items():
         if column in header.names.values():
             continue
-        # A program's header such as `note` or `stage` never means a measure.
-        is_reserved = labels[-1] in _RESERVED
+        # A program's header such as `note` or `stage` never means a measure, and may stand only once.
+        is_reserved = labels[-1] in _RESERVED_HEADERS
         # A list of tasks has counts, which are roles, and no figures.
         figures = None if is_reserved or TASK in roles else _figures(labels, header, vocabulary)
         role = None if figures else _role(labels, header, vocabulary)
@@ -169,11 +172,13 @@ def _known_columns(header: Header, vocabulary: Vocabulary) -> _KnownColumns:
         elif role and role not in roles:
             roles[role] = column
         elif is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD):
-            # A second `Ghi chú` (note) can be skipped, but a second stage or count leaves open which one holds.
-            repeated[column] = roles.get(role or "", column)
+            # A second stage, period or count leaves open which one holds, while a second `Ghi chú` (note) is skipped.
+            # A surplus `unit` or `measure` has no role by which to find the first, so the error names only itself.
+            repeated[column] = roles[role] if role else column
         else:
             others.append(column)
-    return _KnownColumns(roles, column_by_figures, repeated, others)
+    figures_by_column = {column: figures for figures, column in column_by_figures.items()}
+    return _KnownColumns(roles, figures_by_column, repeated, others)
 
 
 def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> Layout:
@@ -204,7 +209,7 @@ def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> L
     return evolve(layout, figures=without_units)
 
 
-def _worded_results(
+def _reworded_results(
     others: Sequence[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
 ) -> dict[Figures, list[int]]:
     """Return the *others* that hold results under a rarer wording, such as `Ước thực hiện` (estimated), by meaning.
@@ -215,16 +220,16 @@ def _worded_results(
     if TASK in header.names or not others:
         return columns
     taken = {(figures.unit, figures.measure) for figures in known}
-    if known:
-        # Beside the columns of units, a column that names none holds their sum.
-        taken.add(("", ""))
     for column in others:
-        reworded = plain_labels(header.labels[column], vocabulary)
-        # Nothing was reworded, so the column is as unknown as before.
+        reworded = with_usual_wording(header.labels[column], vocabulary)
         if reworded == header.labels[column]:
-            continue
+            continue  # the column is as unknown as before
         figures = _figures(reworded, header, vocabulary)
-        if figures and (figures.unit, figures.measure) not in taken:
+        if figures is None or (figures.unit, figures.measure) in taken:
+            continue
+        # Beside known columns, such as those of the units, one that names no unit and no measure holds their sum.
+        is_sum_of_known = known and not figures.unit and not figures.measure
+        if not is_sum_of_known:
             columns.setdefault(figures, []).append(column)
     return columns
 
@@ -233,69 +238,86 @@ def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> st
     """Return the role of a column by its lowest known label; None if that has no use in this table."""
     role = next(filter(None, map(column_role, reversed(labels))), None)
     if TASK in header.names and role in (*TASK_NUMBERS, LIST, PERIOD):
-        return role
-    # A `Đơn vị` (unit) that was not chosen as the column of the units' names holds units of measure.
-    is_beside_measures = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
-    if role == UNIT and (is_beside_measures or UNIT not in header.names):
-        return UNIT_OF_MEASURE
+        return role  # a task's numbers, and the list and the period that it belongs to
+    if role == UNIT:
+        # This column was not chosen for the units' names, so it may hold `%` or `ha`. Beside a column that was,
+        # it does so only if it is headed just `Đơn vị` (unit) and the rows name measures; `Mã đơn vị` holds codes.
+        is_unit_of_measures = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
+        return UNIT_OF_MEASURE if UNIT not in header.names or is_unit_of_measures else None
     # `Tháng` (month) counts only if the covenant has periods, while a program's `period` always does.
     if role == PERIOD and (vocabulary.covenant.periods or labels[-1] == PERIOD):
         return role
-    return role if role in _ROW_FACTS else None
+    return role if role in _ROLES_OF_ANY_TABLE else None
 
 
 def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> Figures | None:
     """Return whose figures a column holds, and of what, by its *labels*; None if they are no known figures.
 
     For `("Ngân sách (tỷ đồng)", "Thu", "Quý I")` these are the figures of the measure `Thu` (revenue) in the first
-    quarter, in billions. The labels are read from the bottom up. One of them may name a measure or a unit, and
-    `is_named` says that it was found. An unknown label above it only titles a group of columns. An unknown label
-    below it makes the column something else, such as a plan or last year's figure.
+    quarter, in billions. From the bottom up, the labels are qualifiers, then the name of a measure or a unit,
+    and then the titles of groups of columns.
     """
     figures = Figures()
-    rows_name_measures = MEASURE in header.names
-    is_named = False
-    for depth in reversed(range(len(labels))):
-        label = labels[depth]
-        # The lowest label that is a measure's title, alone or with the one above it, names the column.
-        if not rows_name_measures and not is_named:
-            joined = _joined_with_label_above(labels, depth, vocabulary)
-            if measure := vocabulary.key_for(joined) or vocabulary.key_for(label):
-                unit_of_measure = figures.unit_of_measure or vocabulary.unit_of_measure(joined)
-                figures = evolve(figures, measure=measure, unit_of_measure=unit_of_measure)
-                is_named = True
-                continue
-        if (depth, label) in header.stages:  # a stage, although a unit has that name too
-            figures = evolve(figures, stage=stage_id(label))
-        elif UNIT not in header.names and not is_named and (unit := vocabulary.unit(label)):
-            figures = evolve(figures, unit=unit)
-            is_named = True
-        elif qualified := _qualified(figures, label, header, vocabulary):  # such as `Quý I`
+    for depth, label in reversed(list(enumerate(labels))):
+        down_to_here = labels[: depth + 1]
+        if named := _with_name(figures, down_to_here, header, vocabulary):
+            return _with_groups(named, down_to_here, header, vocabulary)
+        qualified = _with_qualifier_at(figures, depth, label, header, vocabulary)
+        if qualified is None:
+            return None  # an unknown label under the name, such as `Kế hoạch` (plan)
+        figures = qualified
+    # Where the rows name the measures, `Thực hiện` (result) needs no name, but a mere `(3)` is too little.
+    holds_values = MEASURE in header.names and not all(map(_COLUMN_NUMBER.fullmatch, labels))
+    return figures if holds_values else None
+
+
+def _with_name(
+    figures: Figures, labels: tuple[str, ...], header: Header, vocabulary: Vocabulary
+) -> Figures | None:
+    """Return *figures* with the measure or the unit that the last of *labels* names; None if it names neither.
+
+    It can name only what the rows do not.
+    """
+    label = labels[-1]
+    if MEASURE not in header.names:
+        joined = _joined_with_label_above(labels, vocabulary)
+        if measure := vocabulary.key_for(joined) or vocabulary.key_for(label):
+            unit_of_measure = figures.unit_of_measure or vocabulary.unit_of_measure(joined)
+            return evolve(figures, measure=measure, unit_of_measure=unit_of_measure)
+    depth = len(labels) - 1
+    is_stage = (depth, label) in header.stages  # although a unit has that name too
+    if UNIT not in header.names and not is_stage and (unit := vocabulary.unit(label)):
+        return evolve(figures, unit=unit)
+    return None
+
+
+def _with_groups(
+    figures: Figures, labels: tuple[str, ...], header: Header, vocabulary: Vocabulary
+) -> Figures | None:
+    """Return *figures* with what the labels above the last one add; None if they make it a plan or another year's."""
+    for depth, (label, below) in reversed(list(enumerate(pairwise(labels)))):
+        if qualified := _with_qualifier_at(figures, depth, label, header, vocabulary):
             figures = qualified
-        elif not is_named or _heads_other_figures(label, labels[depth + 1], vocabulary):
-            # An unknown label below the name, or `Kế hoạch` (plan) above it: these are no results.
+        elif _heads_other_figures(label, below, vocabulary):
             return None
         elif not figures.unit_of_measure:  # a group may state one: `Ngân sách (tỷ đồng)`
             figures = evolve(figures, unit_of_measure=money_unit(label))
-    # Where the rows name the measures, `Thực hiện` (result) needs no name, but a mere `(3)` is too little.
-    holds_values = rows_name_measures and not all(map(_COLUMN_NUMBER.fullmatch, labels))
-    return figures if is_named or holds_values else None
+    return figures
 
 
-def _joined_with_label_above(labels: tuple[str, ...], depth: int, vocabulary: Vocabulary) -> str:
-    """Return the label at *depth* with the one above it, since a measure's title may take two rows.
+def _joined_with_label_above(labels: tuple[str, ...], vocabulary: Vocabulary) -> str:
+    """Return the last of *labels* with the one above it, since a measure's title may take two rows.
 
-    `Hồ sơ` above `đúng hạn` gives `Hồ sơ đúng hạn`. `Diện tích` above `ha` gives `Diện tích (ha)` if only that
-    finds a measure.
+    `Hồ sơ` above `đúng hạn` gives `Hồ sơ đúng hạn`. If neither that nor the last label is a measure, the last may be
+    its unit of measure: `Diện tích` above `ha` gives `Diện tích (ha)`.
     """
-    label = labels[depth]
-    if depth == 0:
-        return label
-    above = labels[depth - 1]
+    if len(labels) == 1:
+        return labels[0]
+    above, label = labels[-2:]
     joined = f"{above} {label}"
-    if vocabulary.key_for(joined) or vocabulary.key_for(label):
-        return joined
-    return vocabulary.name_with_unit(above, label) or joined
+    is_measure = vocabulary.key_for(joined) or vocabulary.key_for(label)
+    bracketed = None if is_measure else vocabulary.name_with_unit(above, label)
+    return bracketed or joined
 
 
 def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool:
@@ -308,7 +330,16 @@ def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool
     return not (is_topic or vocabulary.key_for(f"{label} {below}"))
 
 
-def _qualified(
+def _with_qualifier_at(
+    figures: Figures, depth: int, label: str, header: Header, vocabulary: Vocabulary
+) -> Figures | None:
+    """Return `_with_qualifier` for the *label* at a *depth* of the header, where a unit's name may mean a stage."""
+    if (depth, label) in header.stages:
+        return evolve(figures, stage=stage_id(label))
+    return _with_qualifier(figures, label, header, vocabulary)
+
+
+def _with_qualifier(
     figures: Figures, label: str, header: Header, vocabulary: Vocabulary
 ) -> Figures | None:
     """Return *figures* with the period, stage or unit of measure that *label* adds; None for an unknown label.
@@ -359,7 +390,8 @@ def _unmatched_measures(
 ) -> dict[int, Figures]:
     """Return the unknown *columns* that may be meant as measures, under their written names.
 
-    Such a name is an unknown id, means several measures, or resembles a measure that the table lacks.
+    Such a name is an unknown id, is the title of several measures, or resembles a measure that the table lacks.
+    If there are too many to compare, all are returned, so that they are refused rather than skipped.
     """
     absent = absent_measures([figures.measure for figures in known], vocabulary)
     names = {column: " ".join(header.labels[column]) for column in columns}
@@ -369,7 +401,7 @@ def _unmatched_measures(
         for column, name in names.items()
         if is_unknown_id(name, header)
         or are_too_many_to_compare
-        or vocabulary.candidate_keys(name)
+        or vocabulary.candidate_keys(name)  # with only one candidate it would be known
         or any(resembles(label, absent) for label in header.labels[column])
     }
 
@@ -379,13 +411,15 @@ def new_unit(
 ) -> Figures | None:
     """Return the meaning of a column if an unregistered unit heads it; None if it holds something else.
 
-    The unit is the lowest label that is no period, stage or unit of measure. It must be of this *kind*:
-    a clear name, or a doubtful one that could also label a total.
+    The unit is the lowest label that is no qualifier, and stays empty if there is none, as under a mere `(3)`.
+    It must be of this *kind*: a clear name, or a doubtful one that could also label a total.
     """
     labels = header.labels[column]
+    # `Ước thực hiện` (estimated result) becomes `Thực hiện`, so that it is not taken for a unit.
+    reworded = with_usual_wording(labels, vocabulary)
     figures = Figures()
-    for label in reversed(plain_labels(labels, vocabulary)):
-        if qualified := _qualified(figures, label, header, vocabulary):  # such as `Quý I`
+    for label in reversed(reworded):
+        if qualified := _with_qualifier(figures, label, header, vocabulary):  # such as `Quý I`
             figures = qualified
         elif names_other_figures(label, vocabulary.covenant.edition):  # a plan, or another year
             return None
@@ -400,9 +434,8 @@ def new_unit(
             if is_no_new_unit:
                 return None
             figures = evolve(figures, unit=label)
-    if not figures.unit and plain_labels(labels, vocabulary) != labels:
-        return None  # only a wording for results, such as `Ước thực hiện`
-    return figures
+    is_only_wording_for_results = reworded != labels and not figures.unit
+    return None if is_only_wording_for_results else figures
 
 
 def is_unknown_id(label: str, header: Header) -> bool:

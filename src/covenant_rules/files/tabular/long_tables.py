@@ -86,12 +86,12 @@ class LongTable:
         lengths = [len(self.head.values[line]) for line in self._table.rows]
         usual_length = mode(lengths or [0])
         self._width = max(self._table.layout.width, usual_length)
-        self._unnamed_columns = set(range(1, self._width + 1)) - self._table.layout.read_columns
+        self._unlabelled_columns = set(range(1, self._width + 1)) - self._table.layout.read_columns
 
         # These are filled while the blocks are read.
         self._odd_lines: list[int] = []
-        self._units: dict[tuple[str, ...], UnitRows] = {}  # by owner
-        self._facts: dict[tuple[str, ...], RowFacts] = {}  # of each owner that began as plain
+        self._rows_by_owner: dict[tuple[str, ...], UnitRows] = {}
+        self._facts_by_owner: dict[tuple[str, ...], RowFacts] = {}  # if it began as plain
         self._seen_stages: set[object] = set()
 
     def cells(self, problems: list[Diagnostic]) -> Iterator[Cell]:
@@ -105,12 +105,12 @@ class LongTable:
         # Each unit whose rows were all valid becomes one bundle. The rows of any other join the unusual lines.
         origin = self._origin()
         bundles = []
-        for owner, unit in self._units.items():
+        for owner, owner_rows in self._rows_by_owner.items():
             try:
-                bundles.append(self._bundle(owner, unit, origin))
+                bundles.append(self._bundle(owner, owner_rows, origin))
             except NotPlainError:
-                self._odd_lines += unit.lines
-        self._units.clear()
+                self._odd_lines += owner_rows.lines
+        self._rows_by_owner.clear()
         limit = min(MAX_LINES, MAX_CELLS // self.head.width)
         if len(self._odd_lines) > limit:  # more than the ordinary reader may hold
             if len(self._file) <= MAX_LINES:  # it may still take the whole file, or says why not
@@ -132,22 +132,23 @@ class LongTable:
         if first_under_header == len(lines):
             return
         owner_columns = [columns[roles[role] - 1] for role in self._owner_roles]
-        list_columns = [columns[column - 1] for column in self._bundler.run_columns]
+        list_columns = [columns[column - 1] for column in self._bundler.list_columns]
         # A run is neighbouring rows of one owner and, if they are tasks, of one list and period.
         for run in _runs([*owner_columns, *list_columns], first_under_header):
             owner = tuple([column[run.start] for column in owner_columns])
-            unit = self._units.get(owner) or self._new_unit(owner)
-            unit.lines.extend(lines[run])
-            # After one cell that needs a diagnostic, all rows of this unit and stage go to the ordinary reader.
-            if self._unnamed_columns and self._fills_unnamed_column(columns, run):
-                unit.is_plain = False
-            if unit.is_plain:
+            owner_rows = self._rows_by_owner.get(owner) or self._add_owner(owner)
+            owner_rows.lines.extend(lines[run])
+            # A value in a column without a label needs a diagnostic, as does any cell that the bundler refuses.
+            # After one such cell, all rows of this owner go to the ordinary reader.
+            if self._unlabelled_columns and self._fills_unlabelled_column(columns, run):
+                owner_rows.is_plain = False
+            if owner_rows.is_plain:
                 try:
-                    self._bundler.add(unit, columns, run, lines[run.start])
+                    self._bundler.add(owner_rows, columns, run, lines[run.start])
                 except NotPlainError:
-                    unit.is_plain = False
+                    owner_rows.is_plain = False
 
-    def _fills_unnamed_column(self, columns: Columns, rows: slice) -> bool:
+    def _fills_unlabelled_column(self, columns: Columns, rows: slice) -> bool:
         """Say whether *rows* have something in a column without a label, which the ordinary reader must see.
 
         That reader warns only once of such a column within the header, so the column is then no longer watched.
@@ -155,10 +156,12 @@ class LongTable:
         """
         filled = {
             column
-            for column in self._unnamed_columns
+            for column in self._unlabelled_columns
             if cell_text("".join(columns[column - 1][rows]))
         }
-        self._unnamed_columns -= {column for column in filled if column < self._table.layout.width}
+        self._unlabelled_columns -= {
+            column for column in filled if column < self._table.layout.width
+        }
         return bool(filled)
 
     def _set_aside_uneven(self, rows_by_line: Mapping[int, Sequence[str]]) -> None:
@@ -167,69 +170,89 @@ class LongTable:
             if line > self._table.header_end:
                 unit_column = self._table.layout.roles[UNIT]
                 unit_cell = row[unit_column - 1 : unit_column]  # none if the row is too short
-                self._refuse_header(unit_cell)
+                self._give_up_at_header(unit_cell)
                 self._odd_lines.append(line)
 
-    def _refuse_header(self, names: Sequence[str]) -> None:
+    def _give_up_at_header(self, names: Sequence[str]) -> None:
         """Give up if one of *names* in the units' column is a label: another table may begin, with other columns."""
         layout = self._table.layout
         labels = layout.header.labels.get(layout.roles[UNIT], ())
         if any(column_role(name) or name in labels for name in map(cell_text, names)):
             raise IrregularError
 
-    def _new_unit(self, owner: tuple[str, ...]) -> UnitRows:
+    def _add_owner(self, owner: tuple[str, ...]) -> UnitRows:
         """Begin the rows of a unit, stage and bloc that appear together for the first time, as written in *owner*.
 
         They may be bundled (`is_plain`) only if the name is surely a unit's, and the ordinary reader would have
         nothing to say of these three cells.
         """
         written: dict[str, object] = dict(zip(self._owner_roles, owner, strict=True))
-        name = cell_text(written[UNIT])
+        is_unit = self._is_surely_unit(cell_text(written[UNIT]))
+        # The facts are None if a cell is faulty. The ordinary reader then reports that, so no problem is kept here.
+        facts = read_facts(
+            self._table, self._table.header_end, written, self._vocabulary, problems=[]
+        )
         stage = cell_text(written.get(STAGE))
-        is_unit = bool(self._vocabulary.units(name))
-        if not is_unit:
-            self._refuse_header([name])
-            # Only all the figures tell whether `Tổng hợp` is a summary or the department of that name.
-            if label_kind(name) is Label.DOUBTFUL and len(self._file) <= MAX_COMPARED_ROWS:
-                raise IrregularError
-        if not self._vocabulary.unit_titles and self._table.layout.header.uses_ids:
-            # In a program's table without registered units, any name is one but a total or a signer.
-            is_unit = not may_be_no_unit(name)
-        facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
-        # The first unit of each stage goes to the ordinary reader, which then gives its warnings about the whole
-        # file.
-        # A stage of digits may be the decimals of the figure before it.
-        is_plain = is_unit and stage in self._seen_stages and not stage.isdigit()
+        # `95,5` may have been split into the value 95 and the stage 5.
+        may_be_decimals = stage.isdigit()
+        # The first unit of each stage goes to the ordinary reader, which then warns about the whole file.
+        is_first_of_stage = stage not in self._seen_stages
         if is_unit:
             self._seen_stages.add(stage)
-        if is_plain and facts is not None:
-            self._facts[owner] = facts
-        self._units[owner] = UnitRows(is_plain=owner in self._facts)
-        return self._units[owner]
+        owner_rows = self._rows_by_owner[owner] = UnitRows()
+        if facts is None or not is_unit or may_be_decimals or is_first_of_stage:
+            owner_rows.is_plain = False
+        else:
+            self._facts_by_owner[owner] = facts
+        return owner_rows
+
+    def _is_surely_unit(self, name: str) -> bool:
+        """Say whether a *name* needs no closer look; give up on the file if only the whole table can tell."""
+        if self._vocabulary.units(name):
+            return True
+        self._give_up_at_header([name])
+        # Only all the figures tell whether `Tổng hợp` is a summary or the department of that name.
+        if label_kind(name) is Label.DOUBTFUL and len(self._file) <= MAX_COMPARED_ROWS:
+            raise IrregularError
+        # In a program's table without registered units, any name is one but a total or a signer.
+        takes_new_units = not self._vocabulary.unit_titles and self._table.layout.header.uses_ids
+        return takes_new_units and not may_be_no_unit(name)
 
     def _origin(self) -> Origin:
+        """Return where the table names the units and the measures of its cells, so that diagnostics can point there."""
         roles = self._table.layout.roles
         lists_tasks = self._bundler.lists_tasks
+        # The measure of a task is its list. Without a column of lists, the task's own name is pointed at.
+        measure_column = roles.get(LIST, roles[TASK]) if lists_tasks else roles[MEASURE]
         return Origin(
             self.head,
             header_row=self._table.header_end,
             unit_column=roles[UNIT],
-            measure_column=roles.get(LIST, roles[TASK]) if lists_tasks else roles[MEASURE],
+            measure_column=measure_column,
             lists_tasks=lists_tasks,
         )
 
-    def _bundle(self, owner: tuple[str, ...], unit: UnitRows, origin: Origin) -> Cell:
+    def _bundle(self, owner: tuple[str, ...], owner_rows: UnitRows, origin: Origin) -> Cell:
         """Return one cell with the bundle of all rows of an *owner*, located at the first of them."""
-        if not unit.is_plain:
+        if not owner_rows.is_plain:
             raise NotPlainError
-        positions = self._bundler.finish(unit)
-        single_cells = partial(self._single_cells, unit.lines)
-        bundle = Bundle(unit.values, unit.notes, positions, unit.lines, single_cells)
-        # The cell's measure and note are blank, since the bundle has those of each figure.
-        facts = self._facts.pop(owner)
-        column = self._bundler.column
+        # Where the figures stand, and their single cells, are worked out only if somebody asks for them.
+        find_positions = self._bundler.finish(owner_rows)
+        read_single_cells = partial(self._single_cells, owner_rows.lines)
+        bundle = Bundle(
+            owner_rows.values, owner_rows.notes, find_positions, owner_rows.lines, read_single_cells
+        )
+        unit, stage, _period, bloc = self._facts_by_owner.pop(owner)
         return Cell(
-            facts.unit, facts.stage, "", bundle, "", origin, unit.lines[0], column, facts.bloc
+            unit,
+            stage,
+            measure="",  # the bundle has the measure and the note of each figure
+            value=bundle,
+            note="",
+            origin=origin,
+            row=owner_rows.lines[0],
+            column=self._bundler.column,
+            bloc=bloc,
         )
 
     def _single_cells(self, lines: Sequence[int]) -> Iterable[Cell]:
@@ -266,7 +289,12 @@ def is_long_table(table: Table) -> bool:
         return False
     if TASK in roles:
         return roles >= set(TASK_NUMBERS) and MEASURE not in roles
-    # An empty `Figures` says that a caption, or a column's label, adds no period, stage or unit of measure.
-    is_bare = layout.header.uses_ids and table.caption == Figures()
-    has_one_value = list(layout.figures.values()) == [Figures()]
-    return is_bare and has_one_value and {MEASURE} <= roles <= {UNIT, MEASURE, STAGE, NOTE, BLOC}
+    if not layout.header.uses_ids or MEASURE not in roles:
+        return False
+    has_other_roles = bool(roles - {UNIT, MEASURE, STAGE, NOTE, BLOC})
+    # Neither the caption nor the label of the one column of values may add a period, stage or unit of measure.
+    adds_nothing = Figures()
+    column_meanings = list(layout.figures.values())
+    return (
+        not has_other_roles and table.caption == adds_nothing and column_meanings == [adds_nothing]
+    )

@@ -19,7 +19,8 @@ from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 
 # All patterns are matched without diacritics.
-_NONE = re.compile(r"|(khong|chua)( co)?|none|no|false|0|n|k|ko")  # a blank, `Không`, `Chưa có`
+# A blank, `Không` (no), `Chưa có` (none yet).
+_BLANK_OR_NO = re.compile(r"|(khong|chua)( co)?|none|no|false|0|n|k|ko")
 _YES = re.compile(r"co|yes|true|1|x|y|[✓✔☑]")  # `Có`
 # `Không áp dụng` (does not apply), `Bị bác bỏ` (rejected), `Được miễn` (waived).
 _HOLDS = {
@@ -37,7 +38,7 @@ _DOES_NOT_HOLD = {
     WAIVER: re.compile(r"khong (duoc )?mien|van tru|not waived"),
 }
 # Words that begin with a no, such as `Chưa rõ` (not clear yet).
-_DENIES = re.compile(r"(?!khong ap dung$|not applicable$)(khong|chua|ko|no|not)\b")
+_BEGINS_WITH_NO = re.compile(r"(?!khong ap dung$|not applicable$)(khong|chua|ko|no|not)\b")
 # Most reasons for an exemption begin with a no: `Không có biên giới` (has no border).
 # But words that speak of the exemption itself may deny it: `Không có lý do miễn` (no reason to exempt).
 _LACKS_SOMETHING = re.compile(
@@ -52,7 +53,7 @@ def parse_mark(mark: str, value: object) -> bool:
     """Say whether *value* makes *mark* hold. Words that are no known answer do, since they say by whom or why.
 
     Raises:
-        NumberError: it is a number other than 0 or 1, or unknown words that begin with a no and name no lack.
+        NumberError: it is unclear, as `2` and `Chưa rõ` (not clear yet) are.
 
     >>> parse_mark("invalid", "hợp lệ"), parse_mark("not_applicable", "Không thuộc diện")
     (False, True)
@@ -65,25 +66,32 @@ def parse_mark(mark: str, value: object) -> bool:
     if isinstance(value, str) and is_written_float(value):  # a program's `1.0`
         value = float(value)
     words = _bare(value)
-    if _NONE.fullmatch(words):
+    if _BLANK_OR_NO.fullmatch(words):
         return False
     if _DOES_NOT_HOLD[mark].fullmatch(words):
-        return undone("mark-may-say-valid")  # False, except when an old record is replayed
+        # Words such as `Hợp lệ` (valid) mean no. Only an old record, which is replayed, took them for a yes.
+        return undone("mark-may-say-valid")
     try:
-        return SWITCH.accept(value.shown if isinstance(value, CellNumber) else value) == 1
+        yes_or_no = SWITCH.accept(value.shown if isinstance(value, CellNumber) else value)
     except NumberError:  # it is no simple yes or no
-        if mark == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
-            return True  # a reason such as `Không có biên giới` (has no border)
-        # `2` or `Chưa rõ` (not clear yet) is refused. But `Không hợp lệ` (not valid) is a known way to say yes.
-        is_ambiguous = _NUMBER.fullmatch(words) or _DENIES.match(words)
-        if is_ambiguous and not _HOLDS[mark].fullmatch(words):
+        if _is_unclear(mark, words):
             raise
-    return True
+        return True
+    return yes_or_no == 1
+
+
+def _is_unclear(mark: str, words: str) -> bool:
+    """Say whether *words*, which are no simple yes or no, are a number or begin with a no of unknown meaning."""
+    if mark == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
+        return False  # a reason for an exemption, such as `Không có biên giới` (has no border)
+    if _HOLDS[mark].fullmatch(words):
+        return False  # a known way to say yes, such as `Không hợp lệ` (not valid)
+    return bool(_NUMBER.fullmatch(words) or _BEGINS_WITH_NO.match(words))
 
 
 def is_clear_answer(mark: str, value: object) -> bool:
     """Say whether *value* is a known answer. For a waiver any is, since its value names the authority."""
-    answers = (_NONE, _YES, _NUMBER, _HOLDS[mark], _DOES_NOT_HOLD[mark])
+    answers = (_BLANK_OR_NO, _YES, _NUMBER, _HOLDS[mark], _DOES_NOT_HOLD[mark])
     words = _bare(value)
     return mark == WAIVER or any(answer.fullmatch(words) for answer in answers)
 

@@ -76,7 +76,10 @@ def _around_gaps(
 
 
 class _KnownCells:
-    """Parses and remembers the cells of all measures that have the same quantity as the measure *key*."""
+    """Parses and remembers the cells of all measures that have the same quantity as the measure *key*.
+
+    Its caches are `MemoizedFunction`s, so looking up a new cell parses it.
+    """
 
     def __init__(self, key: str, vocabulary: Vocabulary) -> None:
         # Each type has its own figures, since `True == 1 == 1.0`.
@@ -84,8 +87,7 @@ class _KnownCells:
             kind: MemoizedFunction(partial(_figure, key, vocabulary), MAX_KNOWN_CELLS)
             for kind in _READ_TYPES - {Decimal}
         }
-        # Decimals are found by their text, since hashing one is slow.
-        self._decimals = MemoizedFunction(
+        self._by_text_of_decimal = MemoizedFunction(
             partial(_decimal_figure, key, vocabulary), MAX_KNOWN_CELLS
         )
 
@@ -95,13 +97,13 @@ class _KnownCells:
         if len(kinds) != 1 or not kinds <= _READ_TYPES:  # each cell's type must be looked at
             return list(map(self._figure, cells))
         (kind,) = kinds
-        if kind is Decimal:
-            return list(map(self._decimals.__getitem__, map(str, cells)))
+        if kind is Decimal:  # looked up by its text, since hashing a `Decimal` is slow
+            return list(map(self._by_text_of_decimal.__getitem__, map(str, cells)))
         return list(map(self._by_type[kind].__getitem__, cells))
 
     def _figure(self, cell: object) -> Fraction | None:
         if type(cell) is Decimal:
-            return self._decimals[str(cell)]
+            return self._by_text_of_decimal[str(cell)]
         known = self._by_type.get(type(cell))
         return None if known is None else known[cell]
 

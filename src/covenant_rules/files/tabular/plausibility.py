@@ -41,14 +41,14 @@ def likely_split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[
     # A name without its province must be there before the one with it looks for it.
     for unit in sorted(names, key=lambda unit: len(names[unit])):
         namesakes = (
-            near
+            namesake
             for name in names[unit]
             if name
-            for near in units_by_full_name[name][:MAX_NAMESAKES]
+            for namesake in units_by_full_name[name][:MAX_NAMESAKES]
         )
-        for near in namesakes:
-            if reported[unit].isdisjoint(reported[near]):
-                yield unit, near
+        for namesake in namesakes:
+            if reported[unit].isdisjoint(reported[namesake]):
+                yield unit, namesake
                 break
         full_name = names[unit][0]
         units_by_full_name[full_name].append(unit)

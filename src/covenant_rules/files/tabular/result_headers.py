@@ -30,14 +30,14 @@ _ALSO_NAMES = ("th", "uoc")
 _CLEAR_TIME = re.compile(r"20\d\d|\d thang|ca nam|nam (nay|truoc)|cung ky|quy [\div]")
 
 
-def plain_labels(labels: tuple[str, ...], vocabulary: Vocabulary) -> tuple[str, ...]:
+def with_usual_wording(labels: tuple[str, ...], vocabulary: Vocabulary) -> tuple[str, ...]:
     """Return the *labels* of a column, with any wording for results replaced by the usual one."""
     if undone("results-header-is-no-unit"):
         return labels
-    return tuple(plain for label in labels for plain in _plain_label(label, vocabulary))
+    return tuple(usual for label in labels for usual in _usual_labels(label, vocabulary))
 
 
-def _plain_label(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
+def _usual_labels(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
     """Return the usual labels for one wording of results, and any other label as it is.
 
     `Ước thực hiện quý I (tỷ đồng)` gives `quý I` and `Thực hiện (tỷ đồng)`, if the covenant has that period.

@@ -46,12 +46,12 @@ def rows_with_facts(
     columns = {role: roles[role] for role in (UNIT, STAGE, PERIOD, BLOC) if role in roles}
     indexes = [column - 1 for column in columns.values()]
     first_row_of_stage: dict[str, int] = {}
-    previous = None
+    written_above = None
     facts = None
     for row, values in track_progress(table.read_rows(), "figures", len(table.rows)):
         written = [values[index] for index in indexes]
-        if facts is None or written != previous:  # else the facts of the row above hold
-            previous = written
+        if facts is None or written != written_above:  # else the facts of the row above hold
+            written_above = written
             facts = read_facts(
                 table, row, dict(zip(columns, written, strict=True)), vocabulary, problems
             )
@@ -59,10 +59,12 @@ def rows_with_facts(
                 first_row_of_stage.setdefault(cell_text(values[columns[STAGE] - 1]), row)
         if facts is not None:
             yield row, values, facts
-    named = [stage for stage in first_row_of_stage if stage and stage_id(stage) != DEFAULT_STAGE]
-    if named and "" in first_row_of_stage:
+    named_stages = [
+        stage for stage in first_row_of_stage if stage and stage_id(stage) != DEFAULT_STAGE
+    ]
+    if named_stages and "" in first_row_of_stage:
         span = table.grid.span(first_row_of_stage[""], columns[STAGE])
-        problems.append(diagnostic(BLANK_STAGE, span, stage=named[0]))
+        problems.append(diagnostic(BLANK_STAGE, span, stage=named_stages[0]))
 
 
 def read_facts(

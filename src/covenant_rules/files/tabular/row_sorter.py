@@ -227,16 +227,16 @@ def is_merged_label(table: Table, row: int) -> bool:
     # Old records did not tell a label by its merged cells.
     if column is None or not grid.merged or undone("merged-label-is-no-unit"):
         return False
-    anchor = grid.merged_area_corners.get((row, column))  # the top left cell of the merged area
-    if anchor is None:
+    corner = grid.merged_area_corners.get((row, column))  # the top left cell of the merged area
+    if corner is None:
         return False
-    _, leftmost_column = anchor
+    _, leftmost_column = corner
     # Look at the columns on either side that the merged name may cover, such as the serial number on its left. If the
     # rows nearby have a number there, this row lacks what each unit has.
     neighbours = {leftmost_column, column + 1} - {column, *table.layout.value_columns}
     nearby_rows = [*table.rows[-1:], *range(row + 1, row + SAMPLE_ROWS)]
     for neighbour in neighbours:
-        is_covered = grid.merged_area_corners.get((row, neighbour)) == anchor
+        is_covered = grid.merged_area_corners.get((row, neighbour)) == corner
         if is_covered and any(is_figure(grid.value(near, neighbour)) for near in nearby_rows):
             return True
     return False

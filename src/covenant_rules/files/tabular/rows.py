@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain, filterfalse
+from itertools import chain
 
 from attrs import evolve
 
@@ -195,7 +195,9 @@ def _skipped_warning(grid: Grid, skipped: Mapping[Text, Position]) -> Diagnostic
 def _warn_of_ditto(table: Table) -> Iterator[Diagnostic]:
     """Warn of the first unit that may be a ditto mark, such as `nt` (as above). It stays a unit: it may be an id."""
     column = table.layout.roles[UNIT]
-    for row in filterfalse(table.plainly_named.__contains__, table.rows):
+    for row in table.rows:
+        if row in table.plainly_named:
+            continue  # its name was found to be ordinary when the rows were sorted
         name = table.grid.value(row, column)
         if isinstance(name, str) and is_ditto(name):
             yield diagnostic(DITTO_AS_UNIT, table.grid.span(row, column), unit=clean_name(name))

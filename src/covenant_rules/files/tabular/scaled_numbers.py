@@ -31,7 +31,7 @@ class ScaledNumber(CellNumber):
     scaled: CellNumber = field(kw_only=True)
 
     @property
-    def is_consistent(self) -> bool:
+    def is_one_amount(self) -> bool:
         """Whether both readings are one amount, as are 1500000 and `1.5 triệu`."""
         amount = Fraction(self.scaled.shown) * multiplier_of(self.scaled.unit)
         return amount == Fraction(self.stored.shown)

@@ -59,9 +59,11 @@ def _mentions(tables: Mapping[Grid, Sequence[Table]]) -> Iterator[tuple[str, Spa
 
 def _unread_cells(grid: Grid, tables: Sequence[Table]) -> Iterator[Position]:
     """Yield the cells of the skipped rows and columns; of a Word table without reports, those of all rows."""
-    is_letterhead = grid.is_paged and not tables
-    rows = grid.values if is_letterhead else chain(*(table.skipped_rows for table in tables))
-    for row in islice(rows, _MAX_ROWS):
+    is_in_document = grid.is_paged
+    is_letterhead = is_in_document and not tables
+    skipped_rows = chain(*(table.skipped_rows for table in tables))
+    row_numbers = grid.values.keys() if is_letterhead else skipped_rows
+    for row in islice(row_numbers, _MAX_ROWS):
         yield from ((row, column) for column in grid.filled_columns(row))
     for table in tables:
         for column in table.layout.skipped:

@@ -114,8 +114,8 @@ class Table:
         """Put into *values* the text of each merged area that covers the row; a merged figure becomes a bad cell."""
         value_columns = self.layout.value_columns
         for column in (*self.layout.roles.values(), *value_columns):
-            anchor = self.grid.merged_area_corners.get((row, column))
-            if anchor and anchor != (row, column) and (text := self.grid.text(*anchor)):
+            corner = self.grid.merged_area_corners.get((row, column))
+            if corner and corner != (row, column) and (text := self.grid.text(*corner)):
                 # One figure across two units may be of each, or of both together.
                 values[column - 1] = BadCell(MERGED_CELL, text) if column in value_columns else text
 

@@ -69,26 +69,30 @@ def label_kind(text: str) -> Label:
 
 
 def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: bool) -> bool:
-    """Say whether at least half of the telling figures under a doubtful *label* are the others' sum or mean.
+    """Say whether at least half of the figures under a doubtful *label* are the others' sum or mean.
 
-    *is_outermost* says that the label stands before or after all units, as a summary does.
+    Figures that a summary and a unit could both have are not counted. *is_outermost* says that the label stands
+    before or after all units, as a summary does.
     """
-    says_mean = "binh" in fold_for_search(label)  # `Trung bình` or `Bình quân`
-    # The commune is written `Trung Bình`, and the average `Trung bình`.
-    is_usual_mean = says_mean and not label.istitle()
+    has_word_for_mean = "binh" in fold_for_search(label)  # `Trung bình` or `Bình quân`
+    # A unit may hit the mean by chance, so that counts only if the label or its place suggests a summary.
+    accepts_exact_mean = has_word_for_mean or is_outermost
+    # A weighted mean cannot be computed here, so any figure between the others may be one. That counts only if
+    # the label is written as the average, `Trung bình`, and not as the commune, `Trung Bình`.
+    accepts_weighted_mean = has_word_for_mean and not label.istitle()
     agreeing = 0
     differing = 0
     for comparison in comparisons:
         matches = _match(comparison, ".") | _match(comparison, ",")  # with either decimal mark
         if not matches:  # there are no numbers to compare
             continue
-        # A unit may hit the mean by chance, so that counts only if the label or its place suggests a summary. A
-        # weighted mean cannot be computed here, but lies between the others.
-        is_mean = _Match.MEAN in matches and (says_mean or is_outermost)
-        may_be_weighted_mean = _Match.BETWEEN in matches and is_usual_mean
-        if _Match.SUM in matches or is_mean or may_be_weighted_mean:
+        if (
+            _Match.SUM in matches
+            or (_Match.MEAN in matches and accepts_exact_mean)
+            or (_Match.BETWEEN in matches and accepts_weighted_mean)
+        ):
             agreeing += 1
-        elif _Match.SAME in matches or (_Match.BETWEEN in matches and comparison.is_rate):
+        elif _Match.EQUAL_TO_ALL in matches or (_Match.BETWEEN in matches and comparison.is_rate):
             continue  # A summary and a unit could both have this figure.
         else:
             differing += 1
@@ -100,7 +104,7 @@ class _Match(Enum):
 
     SUM = auto()
     MEAN = auto()
-    SAME = auto()
+    EQUAL_TO_ALL = auto()
     BETWEEN = auto()
     OUTSIDE = auto()
 
@@ -114,7 +118,7 @@ def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
         return set()
     # Where all are equal, being their mean proves nothing.
     if all(number == own for number in others):
-        return {_Match.SAME, _Match.BETWEEN}
+        return {_Match.EQUAL_TO_ALL, _Match.BETWEEN}
     matches = {_Match.BETWEEN if min(others) <= own <= max(others) else _Match.OUTSIDE}
     # A summary may be rounded: to one decimal, which is off by up to 0.05, or else to two.
     rounding = Fraction(1, 20) if (own * 10).denominator == 1 else Fraction(1, 200)

@@ -3,7 +3,7 @@
 A measure's *quantity* says which values it takes, and its *title* may state a scale, as `Thu (triệu đồng)` does
 (revenue in millions). A *unit* is here always a unit of measure; `InUnit` is a cell with the unit that its table
 states, and a *factor* converts from that unit to the measure's. A `CellNumber` is a spreadsheet's number: `shown` has
-all its digits, `displayed` is as its format rounds it, and `unit` is the word that its format adds.
+all its digits, `rounded` is as its format rounds it, and `unit` is the word that its format adds.
 `UNITS_IN_WORDS` are the kinds of measures that are no numbers: levels, dates, and yes or no.
 """
 
@@ -171,28 +171,28 @@ def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic
 
     Either the unit in the cell's format was not applied, or the number was rounded to what the cell displays.
     """
-    table_unit = ""
-    if isinstance(value, InUnit):
-        table_unit = value.unit
-        value = value.value
-    if not isinstance(value, CellNumber) or quantity.unit in UNITS_IN_WORDS:
+    cell = value.value if isinstance(value, InUnit) else value
+    table_unit = value.unit if isinstance(value, InUnit) else ""
+    if not isinstance(cell, CellNumber) or quantity.unit in UNITS_IN_WORDS:
         return None
-    if isinstance(value, ScaledNumber):  # its format shows thousands or millions
-        # Warn if the reading that counts drops the format's word, and the two readings are different amounts.
-        reading = value.reading(table_unit, quantity, title)
-        if value.unit != reading.unit and not value.is_consistent:
-            return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
-        value = reading
-    # Compare the conversion that was applied with the one that the word in the cell's format asks for.
-    factor = _factor(value, _unit_of(value, table_unit, quantity, title), quantity, title)
-    if value.unit and conversion_factor(value.unit, quantity, title) != factor:
+    number = cell
+    if isinstance(cell, ScaledNumber):
+        # It stores 1500000 and shows `1.5 triệu` (million), and one of the two is read. To drop the format's word
+        # does no harm if both are the same amount.
+        number = cell.reading(table_unit, quantity, title)
+        if number.unit != cell.unit and not cell.is_one_amount:
+            return diagnostic(UNIT_NOT_APPLIED, value=cell, written=cell.unit)
+    applied_factor = _factor(number, _unit_of(number, table_unit, quantity, title), quantity, title)
+    # The word in the cell's format may ask for another conversion than the one that was applied.
+    if number.unit and conversion_factor(number.unit, quantity, title) != applied_factor:
         # A word such as `người` (people) only says what is counted, unless the table states a unit too.
-        is_plain_noun = is_unit_of_measure(value.unit) and not is_currency(value.unit)
-        if not is_plain_noun or table_unit:
-            return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
+        is_plain_noun = is_unit_of_measure(number.unit) and not is_currency(number.unit)
+        is_harmless = is_plain_noun and not table_unit
+        if not is_harmless:
+            return diagnostic(UNIT_NOT_APPLIED, value=number, written=number.unit)
     # Only a number that is not converted is rounded as it is displayed.
-    if factor == 1 and is_read_as_displayed(value, quantity):
-        return diagnostic(READ_AS_DISPLAYED, value=value.shown, shown=value.displayed)
+    if applied_factor == 1 and is_read_as_displayed(number, quantity):
+        return diagnostic(READ_AS_DISPLAYED, value=number.shown, shown=number.rounded)
     return None
 
 
@@ -204,18 +204,16 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
     if quantity.unit is Unit.YES_NO:
         return _PLAIN_ANSWERS.get
     if quantity.unit in UNITS_IN_WORDS:
-        return MemoizedFunction(
-            partial(_parse_plain_word, quantity), _REMEMBERED_NUMBERS
-        ).__getitem__
-    # Work out once which numbers are surely valid, to spare them the slow check `is_value_of`. For a quantity from 0
-    # to 100, these are the integers up to 100, and those up to 99 with decimals behind them.
+        return _remembering(partial(_parse_plain_word, quantity))
+    # Work out once which numbers are surely valid, to spare them the slow check `is_value_of`.
     # A quantity with a step always needs the check.
     limits = quantity.range
     lowest = 0 if limits.low is None else ceil(limits.low)
     highest = sys.maxsize if limits.high is None else floor(limits.high)
     valid_integers = range(lowest, highest + 1) if quantity.step is None else range(0)
+    # Decimals may follow all of these but the highest: up to a limit of 100, 99.5 is valid and 100.5 is not.
     valid_before_decimals = valid_integers[:-1]
-    max_decimals = 2 if quantity.decimals is None else quantity.decimals
+    max_decimals = sys.maxsize if quantity.decimals is None else quantity.decimals
 
     def parse(text: str) -> Fraction | None:
         plain = _PLAIN.fullmatch(text)
@@ -229,6 +227,11 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
             return number
         return number if is_value_of(number, quantity) else None
 
+    return _remembering(parse)
+
+
+def _remembering(parse: Callable[[str], Fraction | None]) -> Callable[[str], Fraction | None]:
+    """Return *parse* with a cache. It is the cache's own look-up, so a known text costs no call in Python."""
     return MemoizedFunction(parse, _REMEMBERED_NUMBERS).__getitem__
 
 
@@ -261,8 +264,11 @@ def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = No
     """
     quantity = STATED_POINTS
     if may_be_thousands(value):
-        reach = max(2 * maximum, Fraction("999.999"))
-        quantity = quantity.within(-reach, reach)
+        # `parse_value` drops a reading that is out of range. This range keeps any reading as decimals,
+        # but one as thousands only up to twice the maximum.
+        largest_with_decimals = Fraction("999.999")
+        limit = max(2 * maximum, largest_with_decimals)
+        quantity = quantity.within(-limit, limit)
     return parse_value(value, quantity, decimal_mark=decimal_mark)
 
 
@@ -357,7 +363,7 @@ def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) 
         return quantity.parse(formatted if formatted in quantity.names else value.shown)
     # A computed 66.666 that is displayed as 66.7 counts as the writer saw it, unless it is converted.
     is_rounded = factor == 1 and is_read_as_displayed(value, quantity)
-    digits = value.displayed if is_rounded else value.shown
+    digits = value.rounded if is_rounded else value.shown
     return quantity.accept(rescale(Fraction(digits), factor))
 
 
