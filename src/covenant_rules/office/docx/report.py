@@ -104,7 +104,7 @@ def _content(
     # Units that are told one by one may still share an indicator, even in different slots.
     totals = overview.sums(slots)
     year.notices.note_means(totals)  # warns where a mean is printed only for lack of `merge`
-    sums = [overview.sum_words(total).of_units() for total in totals]
+    sums = [overview.sum_words(total).summary_sentence() for total in totals]
 
     # Each criterion gets its texts. One with results also gets its leaders and a table,
     # unless it is a slot, whose results are in the units' own tables.

@@ -110,13 +110,13 @@ def goal_section(search: GoalSearchResult, bloc: Bloc, card: Scorecard) -> Secti
 
 def _goal_heading(goal: Goal, bloc: Bloc) -> Text:
     """Return "To reach …" with the one thing that a goal names: a rank, a total or a class."""
-    rank_key = "aim_first" if goal.rank == 1 else "aim_rank"
-    class_title = (
-        bloc.awards.title(goal.class_id) if bloc.awards and goal.class_id else goal.class_id
-    )
-    aims = {rank_key: goal.rank, "aim_total": goal.total, "aim_class": class_title}
-    (heading,) = (_say(key, value) for key, value in aims.items() if value is not None)
-    return heading
+    if goal.rank is not None:
+        return _say("aim_first" if goal.rank == 1 else "aim_rank", goal.rank)
+    if goal.total is not None:
+        return _say("aim_total", goal.total)
+    if bloc.awards and goal.class_id:
+        return _say("aim_class", bloc.awards.title(goal.class_id))
+    return _say("aim_class", goal.class_id)
 
 
 def _why_open(card: Scorecard) -> Text:
@@ -228,8 +228,10 @@ def _change_text(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
 
 def _loss_text(key: str, loss: Reason, points: Fraction | None, *details: object) -> Text:
     """Return what a criterion, a content or the whole covenant cost: "2 Late reports: 2.5 points lost (…)"."""
-    title = loss.title if loss.node else _say("sheet")
-    if printed_number(loss.node):
+    is_whole_covenant = not loss.node
+    title = _say("sheet") if is_whole_covenant else loss.title
+    is_numbered = bool(printed_number(loss.node))  # its id is like `1.2`, and no word
+    if is_numbered:
         title = Text.same("{} {}").filled(loss.node, title)
     if loss.own_rules:  # its caps, scaling or rounding took the points, not its parts
         key = "own_rules"

@@ -27,6 +27,7 @@ from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
 from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
 from covenant_rules.output.wording.typed_targets import measure_of
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Text
 from covenant_rules.wording.figure_names import bloc_figure_name
 from covenant_rules.wording.indicators import Basis
@@ -42,19 +43,22 @@ class Against(Enum):
     GOAL = auto()  # a plan or a ceiling: the rule does not show which
 
 
-BY_DIRECTION = {1: Against.PLAN, -1: Against.CEILING, 0: Against.GOAL}
+GOAL_BY_DIRECTION = {1: Against.PLAN, -1: Against.CEILING, 0: Against.GOAL}
 
 
 @frozen
 class Figure:
-    """A measure in one period. Two covenants share it if its id, title and unit are the same."""
+    """A measure in one period. Two covenants share it if its id, title and unit are the same.
+
+    It *ends_in_parameter* if the last brackets of its title name a rule's parameter, and no unit of measure.
+    """
 
     name: str
     unit: Unit
     folded_title: str
     title: Text = field(eq=False)
     period: Text | None = field(eq=False)
-    has_parameter: bool = field(default=False, eq=False)  # in the brackets of its title
+    ends_in_parameter: bool = field(default=False, eq=False)
 
 
 @frozen
@@ -114,7 +118,7 @@ class Sum:
         """Their wholes, plans or ceilings."""
         return sum((addend.reference for addend in self.addends), Fraction(0))
 
-    def comparisons(self) -> Iterator[tuple[Sum, Before]]:
+    def with_earlier_sums(self) -> Iterator[tuple[Sum, Before]]:
         """Yield this year's sum with the earlier one, both over just the units that have both figures.
 
         There is one such pair for each time that the earlier figures are from.
@@ -139,17 +143,18 @@ def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
     units_with_goal = defaultdict[Figure, set[str]](set)
     for addend in addends:
         by_subject[addend.subject].setdefault(addend.unit, addend)
-        if addend.subject.against in BY_DIRECTION.values():  # beside a plan or a ceiling
+        if addend.subject.against in (Against.PLAN, Against.CEILING, Against.GOAL):
             units_with_goal[addend.subject.figure].add(addend.unit)
     for subject, by_unit in by_subject.items():
         is_bare = subject.against is Against.NOTHING
         if is_bare and by_unit.keys() <= units_with_goal[subject.figure]:
             continue  # the same figures are printed beside their plans, which says more
-        # Where covenants disagree on sum or mean, the highest `Pooling` holds.
+        # Where covenants disagree, a stated mean goes before a sum, and a sum before a mean by default.
         pooling = max(addend.pooling for addend in by_unit.values())
         total = Sum(subject, list(by_unit.values()), pooling)
         # A sum of nothing but zeros, in both years, is not worth a sentence.
-        if total.value or total.reference or any(before.value for _, before in total.comparisons()):
+        earlier_values = (before.value for _, before in total.with_earlier_sums())
+        if total.value or total.reference or any(earlier_values):
             yield total
 
 
@@ -161,6 +166,11 @@ class UnitFigures:
     unit: str
     period: str | None
 
+    @property
+    def _standings(self) -> Standings:
+        """This year's results."""
+        return self.last_year.standings
+
     def addends(self, outcomes: Sequence[Outcome]) -> Iterator[Addend]:
         """Yield the figures behind *outcomes* that have a sum or a mean, as far as they are known."""
         # First find last year's value of each result, so that its addend can carry it.
@@ -169,7 +179,7 @@ class UnitFigures:
         changes = list(self.last_year.changes(self.unit, outcomes, self.period))
         for change in changes:
             assert change.reference is not None
-            since = self.last_year.since(change.indicator.reference)
+            since = self.last_year.earlier_time(change.indicator.reference)
             earlier[change.indicator.result] = Before(change.reference, since)
         # A change may be of a figure that is no result by itself, so it gives addends too.
         for outcome in [*outcomes, *changes]:
@@ -208,7 +218,7 @@ class UnitFigures:
         rate_before = None
         if last_share := self.last_year.share(self.unit, share, self.period):
             last_part, last_whole = last_share
-            rate_before = Before(last_part, self.last_year.since(), whole=last_whole)
+            rate_before = Before(last_part, self.last_year.earlier_time(), whole=last_whole)
         subject = Subject(self._figure(part), Against.WHOLE, self._figure(whole))
         yield Addend(subject, self.unit, part_value, whole_value, rate_before, pooling)
         if part_before is not None:  # the part is also compared by itself with its earlier value
@@ -225,30 +235,31 @@ class UnitFigures:
             return  # the figure is missing, or has neither a sum nor a mean
         assert isinstance(measure, Symbol)
         figure = self._figure(measure)
-        # The formula of the target or plan, and the share of it that is due by now.
-        reference, pace = indicator.reference_and_due_share
-        if bloc_figure_name(reference, "vi") or indicator.is_index:
-            # Each unit is compared with the bloc's mean, or with a base of 100. Adding these gives no plan.
-            return
+        goal_formula, due_share = indicator.reference_and_due_share
+        # Only a figure of the whole bloc, such as its mean, has such a name.
+        is_against_bloc = bool(bloc_figure_name(goal_formula, "vi"))
+        if is_against_bloc or indicator.is_index:
+            return  # each unit is compared with the bloc's mean or a base of 100, and adding these gives no plan
         # A count that starts at 1 may be a place in a ranking, and places are not added.
-        # It is taken for a real amount if it is compared with a figure that can be added.
-        is_amount = self._pooling(reference) is not None or not may_be_rank(self._measure(measure))
-        has_no_goal = indicator.basis is None or indicator.basis is Basis.BEFORE
-        if has_no_goal:
-            # What only costs points, and is compared with nothing, is no result of the bloc.
-            is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
-            if is_amount and not is_bare_penalty:
-                yield Addend(
-                    Subject(figure), self.unit, outcome.result, Fraction(0), before, pooling
-                )
-        elif outcome.reference is not None and (is_amount or indicator.more_is_better):
-            # It has a goal. Where more is better it is no rank, since a better rank is a smaller number.
-            subject = Subject(figure, BY_DIRECTION[indicator.direction], pace=pace)
-            yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
+        # It is surely none if it is compared with a figure that can be added.
+        can_add_goals = self._pooling(goal_formula) is not None
+        is_no_rank = can_add_goals or not may_be_rank(self._measure(measure))
+        has_goal = indicator.basis not in (None, Basis.BEFORE)
+        if has_goal:
+            # Where more is better it is no rank either, since a better rank is a smaller number.
+            if outcome.reference is not None and (is_no_rank or indicator.more_is_better):
+                subject = Subject(figure, GOAL_BY_DIRECTION[indicator.direction], pace=due_share)
+                yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
+            return
+        # What only costs points, and is compared with nothing, is no result of the bloc.
+        is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
+        if is_no_rank and not is_bare_penalty:
+            no_goal = Fraction(0)
+            yield Addend(Subject(figure), self.unit, outcome.result, no_goal, before, pooling)
 
     def _figure(self, symbol: Symbol) -> Figure:
         """Return the measure behind a symbol of a formula, in this period, titled as inside a sentence."""
-        covenant = self.last_year.standings.covenant
+        covenant = self._standings.covenant
         measure = self._measure(symbol)
         title = Text.each(lambda language: lower_first(bare_title(measure.title.in_(language))))
         period_titles = (period.title for period in covenant.periods if period.id == self.period)
@@ -258,15 +269,15 @@ class UnitFigures:
             folded_title=title_with_period(covenant, title, self.period or "").vi.casefold(),
             title=title,
             period=next(period_titles, None),
-            has_parameter=title_ends_in_parameter(covenant, measure.id),
+            ends_in_parameter=title_ends_in_parameter(covenant, measure.id),
         )
 
     def _measure(self, symbol: Symbol) -> Measure:
-        measure = measure_of(self.last_year.standings, self.unit, symbol.name)
+        measure = measure_of(self._standings, self.unit, symbol.name)
         assert measure is not None
         return measure
 
     def _pooling(self, node: Node | None) -> Pooling | None:
-        if isinstance(node, Symbol) and node.name in self.last_year.standings.covenant.measures:
+        if isinstance(node, Symbol) and node.name in self._standings.covenant.measures:
             return pooling_of(self._measure(node))
         return None

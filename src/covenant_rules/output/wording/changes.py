@@ -29,10 +29,11 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.assumptions import Assumption
     from covenant_rules.analysis.editions import Difference
 
-_NAMED = ("band", "setting", "target", "source")  # their name alone would not say what it is
-_MEMBERS = ("content", "criterion", "line", "registration")
+# The name alone would not say what these are.
+_KINDS_BEFORE_NAME = ("band", "setting", "target", "source")
+_WHOLE_ITEMS = ("content", "criterion", "line", "registration")
 # Where the catalogue has the words for the values of each kind of difference.
-_CHOICES = {
+_CATALOGUE_GROUPS = {
     "setting": ("with",),
     "target": ("with",),
     "combine": ("combine",),
@@ -72,7 +73,7 @@ class ChangeWording:
         if difference.old is None and difference.new is None:
             return _say("plain", place, subject)  # there are no values to show
         # A whole content, criterion, line or registration that only one edition has.
-        if difference.about in _MEMBERS and (difference.old is None or difference.new is None):
+        if difference.about in _WHOLE_ITEMS and (difference.old is None or difference.new is None):
             member = Text.same("“{}”").filled(difference.old or difference.new)
             return _say("removed" if difference.new is None else "added", place, subject, member)
         # `values` has both sides as data, while `old` and `new` are their texts for JSON.
@@ -139,7 +140,7 @@ class ChangeWording:
             case str() if about == "gate" and value != "full":
                 # A line's condition `only_if` is either "full" points, or the id of another item.
                 return item_title(self._covenants(unit), value)
-        return _choice(_CHOICES.get(about, ()), text)
+        return _in_words(_CATALOGUE_GROUPS.get(about, ()), text)
 
     def _measure_name(self, name: str) -> Text:
         for bloc in reversed(self.blocs):
@@ -151,11 +152,11 @@ class ChangeWording:
 def _subject_of(difference: Difference) -> Text:
     """Return what differs. A name that would not say what it is follows its kind, as "KIND: NAME"."""
     kind = _say(f"about_{difference.about}")
-    if difference.about not in _NAMED:
+    if difference.about not in _KINDS_BEFORE_NAME:
         return difference.name
     # A rule's figures stand under `from` in a file, and its settings under `with`. The catalogue has them so too.
-    group = "from" if difference.about == "source" else "with"
-    name = _choice((group,), difference.name)
+    is_figure = difference.about == "source"
+    name = _in_words(("from",) if is_figure else ("with",), difference.name)
     return kind if name.vi == kind.vi else Text.joined(": ", [kind, name])
 
 
@@ -164,8 +165,9 @@ def _varied_number(covenant: Covenant, assumption: Assumption) -> Text:
     subject = word(f"advice.kind_{assumption.kind}")
     if assumption.kind == "cap":  # each cap has words of its own
         subject = word(f"caps.{assumption.name}")
+    # A setting or a target is named too, unless that would read "target “target”".
     elif assumption.name and assumption.name != assumption.kind:
-        name = _choice(("with",), Text.same(assumption.name))
+        name = _in_words(_CATALOGUE_GROUPS["setting"], Text.same(assumption.name))
         subject = Text.same("{} “{}”").filled(subject, name)
     if assumption.at is not None:
         # A band of a table, or its limit, is named by a value of the figure that the line looks up.
@@ -184,7 +186,7 @@ def _say(key: str, *values: object) -> Text:
     return word(f"changes.{key}").filled(*values)
 
 
-def _choice(groups: Sequence[str], name: Text) -> Text:
+def _in_words(groups: Sequence[str], name: Text) -> Text:
     """Return the words that `covenant.xlsx` has for a key or a value; a plugin's own has none."""
     choices = words("choices")
     keys = (f"{group}.{name.en}" for group in groups)

@@ -36,7 +36,7 @@ from covenant_rules.output.wording.overview import (
 )
 from covenant_rules.output.wording.sum_words import title_and_unit
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.text.language import say
+from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import is_half_year
 
 # A result that more units share, or most of a bloc, singles out nobody.
@@ -182,22 +182,29 @@ class Highlights:
         if goal is None or criterion.slot is not None:
             return self._points(card, criterion)  # the units have no one result to compare
         # An amount such as revenue says little without its plan: "120 % of the plan".
-        if _is_planned_amount(goal) or self._phrases(card).completion(goal):
+        if _is_planned_amount(goal) or self._is_percent_of_target(card, goal):
             return self._percent_done(goal)
         result = self._result(card, goal)
-        others = (self._goal(other, criterion) for other in rest)
-        if goal.reference is None or not any(_leads_by_target(goal, other) for other in others):
+        other_goals = (self._goal(other, criterion) for other in rest)
+        if goal.reference is None or not any(
+            _is_as_good_with_other_target(goal, other) for other in other_goals
+        ):
             return result  # the result alone shows why the unit leads
         # Another unit's result is as good, so the lead needs explaining: "95 %, against its own target of 90 %".
         leading_goals = filter(None, (self._goal(leader, criterion) for leader in best))
-        if any(other.reference != goal.reference for other in leading_goals):
-            return self._points(card, criterion)  # the leaders have no common target to name
+        have_common_target = all(other.reference == goal.reference for other in leading_goals)
+        if not have_common_target:
+            return self._points(card, criterion)
         target = format_figure(goal.reference, goal.indicator.quantity, self.overview.language)
         key = "against_own_target" if goal.indicator.more_is_better else "against_own_ceiling"
         return self._say(key, result, target)
 
-    def _phrases(self, card: Scorecard) -> Phrases:
-        return Phrases(self.overview.evidence(card.unit), None, self.overview.language)
+    def _phrases(self, card: Scorecard, language: Language) -> Phrases:
+        return Phrases(self.overview.evidence(card.unit), period=None, language=language)
+
+    def _is_percent_of_target(self, card: Scorecard, goal: Outcome) -> bool:
+        """Say whether a result is reported as the per cent of its target that was done."""
+        return bool(self._phrases(card, self.overview.language).completion(goal))
 
     def _points(self, card: Scorecard, criterion: Criterion) -> str:
         points = self.overview.points(card, criterion).exact
@@ -215,21 +222,22 @@ class Highlights:
         language = self.overview.language
         quantity = outcome.indicator.quantity
         number = format_figure(printed_result(outcome), quantity, language)
-        is_single_figure = outcome.indicator.result in outcome.figures
-        # Only a reported amount has its unit in its title. A rate, say, is printed with its own.
-        if quantity.unit not in AMOUNT_UNITS or not is_single_figure:
+        is_reported = outcome.indicator.result in outcome.figures
+        # Only a reported amount has its unit in its title. A computed rate, say, is printed with its own.
+        if quantity.unit not in AMOUNT_UNITS or not is_reported:
             return number
         if any(title_ends_in_parameter(card.filled, figure.name) for figure in outcome.figures):
-            return number  # the brackets of the title hold a rule's parameter, and no unit
+            return number  # "Forest (actual)" ends in a rule's parameter, and in no unit
         # Whether brackets hold a unit is judged by the Vietnamese title too, in either language.
-        vietnamese = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
-        title = self._phrases(card).title_of(outcome)
+        vietnamese = self._phrases(card, "vi").title_of(outcome)
+        title = self._phrases(card, language).title_of(outcome)
         _, unit = title_and_unit(title, quantity.unit, vietnamese, language)
         if unit:
             return f"{number} {unit}"
-        # A unit that cannot be cut out of the title is shown by quoting the whole title.
+        # A unit that cannot be cut out is shown by quoting the title: "120 (revenue in million đồng)".
+        names_currency_or_scale = states_denomination(vietnamese)
         may_hold_unit = quantity.unit is Unit.NUMBER and title.endswith(")")
-        if states_denomination(vietnamese) or may_hold_unit:
+        if names_currency_or_scale or may_hold_unit:
             return f"{number} ({title})"
         return number
 
@@ -246,7 +254,7 @@ class Highlights:
             main = [
                 outcome for outcome in outcomes if outcome.indicator.quantity.unit is Unit.PERCENT
             ]
-        results = list(self._results(card, main, outcomes)) or [self._points(card, slot)]
+        results = list(self._slot_results(card, main, outcomes)) or [self._points(card, slot)]
         return f"“{title}” {', '.join(results)}".strip()
 
     def _beside_target(self, card: Scorecard, goal: Outcome) -> str:
@@ -256,7 +264,7 @@ class Highlights:
         indicator = goal.indicator
         # An index, or a rate of completion, is itself a per cent of the plan.
         is_index_to_reach = indicator.is_index and indicator.more_is_better
-        if is_index_to_reach or self._phrases(card).completion(goal):
+        if is_index_to_reach or self._is_percent_of_target(card, goal):
             return self._percent_done(goal)
         result = self._result(card, goal)
         if _is_planned_amount(goal):
@@ -268,13 +276,16 @@ class Highlights:
         key = "with_target" if indicator.more_is_better else "with_ceiling"
         return self._say(key, result, target)
 
-    def _results(
+    def _slot_results(
         self, card: Scorecard, main: Sequence[Outcome], outcomes: Sequence[Outcome]
     ) -> Iterator[str]:
-        """Yield the *main* results, each with its change from last year, then the changes of other figures."""
+        """Yield the results that follow a slot's title, which are the *main* ones among its *outcomes*.
+
+        Each comes with its change from last year. The changes of the slot's other figures come last.
+        """
         language = self.overview.language
         last_year = self.overview.last_year
-        phrases = self._phrases(card)
+        phrases = self._phrases(card, language)
         changes = {
             change.indicator.result: change for change in last_year.changes(card.unit, outcomes)
         }
@@ -304,7 +315,7 @@ def _is_planned_amount(goal: Outcome) -> bool:
     return is_amount and goal.indicator.more_is_better and (goal.reference or 0) > 0
 
 
-def _leads_by_target(goal: Outcome, other: Outcome | None) -> bool:
+def _is_as_good_with_other_target(goal: Outcome, other: Outcome | None) -> bool:
     """Say whether an *other* unit has a result that is at least as good, but another target."""
     if other is None or other.result is None or goal.result is None:
         return False

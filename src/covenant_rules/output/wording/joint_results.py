@@ -85,20 +85,20 @@ class _Entry:
         return self.overview.is_review and not self.overview.has_figures(self.card, self.criterion)
 
     @property
-    def is_named_as_late(self) -> bool:
+    def sent_nothing_to_review(self) -> bool:
         """Whether the unit sent nothing to a review of progress, which says that once for all targets."""
         return self.overview.is_review and not has_reported(self.overview.evidence(self.card.unit))
 
     @property
     def subjects(self) -> list[Subject]:
-        """The sums to which it gives a figure of the whole year."""
+        """What its figures are added to, such as revenue beside its plan."""
         if self.card.filled.periods:
-            return []
-        figures = UnitFigures(self.overview.last_year, self.card.unit, None)
+            return []  # each period has sums of its own, and none is of the whole year
+        figures = UnitFigures(self.overview.last_year, self.card.unit, period=None)
         return [
             addend.subject
             for outcome in self.outcomes
-            for addend in figures.of_outcome(outcome, {})
+            for addend in figures.of_outcome(outcome, earlier={})
         ]
 
     @property
@@ -119,28 +119,27 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
     """
     sums = _sums_over_blocs(blocs)
 
-    # Word the targets that no sum tells.
+    # Word the targets that have no sum.
     targets = _targets(blocs)
-    beside_sum, without_sum = _assign_to_sums(targets, sums)
+    entries_by_sum, without_sum = _assign_to_sums(targets, sums)
     title_counts = Counter(entries[0].title for entries in targets)
     results = [
         _counted(entries, is_ambiguous=title_counts[entries[0].title] > 1)
         for entries in without_sum
     ]
 
-    # Word the sums. A target that only one unit has was worded above with all its figures,
-    # so a "sum" of such a figure is skipped unless it has a target, more units or last year to add.
-    already_printed = {
+    # Word the sums. A target that only one unit has was worded above with all its figures.
+    worded_above = {
         subject for entries in without_sum if len(entries) == 1 for subject in entries[0].subjects
     }
     positions = _positions(blocs, targets)
     for subject, total in sums.items():
-        entries = list(beside_sum[subject].values())
-        says_more = entries or len(total.addends) > 1 or any(total.comparisons())
-        if says_more or subject not in already_printed:
-            position = _position_of_sum(total, positions)
-            first_overview, _ = blocs[0]
-            results.append(_summed(first_overview, total, entries, position))
+        entries = list(entries_by_sum[subject].values())
+        is_lone_figure = len(total.addends) == 1 and not any(total.with_earlier_sums())
+        if is_lone_figure and not entries and subject in worded_above:
+            continue  # it has no other unit, earlier year or target to add
+        overview, _ = blocs[0]  # any will do, since all have one language and the same months
+        results.append(_summed(overview, total, entries, _position_of_sum(total, positions)))
     return sorted(results, key=lambda result: result.position)
 
 
@@ -165,20 +164,24 @@ def _position_of_sum(total: Sum, positions: Mapping[tuple[str, str | None], Posi
 def _assign_to_sums(
     targets: Sequence[Sequence[_Entry]], sums: Mapping[Subject, Sum]
 ) -> tuple[defaultdict[Subject, dict[str, _Entry]], list[Sequence[_Entry]]]:
-    """Return the entries that each sum tells, by unit, and the targets that no sum tells.
+    """Return for each sum the entries that are reported with it, by unit; and the targets that have no sum.
 
-    A sum tells at most one target of each unit.
+    A target is reported with the sum of its only figure, unless that sum has another target of the same unit already.
     """
-    beside_sum = defaultdict[Subject, dict[str, _Entry]](dict)
+    entries_by_sum = defaultdict[Subject, dict[str, _Entry]](dict)
     without_sum = []
     for entries in targets:
         units = {entry.key: entry for entry in entries}
         subject = _only_subject(entries)
-        if subject is not None and subject in sums and beside_sum[subject].keys().isdisjoint(units):
-            beside_sum[subject] |= units
+        if (
+            subject is not None
+            and subject in sums
+            and entries_by_sum[subject].keys().isdisjoint(units)
+        ):
+            entries_by_sum[subject] |= units
         else:
             without_sum.append(entries)
-    return beside_sum, without_sum
+    return entries_by_sum, without_sum
 
 
 def _positions(
@@ -239,7 +242,7 @@ def _is_result(criterion: Criterion, outcomes: Sequence[Outcome]) -> bool:
 
 
 def _only_subject(entries: Sequence[_Entry]) -> Subject | None:
-    """Return the one sum that tells the whole of a target, if there is one."""
+    """Return the one sum that holds all figures of a target, if there is one."""
     if any(len(entry.outcomes) > 1 for entry in entries):
         return None
     subjects = {subject for entry in entries for subject in entry.subjects}
@@ -251,25 +254,26 @@ def _summed(
 ) -> JointResult:
     """Return a sum as a result: "Revenue in 3 units came to …. 2/3 units met the target.".
 
-    *entries* are those of the targets that the sum tells, if any.
+    *entries* are those of the targets that are reported with this sum, if any. The `cell` is the text for a table,
+    which has the title in a column of its own.
     """
     words = overview.sum_words(total)
     units = {addend.unit for addend in total.addends} | {entry.key for entry in entries}
     with_goal = [entry for entry in entries if entry.has_goal]
     title = upper_first(words.title)
     if len(units) > 1:  # a real sum, followed by how many units met their targets
-        cell = words.cell
+        cell = words.without_title
         verdicts = list(_counts(with_goal)) if with_goal else []
     elif entries:  # the target of a single unit keeps its own title
         title = entries[0].title
-        cell = words.under(title)
+        cell = words.under_heading(title)
         verdicts = list(_own_verdict(entries[0]))
     else:  # a single unit's figure without a target
-        cell = words.under(title)
+        cell = words.under_heading(title)
         verdicts = []
     return JointResult(
         units=sorted(units),
-        sentence=" ".join([words.of_units(), *verdicts]),
+        sentence=" ".join([words.summary_sentence(), *verdicts]),
         title=title,
         cell=" ".join([cell, *verdicts]),
         has_target=bool(with_goal),
@@ -311,11 +315,12 @@ def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
     undecided = verdicts.count(None)
     if entries[0].has_goal:
         yield from overview.how_many_met([entry.outcomes for entry in entries])
-    elif undecided < len(entries):  # with no number to meet, count those at the standard points
-        met = verdicts.count(GoalVerdict.JUST_MET)
-        yield say("overview.at_any_standard", overview.language, met, len(entries))
+    elif undecided < len(entries):
+        # There is no number to meet, so a unit has just met the target if it has the standard points.
+        at_standard = verdicts.count(GoalVerdict.JUST_MET)
+        yield say("overview.at_any_standard", overview.language, at_standard, len(entries))
     # Units that sent no report at all are named once elsewhere, so they alone do not call for this sentence.
-    if any(entry.verdict is None and not entry.is_named_as_late for entry in entries):
+    if any(entry.verdict is None and not entry.sent_nothing_to_review for entry in entries):
         yield say("overview.undecided", overview.language, undecided, len(entries))
 
 

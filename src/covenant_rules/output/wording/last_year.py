@@ -84,7 +84,7 @@ class LastYear:
         A value that the unit reports now as last year's goes first. Otherwise it is read from last year's reports.
         *in_rate* says that the figure is the part or the whole of a rate, and so is surely no place in a ranking.
         """
-        baseline = self._baseline_value(unit, measure)
+        baseline = self._reported_baseline(unit, measure)
         declared = measure_of(self.standings, unit, measure.name)
         if baseline is not None or declared is None or unit not in self.predecessors:
             return baseline
@@ -109,19 +109,23 @@ class LastYear:
         whole = self.figure(unit, share[1], period, in_rate=True)
         return None if part is None or whole is None else (part, whole)
 
-    def _baseline(self, measure: Symbol) -> Symbol | None:
+    def _baseline_symbol(self, measure: Symbol) -> Symbol | None:
         name = self._baseline_of.get(measure.name)
         return None if name is None else Symbol(name, measure.quantity)
 
-    def _baseline_value(self, unit: str, measure: Symbol) -> Fraction | None:
+    def _reported_baseline(self, unit: str, measure: Symbol) -> Fraction | None:
         """Return a unit's `x_before` in the unit of measure of `x`; None unless it covers the same months."""
-        baseline = self._baseline(measure)
+        baseline = self._baseline_symbol(measure)
         if baseline is None:
             return None
         standings = self.standings
         value = evidence_of(standings.bloc, standings.stage).of(unit).figures.get(baseline.name)
+        if value is None:
+            return None
         # At mid-year, a baseline that covers all of last year cannot be compared.
-        if value is None or self.since(baseline) != self.since():
+        time_of_baseline = self.earlier_time(baseline)
+        time_to_compare_with = self.earlier_time()
+        if time_of_baseline != time_to_compare_with:
             return None
         measures = standings.covenant.measures
         return value * conversion_factor(measures[baseline.name].title.vi, measures[measure.name])
@@ -155,7 +159,7 @@ class LastYear:
         value = evidence.figures.get(id_at_period(name, period))
         return None if value is None else value * conversion_factor(declared.title.vi, measure)
 
-    def since(self, baseline: Node | None = None) -> str:
+    def earlier_time(self, baseline: Node | None = None) -> str:
         """Return the key for the time that a figure is compared with: "months", "year" or "period".
 
         They are worded as the same months of last year, last year, and the previous period.
@@ -199,32 +203,25 @@ class LastYear:
         """Yield the comparisons with last year that a report adds for its readers, although no rule scores them.
 
         A rate such as 26/27 is compared as a rate. Its 26 and 27 would only clutter the report,
-        so just the amounts chosen below are compared as well.
+        so a figure is compared only if it is a result in its own right, or if the unit wants that.
         """
-        indicator = outcome.indicator
-        amounts = [indicator.result]  # counts only if the result is a reported figure
         rate_change = self._rate_change(unit, outcome, period)
         if rate_change is not None:
             yield rate_change
-        else:  # a unit that gave last year's value, though no rule asks for it, wants it compared
-            amounts += [
-                figure for figure in outcome.figures if self._has_unscored_baseline(unit, figure)
-            ]
-        if indicator.share is not None:
-            part, _ = indicator.share
-            # Money, or what was done of a plan, is a result in its own right.
-            if is_of_plan(indicator) or part.quantity.unit is Unit.MONEY:
-                amounts.append(part)
         for figure in outcome.figures:
-            # Dates, levels and points are not compared between years.
-            if figure in amounts and figure.quantity.unit not in (*UNITS_IN_WORDS, Unit.POINTS):
-                has_baseline = self._baseline_value(unit, figure) is not None
-                baseline = self._baseline(figure) if has_baseline else None
+            if figure.quantity.unit in (*UNITS_IN_WORDS, Unit.POINTS):
+                continue  # dates, levels and points are not compared between years
+            # A unit that gave last year's value, though no rule asks for it, wants a comparison.
+            # That of the rate will do, if there is one.
+            is_wanted = rate_change is None and self._has_unscored_baseline(unit, figure)
+            if is_wanted or _is_result_in_own_right(figure, outcome.indicator):
+                is_baseline_reported = self._reported_baseline(unit, figure) is not None
+                baseline = self._baseline_symbol(figure) if is_baseline_reported else None
                 yield _change_of(outcome, figure, baseline, self.figure(unit, figure, period))
 
     def _has_unscored_baseline(self, unit: str, measure: Symbol) -> bool:
         """Say whether a unit gave an `x_before` that none of its rules uses."""
-        if self._baseline_value(unit, measure) is None:
+        if self._reported_baseline(unit, measure) is None:
             return False
         lines = self.standings[unit].card.filled.lines
         return not any(self._baseline_of[measure.name] in line.measures for line in lines)
@@ -252,7 +249,7 @@ class LastYear:
         assert change.reference is not None
         indicator = change.indicator
         if indicator.share is not None:
-            since = self.since(indicator.reference)
+            since = self.earlier_time(indicator.reference)
             return format_rate_change(change.result, change.reference, language, since)
         return format_change(
             to_finite_decimal(change.result),
@@ -260,7 +257,7 @@ class LastYear:
             indicator.quantity,
             language,
             is_index=indicator.is_index,
-            since=self.since(indicator.reference),
+            since=self.earlier_time(indicator.reference),
         )
 
 
@@ -268,6 +265,16 @@ def is_of_plan(indicator: Indicator) -> bool:
     """Say whether a share is an amount in per cent of its plan, which sectors name `x_plan`."""
     share = indicator.share
     return share is not None and share[1].name.rpartition("_")[2] in PLAN_NAMES
+
+
+def _is_result_in_own_right(figure: Symbol, indicator: Indicator) -> bool:
+    """Say whether *figure* is itself the result, or is the part of a share and is money or what was done of a plan."""
+    if figure == indicator.result:
+        return True
+    if indicator.share is None:
+        return False
+    part, _whole = indicator.share
+    return figure == part and (is_of_plan(indicator) or part.quantity.unit is Unit.MONEY)
 
 
 def format_rate_change(now: Fraction, before: Fraction, language: Language, since: str) -> str:
@@ -289,19 +296,21 @@ def _with_baselines(outcomes: Sequence[Outcome]) -> list[Outcome]:
     A rule may score the growth that is computed from `revenue` and `revenue_before`. Its result is then only
     a per cent, so an outcome is added that holds `revenue` itself against `revenue_before`.
     """
-    compared = {
+    # A result that is a single figure is that figure's symbol, so the symbols below can be found among these.
+    already_compared = {
         outcome.indicator.result for outcome in outcomes if outcome.indicator.basis is Basis.BEFORE
     }
     changes = []
     for outcome in outcomes:
-        figures = {figure.name: figure for figure in outcome.figures}
-        for name, figure in figures.items():
-            baseline = figures.get(name + BASELINE_SUFFIX)
-            if baseline is None or figure in compared:
+        value_by_symbol = outcome.figures
+        symbol_by_name = {symbol.name: symbol for symbol in value_by_symbol}
+        for name, symbol in symbol_by_name.items():
+            baseline = symbol_by_name.get(name + BASELINE_SUFFIX)
+            if baseline is None or symbol in already_compared:
                 continue
-            if baseline.quantity.unit is figure.quantity.unit:
-                compared.add(figure)
-                changes.append(_change_of(outcome, figure, baseline, outcome.figures[baseline]))
+            if baseline.quantity.unit is symbol.quantity.unit:
+                already_compared.add(symbol)
+                changes.append(_change_of(outcome, symbol, baseline, value_by_symbol[baseline]))
     return [*outcomes, *changes]
 
 

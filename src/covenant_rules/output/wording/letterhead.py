@@ -42,20 +42,20 @@ def letterhead(office: Office, body: Body, language: Language, bloc: str = "") -
     *bloc* names one of several blocs. It stands under the office, whose code and signers are not its own.
     """
     body_name = say(f"minutes.body_{body}", language)
-    name = text_or(office.name, f"{upper_first(body_name)} ………", language)
+    office_name = text_or(office.name, f"{upper_first(body_name)} ………", language)
     parent = office.name if bloc else office.parent
-    signers = Office() if bloc else office
+    issuer = Office() if bloc else office  # an empty one leaves the blanks
     return {
         "body": body_name,
         "parent": text_or(parent, BLANK, language),
-        "name": bloc or name,
-        "code": text_or(signers.code, "………", language),
+        "name": bloc or office_name,
+        "code": text_or(issuer.code, "………", language),
         "dateline": say("minutes.dateline", language, text_or(office.place, "…………", language)),
         "recipient": text_or(office.recipient, BLANK * 2, language),
         "signer_title": text_or(
-            signers.signer.title, say(f"minutes.head_{body}", language), language
+            issuer.signer.title, say(f"minutes.head_{body}", language), language
         ),
-        "signer_name": text_or(signers.signer.name, BLANK, language),
-        "secretary_title": text_or(signers.secretary.title, BLANK, language),
-        "secretary_name": text_or(signers.secretary.name, BLANK, language),
+        "signer_name": text_or(issuer.signer.name, BLANK, language),
+        "secretary_title": text_or(issuer.secretary.title, BLANK, language),
+        "secretary_name": text_or(issuer.secretary.name, BLANK, language),
     }

@@ -626,13 +626,13 @@ class Overview:
         if len(points) < len(counted) or content.points <= 0:
             return
         clauses = []
-        reached_higher = sum(value >= content.points for value in points)
+        reached_previous = sum(value >= content.points for value in points)
         for threshold in _round_thresholds(content):
             reached = sum(value >= threshold for value in points)
-            if reached > reached_higher:
+            if reached > reached_previous:
                 least = format_points(threshold, self.language)
                 clauses.append(self._say("from_points", reached, len(counted), least))
-            reached_higher = reached
+            reached_previous = reached
         if clauses:
             key = "distribution" if len(counted) == len(cards) else "distribution_of_rest"
             yield self._say(key, "; ".join(clauses))

@@ -95,14 +95,14 @@ def _gap_text(gap: Gap, language: Language) -> str:
         covenant, describe_target(gap.target, covenant).figure, gap.period or ""
     )
     # A gap holds its numbers as pairs of numerator and denominator.
-    number = Fraction(*gap.number)
+    target = Fraction(*gap.number)
     # Rounding must not make the result look equal to its target, or to zero.
-    result = round_without_crossing(Fraction(*gap.result), number, Fraction(0))
+    result = round_without_crossing(Fraction(*gap.result), target, Fraction(0))
     return say(
         "targets.beside_ceiling" if gap.target.direction < 0 else "targets.beside_target",
         language,
         gap.evidence.registration.title,
         upper_first(figure.in_(language)),
         format_figure(result, gap.target.quantity, language),
-        format_figure(number, gap.target.quantity, language),
+        format_figure(target, gap.target.quantity, language),
     )

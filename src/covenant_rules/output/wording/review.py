@@ -119,12 +119,13 @@ class ReviewWording:
 
         The points are None where they are not to be printed after the text.
         """
-        # The effects of several changes in one criterion cannot be told apart, so the last gives them together.
+        # Changes in the same criterion form a group. Their effects cannot be told apart, so the last gives their sum.
         for group in unit.groups(step):
             *others, last = (self._change(covenant, change) for change in group)
             for text in others:
                 yield text, None
-            delta = unit.moved(group[0], step, *group[1:])
+            first_change, *further_changes = group
+            delta = unit.moved(first_change, step, *further_changes)  # by all of them together
             if others and delta is not None:
                 yield review_text("together", last, len(group), self.delta(delta)), None
             else:
@@ -205,10 +206,10 @@ def _adjustment(
     differences: list[Points] = []
     # In each view, take the whole less the sum of its parts; None where any of them is open or absent.
     for in_view in zip(whole.points, *(part.points for part in parts), strict=True):
-        total, *summands = (points or unknown for points in in_view)
+        total, *summands = (unknown if points is None else points for points in in_view)
         difference = total - sum(summands, Interval.of(0, 0))
         differences.append(None if difference.exact is None else difference)
-    if any(difference and difference.exact for difference in differences):
+    if any(map(may_have_changed, differences)):  # some known difference is not 0
         yield depth, NodeReview(STEP, "", word("papers.adjusted"), tuple(differences))
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from covenant_rules.account.phrases import format_change, format_plan, format_progress
 from covenant_rules.compiled.printed_numbers import (
@@ -22,7 +22,7 @@ from covenant_rules.compiled.printed_numbers import (
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.quantity import UNPRINTED_UNITS, Quantity, Unit
 from covenant_rules.formula.units_of_measure import last_brackets, split_unit, states_denomination
-from covenant_rules.output.wording.bloc_sums import Against, Figure, Sum
+from covenant_rules.output.wording.bloc_sums import Against, Before, Figure, Sum
 from covenant_rules.output.wording.last_year import format_rate_change
 from covenant_rules.text.language import Language, key_for_count, say
 
@@ -32,27 +32,37 @@ MAX_UNIT_WORDS = 3  # longer brackets hold a remark
 def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) -> tuple[str, str]:
     """Return a figure's *title* without its unit of measure, and the unit that follows its numbers.
 
+    *kind* is the kind of number, such as a count or money, and *vietnamese* is the title in Vietnamese.
+
     >>> title_and_unit("Forest (ha)", Unit.NUMBER, "Rừng (ha)", "en")
     ('Forest', 'ha')
     >>> title_and_unit("Cases (criminal)", Unit.COUNT, "Số vụ (hình sự)", "en")
     ('Cases (criminal)', '')
     """
-    if kind not in (*UNPRINTED_UNITS, Unit.COUNT):  # its numbers are printed with their unit anyway
-        return split_unit(title)[0], ""
-    bare, unit = split_unit(title)
-    if unit:  # the brackets hold a known unit of measure
-        return bare, unit
-    unit = last_brackets(title)
-    # The brackets hold no known unit. They may still hold one, unless they look like a remark or an abbreviation.
-    # A count titled "Số vụ (hình sự)", "number of cases (criminal)", has said what it counts before its brackets.
-    is_named = kind is Unit.COUNT and vietnamese.lower().startswith("số ")
-    is_remark = is_named or unit.isupper() or len(unit.split()) > MAX_UNIT_WORDS
-    # Money takes only a denomination, such as "million đồng", for its unit.
-    if unit and (states_denomination(unit) or (kind is not Unit.MONEY and not is_remark)):
-        return title[: title.rindex(unit)].rstrip("([ "), unit
+    bare, known_unit = split_unit(title)
+    is_printed_with_unit = kind not in (*UNPRINTED_UNITS, Unit.COUNT)  # as a per cent is
+    if is_printed_with_unit:
+        return bare, ""
+    if known_unit:
+        return bare, known_unit
+    bracketed = last_brackets(title)
+    if bracketed and _may_be_unit(bracketed, kind, vietnamese):
+        return title[: title.rindex(bracketed)].rstrip("([ "), bracketed
     if kind is Unit.MONEY and not states_denomination(vietnamese):
         return title, Quantity(kind).name.in_(language)  # forms ask for it in đồng
     return title, ""
+
+
+def _may_be_unit(bracketed: str, kind: Unit, vietnamese_title: str) -> bool:
+    """Say whether the text in a title's brackets is a unit of measure, although it is no known one."""
+    if states_denomination(bracketed):  # a currency or a scale, such as "million đồng"
+        return True
+    if kind is Unit.MONEY:  # it takes no other unit
+        return False
+    if kind is Unit.COUNT and vietnamese_title.lower().startswith("số "):
+        return False  # "Số vụ (hình sự)", "number of cases (criminal)", has said what it counts
+    is_abbreviation = bracketed.isupper()
+    return not is_abbreviation and len(bracketed.split()) <= MAX_UNIT_WORDS
 
 
 @frozen
@@ -71,12 +81,12 @@ class SumWords:
         return title if figure.period is None else f"{title} ({figure.period.in_(self.language)})"
 
     @property
-    def cell(self) -> str:
+    def without_title(self) -> str:
         """The sentence without the figure's title: "For 3 units together: 120 ha."."""
         count = len(self.total.addends)
         return say(f"overview.bare_{self._kind}", self.language, count, self._result)
 
-    def under(self, heading: str) -> str:
+    def under_heading(self, heading: str) -> str:
         """Return the result of a single unit, with its title unless that is the *heading*."""
         if self._repeats(heading):
             return f"{self._result}."
@@ -86,10 +96,10 @@ class SumWords:
         """Return the sentence of a report, which does not repeat the *heading* above it."""
         count = len(self.total.addends)
         if self._repeats(heading):
-            return self.cell
+            return self.without_title
         return say(f"overview.{self._kind}", self.language, count, self.title, self._result)
 
-    def of_units(self) -> str:
+    def summary_sentence(self) -> str:
         """Return the sentence of a summary, which begins with the figure."""
         count = len(self.total.addends)
         key = key_for_count(f"overview.{self._kind}_of_units", Fraction(count))
@@ -101,7 +111,7 @@ class SumWords:
 
     @property
     def _result(self) -> str:
-        return "; ".join([self.value() + self._goal(), *self._changes()])
+        return "; ".join([self.value_text() + self._goal_text(), *self._changes()])
 
     def _repeats(self, heading: str) -> bool:
         """Say whether *heading* is the figure's title, with or without its unit of measure."""
@@ -113,7 +123,7 @@ class SumWords:
     def _split(self, figure: Figure) -> tuple[str, str]:
         """Return the title and the unit of measure of a figure; brackets that name a parameter are no unit."""
         title = figure.title
-        if figure.has_parameter:
+        if figure.ends_in_parameter:
             return title.in_(self.language), ""
         return title_and_unit(title.in_(self.language), figure.unit, title.vi, self.language)
 
@@ -131,18 +141,18 @@ class SumWords:
         midpoints = [(mean + other / count) / 2 for other in other_sums]
         return round_without_crossing(mean, *midpoints)
 
-    def amount(self, added: Fraction, figure: Figure | None = None) -> str:
+    def _amount_text(self, added: Fraction, figure: Figure | None = None) -> str:
         """Return a sum over these units, or its mean, with the unit of measure."""
         figure = figure or self.total.subject.figure
         number = format_figure(self._printed(added), Quantity(figure.unit), self.language)
         return f"{number} {self._split(figure)[1]}".strip()
 
-    def value(self) -> str:
+    def value_text(self) -> str:
         """Return this year's amount, "120 ha", or its rate, "26/27, or 96.3 % of files", without comparisons."""
         language = self.language
         total = self.total
         whole = total.subject.whole
-        part = self.amount(total.value)
+        part = self._amount_text(total.value)
         if whole is None or total.reference <= 0:  # no rate, or a rate of nothing
             return part
         whole_title, whole_unit = self._split(whole)
@@ -150,10 +160,10 @@ class SumWords:
             # The unit is said once, after the whole.
             part = format_number(self._printed(total.value), language)
         share = format_share(total.value, total.reference, language)
-        counts = f"{part}/{self.amount(total.reference, whole)}"
+        counts = f"{part}/{self._amount_text(total.reference, whole)}"
         return say("overview.rate", language, counts, share, whole_title)
 
-    def _goal(self) -> str:
+    def _goal_text(self) -> str:
         """Return what follows the amount: " (limit 10)", " (target 10)" or ", reaching 80 % of the plan …"."""
         language = self.language
         total = self.total
@@ -161,15 +171,19 @@ class SumWords:
         # A rate has named its whole already, and a reference of 0 gives nothing to compare with.
         if subject.against is Against.WHOLE or total.reference <= 0:
             return ""
-        reference = self.amount(total.reference)
-        if subject.against is Against.CEILING:
-            # Less than such a goal is no shortfall, so the two sums only stand side by side.
-            return say("overview.with_ceiling", language, "", reference)
-        if subject.against is Against.GOAL:  # it is not known whether more or less is better
-            return say("overview.with_target", language, "", reference)
-        if self.is_mid_year and subject.pace == 1:  # the whole year's plan, so nobody is short yet
+        reference = self._amount_text(total.reference)
+        # Less than a ceiling is no shortfall, so the two sums only stand side by side. So they do where it is not
+        # known whether more or less is better.
+        if subject.against in (Against.CEILING, Against.GOAL):
+            key = "with_ceiling" if subject.against is Against.CEILING else "with_target"
+            amount = ""  # the caller has printed it
+            return say(f"overview.{key}", language, amount, reference)
+        due_share = subject.pace
+        if self.is_mid_year and due_share == 1:  # the whole year's plan, so nobody is short yet
             return f", {format_progress(total.value, total.reference, language)} ({reference})"
-        plan = format_plan(total.value, total.reference, subject.pace, language, amount=self.amount)
+        plan = format_plan(
+            total.value, total.reference, due_share, language, amount=self._amount_text
+        )
         return f", {plan}"
 
     def _changes(self) -> Iterator[str]:
@@ -177,27 +191,35 @@ class SumWords:
 
         If only some units have both years' figures, the words say how many, and give their sum of this year.
         """
-        language = self.language
-        for now, before in self.total.comparisons():
+        for now, before in self.total.with_earlier_sums():
             # `now` is this year's sum over just the units that have last year's figure too.
-            compared = evolve(self, total=now)
-            if now.subject.against is not Against.WHOLE:  # an amount, and no rate
-                quantity = Quantity(now.subject.figure.unit)
-                text = format_change(
-                    now.value,
-                    before.value,
-                    quantity,
-                    language,
-                    since=before.since,
-                    amount=compared.amount,
-                )
-            elif now.reference > 0 and before.whole > 0:
-                rate = 100 * now.value / now.reference
-                rate_before = 100 * before.value / before.whole
-                text = format_rate_change(rate, rate_before, language, before.since)
+            words_for_now = SumWords(now, self.language, self.is_mid_year)
+            change = words_for_now.change_text(before)
+            if change is None:
+                continue
+            count = len(now.addends)
+            if count == len(self.total.addends):
+                yield change
             else:
-                continue  # a rate of nothing in one of the years
-            if len(now.addends) < len(self.total.addends):
                 key = "overview.mean_last_year" if now.is_mean else "overview.last_year"
-                text = say(key, language, len(now.addends), compared.value(), text)
-            yield text
+                yield say(key, self.language, count, words_for_now.value_text(), change)
+
+    def change_text(self, before: Before) -> str | None:
+        """Return how the amount or the rate differs from the one *before*; None if either is a rate of nothing."""
+        total = self.total
+        is_rate = total.subject.against is Against.WHOLE
+        if not is_rate:
+            return format_change(
+                total.value,
+                before.value,
+                Quantity(total.subject.figure.unit),
+                self.language,
+                since=before.since,
+                amount=self._amount_text,
+            )
+        whole = total.reference
+        if whole <= 0 or before.whole <= 0:
+            return None
+        rate = 100 * total.value / whole
+        rate_before = 100 * before.value / before.whole
+        return format_rate_change(rate, rate_before, self.language, before.since)

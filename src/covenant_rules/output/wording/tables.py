@@ -166,7 +166,7 @@ def ranking_table(standings: Standings) -> PointsTable:
         )
         for content in covenant.contents
     ]
-    series += _step_series(covenant, [_steps(standings, card, None) for card in cards])
+    series += _step_series(covenant, [_steps(standings, card, content=None) for card in cards])
     series += _total_series(covenant, cards)
     return PointsTable(tuple(series), covenant.rounding.decimals)
 

@@ -27,20 +27,20 @@ class _Holders:
     """The units of one bloc that get a class or an award.
 
     Attributes:
-        last_best: the best rank that the last of the ranked ones can still have.
-        last_worst: the worst rank that any can have; infinite if one is not ranked.
+        best_rank_of_last: the best rank that the last of the ranked ones can still have.
+        worst_rank: the worst rank that any can have; infinite if one is not ranked.
     """
 
     count: int = 0
-    last_best: int = 0
-    last_worst: float = 0
+    best_rank_of_last: int = 0
+    worst_rank: float = 0
 
     @classmethod
     def of(cls, positions: Sequence[Position]) -> _Holders:
         return cls(
             count=len(positions),
-            last_best=max(position.best or 0 for position in positions),
-            last_worst=max(position.worst or inf for position in positions),
+            best_rank_of_last=max(position.best or 0 for position in positions),
+            worst_rank=max(position.worst or inf for position in positions),
         )
 
 
@@ -57,17 +57,17 @@ class Winners:
     def is_level_or_above(self, rule: ClassRule | AwardRule, unit: str) -> bool:
         """Say whether a unit ranks at least as high as some winner."""
         rank = self.conclusions.standings[unit].position.worst
-        return rank is not None and rank <= self._rivals(rule, unit).last_best
+        return rank is not None and rank <= self._winners_in_bloc(rule, unit).best_rank_of_last
 
-    def fill_from_above(self, rule: ClassRule | AwardRule, unit: str, places: int) -> bool:
-        """Say whether the winners take all *places*, and all rank above a unit."""
+    def take_all_places_above(self, rule: ClassRule | AwardRule, unit: str, places: int) -> bool:
+        """Say whether the winners in a unit's bloc take all *places*, and all surely rank above the unit."""
         if not is_undivided(rule):
             return False  # the lists do not show who competes with whom
         rank = self.conclusions.standings[unit].position.best
-        rivals = self._rivals(rule, unit)
-        return rank is not None and 0 < places <= rivals.count and rivals.last_worst < rank
+        winners = self._winners_in_bloc(rule, unit)
+        return rank is not None and 0 < places <= winners.count and winners.worst_rank < rank
 
-    def _rivals(self, rule: ClassRule | AwardRule, unit: str) -> _Holders:
+    def _winners_in_bloc(self, rule: ClassRule | AwardRule, unit: str) -> _Holders:
         bloc = self.conclusions.standings[unit].card.bloc
         return self._holders.get((rule.sort, rule.id, bloc), _Holders())
 
