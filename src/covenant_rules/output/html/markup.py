@@ -10,7 +10,7 @@ import re
 from base64 import b64encode
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from fractions import Fraction
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from hashlib import sha256
 from importlib.resources import files
 from pathlib import PurePath
@@ -33,6 +33,7 @@ from covenant_rules.text.stages import stage_name
 if TYPE_CHECKING:
     from jinja2.bccache import Bucket
 
+    from covenant_rules.account.ledger import Entry
     from covenant_rules.output.wording.tables import PointsTable, Series
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.scoring.standing import Standings
@@ -83,7 +84,7 @@ def environment(standings: Standings) -> Environment:
     segments = {result.card.unit: _bar_segments(result.card) for result in standings}
     scale = _common_scale(segments.values())
 
-    def shown(points: Interval | Fraction) -> Markup:
+    def at_decimals(points: Interval | Fraction) -> Markup:
         """Return points at the decimals of the covenant."""
         interval = points if isinstance(points, Interval) else Interval.point(points)
         printed = printed_points(interval, rounding)
@@ -97,32 +98,39 @@ def environment(standings: Standings) -> Environment:
 
     # Units have most words and many numbers in common, so their markup is kept for this page.
     cached = lru_cache(MOST_KEPT, typed=True)
-    added = cached(_added)
+    added_points = cached(_added_points)
+
+    def points_of_entry(entry: Entry) -> Markup:
+        """Return what an entry of an account adds. That of a line has the line's effect, such as bonus, as its kind."""
+        return added_points(entry.points, is_line=entry.kind in EFFECTS)
+
     jinja.globals |= {
         "style": Markup(style),  # noqa: S704  (our own style sheet)
         # The page's security policy allows only the style sheet with this hash.
         "style_hash": b64encode(sha256(style.encode()).digest()).decode(),
         "say": cached(say),
         "word": lambda key, *values: both(word(key).filled(*values)),
-        "number_of": lambda content: content_number(standings.covenant, content),
+        "content_number": partial(content_number, standings.covenant),
         "printed_number": printed_number,
-        "each": Text.each,
-        "pair": _pair,
+        "in_each_language": Text.each,
+        "both_strings": _both_strings,
         "columns_of": _columns,
         "stage": stage_name(standings.stage),
-        "place": lambda span: f"{PurePath(span.file).name}:{span.line}",  # no folder is told
+        "file_and_line": lambda span: (
+            f"{PurePath(span.file).name}:{span.line}"
+        ),  # no folder is told
         "palette": PALETTE,
-        "bar": lambda unit: _drawing(_bar(segments[unit], scale)),
-        "strokes": lambda *arguments: _drawing(_strokes(*arguments)),
-        "line": lambda *arguments: _drawing(_line(*arguments)),
+        "draw_bar": lambda unit: _drawing(_bar(segments[unit], scale)),
+        "draw_spread": lambda *arguments: _drawing(_strokes(*arguments)),
+        "draw_totals": lambda *arguments: _drawing(_line(*arguments)),
     }
     jinja.filters |= {
-        "both": both,
-        "coded": coded,
-        "shown": cached(shown),
+        "both": both,  # a text in both languages
+        "backticks_as_code": coded,
+        "at_decimals": cached(at_decimals),
         "total": total,
         "number": cached(_number),
-        "added": lambda entry: added(entry.points, is_line=entry.kind in EFFECTS),
+        "points_of_entry": points_of_entry,
     }
     return jinja
 
@@ -140,7 +148,7 @@ def both(text: Text) -> Markup:
     return Markup(f'<span lang="vi">{vi}</span><span lang="en">{en}</span>')  # noqa: S704  (escaped)
 
 
-def _pair(vi: str, en: str) -> Markup:
+def _both_strings(vi: str, en: str) -> Markup:
     return both(Text(vi=vi, en=en))
 
 
@@ -148,7 +156,7 @@ def _columns(table: PointsTable) -> list[tuple[Series, list[Markup]]]:
     """Return the series with their cells; the total stands first, where a telephone shows it."""
     ordered = sorted(table.series, key=lambda series: series.kind != "total")
     return [
-        (series, [*map(_pair, table.texts(series, "vi"), table.texts(series, "en"))])
+        (series, [*map(_both_strings, table.texts(series, "vi"), table.texts(series, "en"))])
         for series in ordered
     ]
 
@@ -162,7 +170,7 @@ def coded(text: Markup) -> Markup:
     return Markup(re.sub("`([^`<>]+)`", r"<code>\1</code>", str(text)))  # noqa: S704  (is escaped)
 
 
-def _added(points: Interval, *, is_line: bool) -> Markup:
+def _added_points(points: Interval, *, is_line: bool) -> Markup:
     """Return what an entry of an account adds, with its sign.
 
     While figures are missing, a line shows its range, as "0 to 5". A step such as a cap only says that it is open.

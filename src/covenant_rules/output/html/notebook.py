@@ -20,20 +20,24 @@ if TYPE_CHECKING:
 def standings_table(standings: Standings, language: Language) -> str:
     """Return the total of each unit, followed by the parts that add up to it."""
     standings = sort_best_first(standings)
-    points = ranking_table(standings)
-    total = [series for series in points.series if series.kind == RowKind.TOTAL]
+    table = ranking_table(standings)
+    total = [series for series in table.series if series.kind == RowKind.TOTAL]
+    # The bonus and the penalty are inside the other parts already, and would seem to be added again.
     parts = [
-        series for series in points.series if series.kind not in (RowKind.TOTAL, INCLUDED_IN_TOTAL)
+        series for series in table.series if series.kind not in (RowKind.TOTAL, INCLUDED_IN_TOTAL)
     ]
-    shown = [*total, *parts]
+    printed_series = [*total, *parts]
 
-    head = [say("standings.unit", language), *(series.head.in_(language) for series in shown)]
+    head = [
+        say("standings.unit", language),
+        *(series.head.in_(language) for series in printed_series),
+    ]
     names = [f"{result.position.shown} · {result.title.in_(language)}" for result in standings]
-    columns = [points.texts(series, language) for series in shown]
+    columns = [table.texts(series, language) for series in printed_series]
     rows = [AccountRow(cells, heading=True) for cells in zip(names, *columns, strict=True)]
     title = title_at_stage(standings.covenant.title, standings.stage)
     html = render_html_table("standings", title.in_(language), rows, language, head)
-    return html + "".join(f"<p>{escape(note.in_(language))}</p>\n" for note in points.legend())
+    return html + "".join(f"<p>{escape(note.in_(language))}</p>\n" for note in table.legend())
 
 
 def conclusions_block(conclusions: Conclusions, language: Language) -> str:

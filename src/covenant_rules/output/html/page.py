@@ -32,7 +32,7 @@ from covenant_rules.compiled.titles import line_titles
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.html.markup import environment
 from covenant_rules.output.html.progress import bloc_progress
-from covenant_rules.output.wording import awards
+from covenant_rules.output.wording import awards as award_wording
 from covenant_rules.output.wording.advice import (
     Section,
     gains_section,
@@ -80,7 +80,7 @@ class Scope:
 
     unit: str | None = None
     node: str | None = None
-    sought: Sequence[GoalSearchResult] = ()  # goals of the unit, with the ways to them
+    goal_searches: Sequence[GoalSearchResult] = ()  # goals of the unit, with the ways to them
 
 
 WHOLE = Scope()
@@ -89,7 +89,8 @@ WHOLE = Scope()
 def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) -> bytes:
     """Return the results as an HTML page; *language* is shown first, the other is one choice away.
 
-    A large bloc has its standings here, and the account of each unit on a page of its own.
+    It is about the whole bloc, unless the *scope* names one unit. A large bloc has only its standings here,
+    and the account of each unit on a page of its own.
     """
     bloc = standings.bloc
     conclusions = conclude(standings) if bloc.awards is not None and bloc.awards.decisions else None
@@ -110,29 +111,32 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     tables = [
         (name, part, ranking_table(part)) for name, part in listed.items() if name not in unranked
     ]
-
+    progress = [bloc_progress(name, part) for name, part in listed.items() if name in unranked]
     is_all_unranked = bool(unranked) and len(unranked) == len(blocs)
-    accounts_apart = word("standings.accounts_apart").filled(MAX_ACCOUNTS)
+    only_card = None if scope.unit is None else standings[scope.unit].card
+    accounts_apart = (
+        None if with_accounts else word("standings.accounts_apart").filled(MAX_ACCOUNTS)
+    )
 
     template = environment(standings).get_template("page.html.jinja")
     parts = template.generate(
         standings=standings,
         covenant=standings.covenant,
         language=language,
-        alone=None if scope.unit is None else standings[scope.unit].card,
+        only_card=only_card,
         units=units,
-        accounts_apart=None if with_accounts else accounts_apart,
-        mid_year=_provisional_notice(standings, is_all_unranked=is_all_unranked),
+        accounts_apart=accounts_apart,
+        provisional_notice=_provisional_notice(standings, is_all_unranked=is_all_unranked),
         tables=tables,
-        progress=[bloc_progress(name, part) for name, part in listed.items() if name in unranked],
+        progress=progress,
         notes=_notes(standings, [table for _, _, table in tables], reviewed),
         warnings=_warnings_for_readers(bloc, None if scope.unit else conclusions),
         spread=None if unranked else spread(standings),
         stages=stages,
-        lines=_totals_by_stage(stages.printed_review) if stages else {},
-        found=conclusions,
+        totals_by_stage=_totals_by_stage(stages.printed_review) if stages else {},
+        conclusions=conclusions,
         verdicts=verdicts,
-        awards=awards,
+        award_wording=award_wording,
         **_award_fields(conclusions, reviewed),
     )
     page = BytesIO()
@@ -181,20 +185,24 @@ def _unit_sections(
     reports = bloc.at(standings.stage)
     peers = Peers(result.card for result in standings)
     accounts = Accounts(bloc, standings.stage)
+    # To find what would gain points takes many trials, so a page on many units leaves that to each unit's own.
     with_gains = scope.unit is not None or _is_quick_to_search(standings)
     for result in sort_best_first(standings):
         card = result.card
         if scope.unit not in (None, card.unit):
             continue
         ledger = accounts.of(card)
-        advice = _advice(bloc if with_gains else None, peers, card)
+        advice = _advice(bloc, peers, card, with_gains=with_gains)
         review = reviews.get(card.unit)
         yield {
             "card": card,
             "position": None if card.unit in reviewed else result.position,
             "remarks": list(_remarks(card, covenant)),
             "missing": list(missing_items(card, reports)),
-            "advice": [*advice, *(goal_section(goal, bloc, card) for goal in scope.sought)],
+            "advice": [
+                *advice,
+                *(goal_section(search, bloc, card) for search in scope.goal_searches),
+            ],
             "changes": list(stages.notes(review)) if stages and review else (),
             "decided": verdicts_of[card.unit],
             "rows": _account_rows(ledger, scope.node),
@@ -338,15 +346,15 @@ def _totals_by_stage(review: Review) -> Mapping[str, tuple[Fraction, ...]]:
     return totals
 
 
-def _advice(bloc: Bloc | None, peers: Peers, card: Scorecard) -> list[Section]:
+def _advice(bloc: Bloc, peers: Peers, card: Scorecard, *, with_gains: bool) -> list[Section]:
     """Return where a unit lost points, once its total is known, and what would gain some.
 
-    Without *bloc* no gains are sought, and the reader is referred to the unit's own page.
+    Unless it is *with_gains*, the reader is referred to the unit's own page for those.
     """
     sections: list[Section] = []
     if None not in (card.unrounded.exact, card.total.exact):
         sections += reasons_sections(peers.reasons(card.unit), peers.cards)
-    if bloc is None:
+    if not with_gains:
         see_own_page = word("page.gains_apart").filled(card.unit)
         return [*sections, Section(word("advice.gains"), (see_own_page,))]
     analysis = compute_gains(bloc, card)

@@ -63,6 +63,7 @@ def _criteria(
     for declared in content.criteria:
         if declared.id in blank:
             continue
+        # A slot that all units fill with the same indicator is reported as an ordinary criterion.
         criterion = vietnamese.as_common_criterion(content, declared)
         vi = vietnamese.of_criterion(content, criterion)
         en = english.of_criterion(content, criterion)

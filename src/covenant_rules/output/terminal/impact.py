@@ -47,7 +47,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
             print_lines(console, language, text, indent=5)
     # The outcome of all changes together.
     heads = [_say(name) for name in ("unit", "old", "new", "moved", "ranks")]
-    print_table(console, language, heads, _rows(impact), numbers=4)
+    print_table(console, language, heads, _rows(impact), number_columns=4)
     for unit, change in award_changes(impact).items():
         text = Text.joined("; ", _gained_and_lost(change))
         print_lines(console, language, Text.same("{}: {}").filled(impact.units[unit], text))

@@ -12,7 +12,10 @@ from rich.text import Text as Line
 
 from covenant_rules.text.language import Language, Text
 
-BROKEN = "–\n"  # between two ends, so that a narrow column never cuts them off
+
+def break_ranges(text: str) -> str:
+    """Return *text* with a line break inside each range such as "82–92", so that a narrow column cuts no number."""
+    return text.replace("–", "–\n")
 
 
 def print_lines(
@@ -30,10 +33,10 @@ def print_table(
     heads: Sequence[Text | str],
     rows: Iterable[Iterable[Text | str]],
     *,
-    numbers: int = 0,
+    number_columns: int = 0,
     title: Text | None = None,
 ) -> None:
-    """Print a table without its empty columns. *numbers* says how many columns after the first hold numbers."""
+    """Print a table without its empty columns. After the first come so many *number_columns*."""
 
     def in_language(text: Text | str) -> str:
         return text if isinstance(text, str) else text.in_(language)
@@ -42,14 +45,14 @@ def print_table(
     table = Table(title=above, box=SIMPLE_HEAD, pad_edge=False, title_justify="left")
     columns = []
     # Go column by column, to see which are empty and how wide the numbers are.
-    for number, column in enumerate(zip(heads, *rows, strict=True)):
+    for index, column in enumerate(zip(heads, *rows, strict=True)):
         head, *cells = map(in_language, column)
         if cells and not any(cells):
             continue
-        if 0 < number <= numbers:
-            # A range such as "82–92" takes two lines.
-            cells = [cell.replace("–", BROKEN) for cell in cells]
-            # Long titles give way, since a number that is broken reads as two.
+        if 0 < index <= number_columns:
+            cells = [break_ranges(cell) for cell in cells]
+            # A number that is wrapped reads as two. So the column is as wide as its longest word or number,
+            # and the columns of text are wrapped instead.
             width = max(map(len, " ".join([head, *cells]).split()))
             table.add_column(Line(head), overflow="fold", justify="right", min_width=width)
         else:

@@ -25,7 +25,7 @@ def print_review(console: Console, review: Review, language: Language, unit: str
     from covenant_rules.output.terminal.printing import print_lines, print_table  # noqa: PLC0415  (the page has no terminal)
 
     wording = ReviewWording(review)
-    review = wording.printed_review  # with its points rounded as printed
+    printed = wording.printed_review  # with its points rounded as printed
     views = Text.joined(" – ", wording.names)
     title = Text.same("{} · {}").filled(review.covenant.title, review_text("review", views))
     print_lines(console, language, title)
@@ -33,25 +33,29 @@ def print_review(console: Console, review: Review, language: Language, unit: str
     # The whole bloc begins with all totals, and with how far the units scored themselves too high.
     if unit is None:
         heads, totals = _totals_table(wording)
-        print_table(console, language, heads, totals, numbers=len(heads) - 1)
-    if unit is None and review.inflation:
+        print_table(console, language, heads, totals, number_columns=len(heads) - 1)
+    if unit is None and printed.inflation:
         heads = [review_text(name) for name in ("item", "mean", "largest", "unit", "owner")]
         title = review_text("inflation", wording.names[-1])
-        print_table(console, language, heads, _inflation_rows(wording), numbers=2, title=title)
+        print_table(
+            console, language, heads, _inflation_rows(wording), number_columns=2, title=title
+        )
 
     # Then a table for the one unit that was asked for, or for each unit if there are stages to compare.
     heads = [review_text("item"), *wording.names, review_text("owner")]
-    is_comparing_all = unit is None and len(review.views) > 1
-    for reviewed in review.units:
-        if reviewed.unit != unit and not is_comparing_all:
-            continue
+    if unit is not None:
+        with_own_table = [reviewed for reviewed in printed.units if reviewed.unit == unit]
+    else:
+        with_own_table = list(printed.units) if len(review.views) > 1 else []
+    for reviewed in with_own_table:
         rows = list(_rows(wording, reviewed, in_full=unit is not None))
         print_lines(console, language, reviewed.title, style="bold")
         if rows:
-            print_table(console, language, heads, rows, numbers=len(review.views))
+            print_table(console, language, heads, rows, number_columns=len(review.views))
         else:
             print_lines(console, language, review_text("same"))  # "No points changed."
-        print_lines(console, language, *map(Text.same("- {}").filled, wording.notes(reviewed)))
+        for note in wording.notes(reviewed):
+            print_lines(console, language, Text.same("- {}").filled(note))
     if any(view.bloc.illustrative for view in review.views):
         print_lines(console, language, word("standings.illustrative"))
 

@@ -22,7 +22,7 @@ from rich.text import Text as Line
 from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.titles import content_number
-from covenant_rules.output.terminal.printing import BROKEN
+from covenant_rules.output.terminal.printing import break_ranges
 from covenant_rules.output.wording.standings import standings_notes
 from covenant_rules.output.wording.tables import (
     PointsTable,
@@ -174,9 +174,9 @@ class StandingsTable:
 
     def _column(self, points: PointsTable, series: Series) -> Column:
         head = series.head.in_(self.language)
-        if series.kind == RowKind.CONTENT:
+        if series.kind == RowKind.CONTENT:  # its head, such as "C 1", stays on one line
             head = self._content(series.id).replace(" ", "\N{NO-BREAK SPACE}")
-        cells = tuple(text.replace("–", BROKEN) for text in points.texts(series, self.language))
+        cells = tuple(map(break_ranges, points.texts(series, self.language)))
         return Column(head, cells, "bold" if series.kind == RowKind.TOTAL else "")
 
 
