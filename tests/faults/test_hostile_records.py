@@ -118,7 +118,7 @@ def test_a_large_record_has_one_value_on_a_line(record, monkeypatch):
     """What is too large to be read just to say what is wrong is refused at the place where its form ends."""
     odd = {"a": ["", '"]}\n\\', "\u2028\x7f", [], {}, [{"ý": None}], [["1"], True]], 'b": ': "x"}
     data = serialize_record(forged(record, results=odd))
-    monkeypatch.setattr(form, "SMALL", 0)
+    monkeypatch.setattr(form, "ALWAYS_PARSED", 0)
     assert read(data, "R.json").parts["results"] == odd
     for right, wrong in (
         (b'        "",\n', b'        "", '),

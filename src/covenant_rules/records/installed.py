@@ -58,11 +58,11 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
             # Its own version explains no difference, so the message names all of them.
             recorded_version = recorded_versions
             installed_version = installed_versions
-        # Compare each rule, measure and profile. Rules are named alike on both sides first, for which the installed
-        # ones help out: a record lacks the rules of those slots of a profile that its units replaced.
-        rules = {**installed_sector.rules, **sector.rules}
-        installed_definitions = comparable_definitions(installed_sector, rules)
-        for name, definition in comparable_definitions(sector, rules).items():
+        # A definition may name a rule with or without its edition, so both sides are first spelt alike. That takes
+        # the installed rules too: a profile may name rules that no unit applied, and which the record therefore lacks.
+        known_rules = {**installed_sector.rules, **sector.rules}
+        installed_definitions = comparable_definitions(installed_sector, known_rules)
+        for name, definition in comparable_definitions(sector, known_rules).items():
             rule = sector.editions.get(name)
             installed_rule = installed_sector.editions.get(name)
             if rule and installed_rule and rule.fingerprint != installed_rule.fingerprint:
@@ -85,10 +85,8 @@ def missing_rules(
 ) -> Iterator[Diagnostic]:
     """Yield an error for each sector or rule that is missing or changed, of a *record* that embeds no sectors.
 
-    The installed rules that it names are put into *rules*.
-
     Such a record can be recomputed only with the installed plugins, so each rule that it names must be there, with
-    the same formula.
+    the same formula. Those that are found are put into *rules*.
     """
     plugins: Mapping[str, str] = record.parts["plugins"]
     fingerprints: Mapping[str, str] = record.parts["rules"]

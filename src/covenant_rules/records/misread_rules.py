@@ -47,7 +47,9 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
         prefix = f"{plugin.sector}."
         fingerprints = {name: recorded[name] for name in recorded if name.startswith(prefix)}
         rules_that_differ = [
-            name for name in fingerprints if not _has(registry, name, fingerprints[name])
+            name
+            for name in fingerprints
+            if not _has_fingerprint(registry, name, fingerprints[name])
         ]
         former_sector = None
         # The record uses this sector, and some rule of it is read otherwise or refused today.
@@ -61,7 +63,7 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
         plugins.append(former_plugin)
         former_registry = Registry((former_plugin,))
         for name in rules_that_differ:
-            if _has(former_registry, name, fingerprints[name]):
+            if _has_fingerprint(former_registry, name, fingerprints[name]):
                 warnings += _misreading_warnings(name, former_registry[name], corrections)
     return evolve(registry, plugins=tuple(plugins)), warnings
 
@@ -70,7 +72,7 @@ def _misreading_warnings(
     name: str, former_rule: Rule, corrections: Iterable[Correction]
 ) -> list[Diagnostic]:
     """Return the warning that the rule *name* was misread, naming that one of *corrections* which mended the fault."""
-    correction_name = _correction_of(former_rule)
+    correction_name = _correction_that_mended(former_rule)
     return [
         diagnostic(MISREAD, rule=name, name=correction.name, description=correction.description)
         for correction in corrections
@@ -78,17 +80,17 @@ def _misreading_warnings(
     ]
 
 
-def _has(registry: Registry, name: str, fingerprint: str) -> bool:
+def _has_fingerprint(registry: Registry, name: str, fingerprint: str) -> bool:
     try:
         return registry[name].fingerprint == fingerprint
     except CovenantError:
         return False
 
 
-def _correction_of(rule: Rule) -> str | None:
-    """Return the correction that ended the reading of *rule*; None if it was right.
+def _correction_that_mended(rule: Rule) -> str | None:
+    """Return the name of the correction since which a rule's function no longer gives this formula.
 
-    A sound rule may be missing today only because its sector is refused as a whole.
+    It is None if the formula was right, and the rule is missing today only because its whole sector is refused.
     """
     readings = () if rule.function is None else former_readings(rule.function)
     for reading, correction in readings:
@@ -107,23 +109,27 @@ def _loads_all_rules(plugin: Plugin) -> bool:
 
 
 def _former_sector(plugin: Plugin, recorded: Collection[str]) -> LoadedSector | None:
-    """Return the sector of *plugin* with a former reading for each rule that is refused today, or *recorded* with one.
-
-    *recorded* are fingerprints. None means that the sector does not load even so.
-    """
+    """Return the sector of *plugin* as the release read it that *recorded* these fingerprints, or else None."""
     sector = plugin.outcome.sector
-    if sector is not None and _loads_all_rules(plugin):  # only readings need to be exchanged
-        editions = {name: _as_recorded(rule, recorded) for name, rule in sector.editions.items()}
-        rules = {name: editions[f"{name}@{rule.edition}"] for name, rule in sector.rules.items()}
-        return evolve(sector, rules=FrozenDict(rules), editions=FrozenDict(editions))
-    # The sector is refused today, so load it again from its declaration, with a reader that knows former readings.
+    if sector is None or not _loads_all_rules(plugin):
+        return _loaded_with_former_readings(plugin, recorded)
+    # The sector loads today, so only the readings of its rules need to be exchanged.
+    editions = {name: _as_recorded(rule, recorded) for name, rule in sector.editions.items()}
+    rules = {name: editions[f"{name}@{rule.edition}"] for name, rule in sector.rules.items()}
+    return evolve(sector, rules=FrozenDict(rules), editions=FrozenDict(editions))
+
+
+def _loaded_with_former_readings(plugin: Plugin, recorded: Collection[str]) -> LoadedSector | None:
+    """Load a sector that is refused today once more, with former readings; None if it does not load even so."""
     declared = _declared_sector(plugin)
     if declared is None:
         return None
+    # A draft is a rule that is declared but not read yet. Each gets a reader that also knows the former readings.
     reader = partial(_best_reading, recorded=recorded)
     drafts = [evolve(draft, read=partial(draft.read, reader=reader)) for draft in declared.drafts]
+    # A sector is frozen, and `evolve` would leave out all that was declared on it. So a copy is changed by force.
     former = copy(declared)
-    object.__setattr__(former, "drafts", drafts)  # `evolve` would leave out all that was declared
+    object.__setattr__(former, "drafts", drafts)
     try:
         return load_sector(former, plugin.origin)
     except CovenantError:

@@ -29,11 +29,7 @@ MOST_FOLDERS = 5_000
 def find_sources(
     bloc: Bloc, record_file: Path, registry: Registry, semantics: int
 ) -> dict[str, list[Path]]:
-    """Return for each source the paths where it may be: where its link leads now, or else records beside this one.
-
-    A source is another year from which the recorded one took results. `verify` compares what is found without being
-    asked.
-    """
+    """Return for each source where it may be: where its link leads now, or else in records beside this one."""
     beside = record_file.resolve().parent
     places: dict[str, list[Path]] = {name: [] for name in bloc.links.extracts}
     for name, path in _linked_paths(bloc, beside):
@@ -62,13 +58,22 @@ def _linked_paths(bloc: Bloc, beside: Path) -> Iterator[tuple[str, Path]]:
     The links are read from the recorded year's own folder, if that is found nearby. Otherwise those inside the record
     serve, relative to the folder *beside* it.
     """
-    homes = _homes(bloc, beside)
-    for folder, links in (homes or {beside: read(Links, bloc)}).items():
-        for name, source in links.sources.items():
-            path = PureWindowsPath(source.path or "")
-            # A record comes from somebody else, so it may name no drive and no network share.
-            if source.path and (homes or not path.anchor):
-                yield name, folder / path.as_posix()
+    links_by_home = _homes(bloc, beside)
+    for home, links in links_by_home.items():
+        for name, path in _source_paths(links):
+            yield name, home / path.as_posix()
+    if not links_by_home:
+        for name, path in _source_paths(read(Links, bloc)):
+            # A record comes from somebody else, so it may name no root, no drive and no network share.
+            if not path.anchor:
+                yield name, beside / path.as_posix()
+
+
+def _source_paths(links: Links) -> Iterator[tuple[str, PureWindowsPath]]:
+    """Yield the name and the path of each source that has one; it may be written with either kind of slash."""
+    for name, source in links.sources.items():
+        if source.path:
+            yield name, PureWindowsPath(source.path)
 
 
 def _homes(bloc: Bloc, beside: Path) -> dict[Path, Links]:

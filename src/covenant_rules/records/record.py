@@ -1,7 +1,7 @@
 """The file format of decision records: canonical JSON, a hash for every part, a chain from one record to the next.
 
 A record is named *parts*, such as `covenant.yaml` and `results`. In its file each is *sealed*: its value stands beside
-its hash. The hash of the whole is that of these hashes. A record has exactly one *form* as a file, with sorted keys and
+its hash. The hash of the whole is that of these hashes. A record has exactly one layout as a file, with sorted keys and
 one value on each line, so that no byte can change unnoticed. *shown* is the name that messages give a file.
 
 Nothing here knows of covenants or rules; `replay` makes records and recomputes them. A file may come from anybody,
@@ -37,10 +37,10 @@ MEGABYTE = 1_000_000
 DEEPEST = 20
 MOST_NAMED = 500  # rules, and packages
 LONGEST_NAME = 1_000
-SMALL = 1_000_000  # bytes of a file that is read whatever its form, to say best what is wrong
+ALWAYS_PARSED = 1_000_000  # bytes of a file that is parsed in any layout, to say best what is wrong
 
 _STRING = rb'"[^"\\]*+(?:\\.[^"\\]*+)*"'
-# A line of a record as it is written, with one value, indented by two more than what holds it: a file of this form has
+# A line of a record as it is written, with one value, indented by two more than what holds it: a file laid out so has
 # no more values than lines. What is captured is the indentation of the holder.
 _LINE = re.compile(
     rb"\n( {0,%d})  (?=[^ ])(?:%s: )?(?:[\[{](?=\n\1    [^ \]}])|"
@@ -75,7 +75,7 @@ class Record:
 
     @property
     def hash(self) -> str:
-        """The hash of the whole: of the form and of the hash of every part, the chain included."""
+        """The hash of the whole: of the format and of the hash of every part, the chain included."""
         return _whole_hash({name: digest(value) for name, value in self.parts.items()})
 
     @property
@@ -149,7 +149,7 @@ def serialize_record(record: Record) -> bytes:
 
 
 def _written(document: Json) -> bytes:
-    """Return *document* in the form of a record's file."""
+    """Return *document* laid out as a record's file."""
     return (json.dumps(document, ensure_ascii=False, sort_keys=True, indent=2) + "\n").encode()
 
 
@@ -194,29 +194,29 @@ def read(given: bytes | Mapping[str, Json], shown: str) -> Record:
     """
     try:
         return _read(_file(given), shown)
-    except _Refused as error:
+    except _NoRecordError as error:
         span = None if error.place is None else Span(shown, *error.place)
         raise RecordError(diagnostic("E701", span, file=shown, reason=error.reason)) from None
 
 
 def _file(given: bytes | Mapping[str, Json]) -> bytes:
-    """Return the bytes of a record's file. Values are written out again, which is safe since they have one form."""
+    """Return the bytes of a record's file. Values are written out again, which is safe since they have one layout."""
     try:
         return _written(given) if isinstance(given, Mapping) else given
     except UnicodeEncodeError:
-        raise _Refused("no_utf8") from None
+        raise _NoRecordError("no_utf8") from None
     except RecursionError:
-        raise _Refused("deep") from None
+        raise _NoRecordError("deep") from None
 
 
 def _read(data: bytes, shown: str) -> Record:
-    """Check a file's shape, its hashes, what its parts hold and its exact form, in this order; return its record."""
-    # `has_form` says that the file is laid out as we write it, with one value on each line. A file above the size
-    # limit is not examined, but refused by `_parsed`.
-    end = _end_of_form(data) if len(data) <= LARGEST else 0
-    has_form = data[end:] == b"\n}\n"
-    # The form limits what parsing may cost, so a large file without it is not even parsed.
-    if not has_form and SMALL < len(data) <= LARGEST:
+    """Check a file's shape, its hashes, what its parts hold and its exact bytes, in this order; return its record."""
+    is_too_large = len(data) > LARGEST  # it is not examined here, but refused by `_parsed`
+    # In a good file each line has one value, properly indented, up to the closing brace.
+    end = 0 if is_too_large else _end_of_layout(data)
+    is_laid_out = data[end:] == b"\n}\n"
+    # That layout limits what parsing may cost, so only a small file is parsed without it.
+    if not is_laid_out and not is_too_large and len(data) > ALWAYS_PARSED:
         raise RecordError(diagnostic("E704", _span_at(data, end + 1, shown)))
     document = _parsed(data)
     _check_shape(document)
@@ -224,12 +224,12 @@ def _read(data: bytes, shown: str) -> Record:
     _check_hashes(document, sealed, shown)
     malformed = _malformed_part({name: part["value"] for name, part in sealed.items()})
     if malformed is not None:  # a hash that is right proves nothing about what it is of
-        raise _Refused("part", malformed)
+        raise _NoRecordError("part", malformed)
     # Another order of keys or another escape would be the same JSON, but not this file.
-    # The indentation is known from `has_form`, so the rest is compared without it.
+    # The indentation was checked above, so the rest is compared without it.
     unspaced = re.sub(rb"\n *", b"", data)
     expected = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ": "))
-    if not has_form or unspaced != expected.encode():
+    if not is_laid_out or unspaced != expected.encode():
         raise RecordError(diagnostic("E704", _first_change(data, _written(document), shown)))
     parts = {name: part["value"] for name, part in document["parts"].items()}
     return Record(parts, document["signature"]["value"])
@@ -251,12 +251,12 @@ def _check_hashes(document: Json, sealed: Mapping[str, Json], shown: str) -> Non
         raise RecordError(diagnostic("E703", file=shown, stated=cut(document["hash"]), found=whole))
 
 
-def _end_of_form(data: bytes) -> int:
-    """Return the offset up to which the lines of *data* have a record's form. In a good file only `}` follows."""
+def _end_of_layout(data: bytes) -> int:
+    """Return the offset up to which the lines of *data* are laid out as in a record. At best only `}` follows."""
     # One pattern for all lines would be quicker, but Python 3.11.2 loses its way in a possessive repetition of groups.
     end = 1 if data.startswith(b"{") else 0
     for line in _LINE.finditer(data, end):
-        if line.start() != end:  # the search skipped a line of another form
+        if line.start() != end:  # the search skipped a line of another layout
             break
         end = line.end()
     return end
@@ -277,8 +277,11 @@ def _span_at(data: bytes, offset: int, shown: str) -> Span:
     return Span(shown, data.count(b"\n", 0, offset) + 1, column)
 
 
-class _Refused(Exception):  # noqa: N818  (never leaves this module)
-    """Why a file is no record: the key of the words in the catalogue, what they name, and the place."""
+class _NoRecordError(Exception):
+    """Why a file is no record: the key of the words in the catalogue, what they name, and the place.
+
+    `read` turns it into a `RecordError` with the file's name.
+    """
 
     def __init__(self, key: str, *named: str, place: tuple[int, int] | None = None) -> None:
         self.reason = word(f"commands.{key}").filled(*map(cut, named))
@@ -289,7 +292,7 @@ class _Refused(Exception):  # noqa: N818  (never leaves this module)
 def _parsed(data: bytes) -> Json:
     """Return the JSON in *data*; refuse it if it is too large or too deep, repeats a key, or holds a number."""
     if len(data) > LARGEST:
-        raise _Refused("large", str(LARGEST // MEGABYTE))
+        raise _NoRecordError("large", str(LARGEST // MEGABYTE))
     try:
         document = json.loads(
             data.decode(),
@@ -299,28 +302,28 @@ def _parsed(data: bytes) -> Json:
             parse_constant=_refuse_number,
         )
         canonical(document)  # refuses half a surrogate pair
-        # A larger file has had its form checked, which limits its depth.
-        if len(data) > SMALL or _depth(document) <= DEEPEST:
+        # A larger file has had its layout checked, which limits its depth.
+        if len(data) > ALWAYS_PARSED or _depth(document) <= DEEPEST:
             return document
     except UnicodeError:
-        raise _Refused("no_utf8") from None
+        raise _NoRecordError("no_utf8") from None
     except json.JSONDecodeError as error:
-        raise _Refused("no_json", place=(error.lineno, error.colno)) from None
+        raise _NoRecordError("no_json", place=(error.lineno, error.colno)) from None
     except RecursionError:  # too deep even to parse
         pass
-    raise _Refused("deep")
+    raise _NoRecordError("deep")
 
 
 def _without_repeated_keys(pairs: list[tuple[str, Json]]) -> dict[str, Json]:
     mapping = dict(pairs)
     if len(mapping) < len(pairs):
         [(repeated, _)] = Counter(key for key, _ in pairs).most_common(1)
-        raise _Refused("twice", repeated)
+        raise _NoRecordError("twice", repeated)
     return mapping
 
 
 def _refuse_number(text: str) -> NoReturn:
-    raise _Refused("number", text)
+    raise _NoRecordError("number", text)
 
 
 def _depth(value: Json) -> int:
@@ -334,22 +337,22 @@ def _depth(value: Json) -> int:
 def _check_shape(document: Json) -> None:
     """Refuse a document unless it has a known format, all required parts and no unknown one, each of them sealed."""
     if not isinstance(document, dict) or set(document) != {"format", "hash", "parts", "signature"}:
-        raise _Refused("shape")
+        raise _NoRecordError("shape")
     if document["format"] not in (FORMAT, FORMAT_1):
-        raise _Refused("form", str(document["format"]))
+        raise _NoRecordError("form", str(document["format"]))
     parts = document["parts"]
     if not isinstance(parts, dict) or not isinstance(document["hash"], str):
-        raise _Refused("shape")
+        raise _NoRecordError("shape")
     is_format_1 = document["format"] == FORMAT_1
     required = REQUIRED if is_format_1 else REQUIRED + SINCE_FORMAT_2
     absent = [name for name in required if name not in parts]
     if absent:
-        raise _Refused("absent", absent[0])
+        raise _NoRecordError("absent", absent[0])
     for name, part in (*parts.items(), ("signature", document["signature"])):
         if name not in PARTS or (is_format_1 and name in SINCE_FORMAT_2):
-            raise _Refused("unknown", name)
+            raise _NoRecordError("unknown", name)
         if not _is_sealed(part):
-            raise _Refused("part", name)
+            raise _NoRecordError("part", name)
 
 
 def _is_sealed(part: Json) -> bool:
@@ -400,8 +403,8 @@ def _malformed_part(parts: Mapping[str, Json]) -> str | None:
     )
 
 
-def readable(record: Record) -> Record:
-    """Return *record* unchanged, after checking that it could be read back from its file.
+def require_readable(record: Record) -> None:
+    """Check that *record* could be read back from its file.
 
     Raises:
         RecordError: it has too many names, or one that is too long or has a line break, such as that of the stage.
@@ -411,7 +414,6 @@ def readable(record: Record) -> Record:
         raise RecordError(
             diagnostic("E726", part=malformed, names=MOST_NAMED, letters=LONGEST_NAME)
         )
-    return record
 
 
 def continuing(record: Record, before: Record | None) -> Record:

@@ -34,7 +34,7 @@ from covenant_rules.records.record import (
     broken_link_error,
     plain,
     read,
-    readable,
+    require_readable,
     serialize_record,
 )
 from covenant_rules.records.reproduction import load_texts, reproduce
@@ -122,7 +122,7 @@ def make_record(
     at: date | None = None,
     previous: Record | None = None,
 ) -> Record:
-    """Return the decision on *bloc*, computed from the texts that the record holds; see `record`."""
+    """Return the decision on *bloc*, computed from the texts that the record holds. It has no signature yet."""
     # The record stores the rules that were applied, so the registry must have their sectors.
     for name in applied_rules(bloc):
         if sector := registry.sector_missing(name):
@@ -138,11 +138,11 @@ def make_record(
     standings = score(reloaded, stage=stage)
     rules = applied_rules(reloaded)
     plugins = {sector: package_of(registry, sector) for sector in needed.sectors}
-    decision = {"stage": standings.stage} | ({} if at is None else {"at": at.isoformat()})
-    unsigned = Record(
+    stage_and_day = {"stage": standings.stage} | ({} if at is None else {"at": at.isoformat()})
+    decision = Record(
         {
             **texts,
-            "decision": plain(decision),
+            "decision": plain(stage_and_day),
             "engine": plain(engine()),
             "plugins": plain(plugins),
             "previous": None if previous is None else previous.hash,
@@ -152,7 +152,8 @@ def make_record(
             "semantics": str(SEMANTICS),
         }
     )
-    return readable(unsigned)
+    require_readable(decision)
+    return decision
 
 
 def _faithful_texts(
@@ -172,7 +173,7 @@ def _faithful_texts(
     # The covenant has no text that could be recorded.
     if COVENANT not in texts:
         raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
-    needed = needed_registry(bloc, registry)
+    needed = needed_registry(bloc, registry)  # only the rules and criteria that the bloc uses
     # First case: the texts still load to this bloc.
     if REPORTS in texts or not bloc.reports:
         reloaded = _load_alike(bloc, texts, needed)
@@ -188,10 +189,10 @@ def _faithful_texts(
     # Third case: an earlier release loaded them otherwise. They are loaded with the whole registry, since today they
     # may name rules that the bloc does not apply.
     reloaded = load_texts(texts, registry)
-    # A profile whose titles have changed finds its indicators only among the installed ready criteria,
-    # not among the bloc's own copies. So both are tried.
-    with_installed = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
-    registries = (needed, needed_registry(with_installed, registry))
+    # The earlier loading is tried with the bloc's own copies of the ready criteria, and then with today's. A sector's
+    # profile, which is a set of filled slots, finds its indicators only among today's if their titles have changed.
+    with_todays_ready = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
+    registries = (needed, needed_registry(with_todays_ready, registry))
     if any(_is_of_an_earlier_release(bloc, texts, sectors) for sectors in registries):
         kept_results = results_of(score(bloc, stage=stage))
         if kept_results == results_of(score(reloaded, stage=stage)):
@@ -275,8 +276,10 @@ def verify(
     decision = _read(record, "record")
     before = None if previous is None else _read(previous, "previous")
     # Check that it continues the previous record, and its signature, as far as the caller asked for these.
-    chain = [] if before is None else [("previous", before)]
-    link_error = broken_link_error([*chain, ("record", decision)], len(chain))
+    link_error = None
+    if before is not None:
+        chain = [("previous", before), ("record", decision)]
+        link_error = broken_link_error(chain, number=1)  # the index of this record
     signer = None if key is None else signing.public_key(_bytes(key, "key"), "key")
     signature_error = None
     if signer is not None:

@@ -20,7 +20,7 @@ from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.loader import GivenSource, inspect_files
-from covenant_rules.files.year_files import Files
+from covenant_rules.files.year_files import AWARDS, COVENANT, LINKS, REGISTRATIONS, REPORTS, Files
 from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
 from covenant_rules.records.misread_rules import as_released
 from covenant_rules.records.record import INPUTS, Difference, Json, Record, cut, first_difference
@@ -107,12 +107,15 @@ def load_texts(texts: Mapping[str, Json], registry: Registry, prefix: str = "") 
         SpecError: with every error of the texts.
     """
     parts = {name: Given(prefix + name, texts[name].encode()) for name in INPUTS if name in texts}
-    covenant_name, *optional_names = INPUTS
-    registrations, reports, awards, links = map(parts.get, optional_names)
-    sources = restore_extracts(texts["sources"]) if "sources" in texts else {}
     files = Files(
-        parts[covenant_name], registrations, reports, awards, links=links, sources=sources
+        covenant=parts[COVENANT],
+        registrations=parts.get(REGISTRATIONS),
+        reports=parts.get(REPORTS),
+        awards=parts.get(AWARDS),
+        links=parts.get(LINKS),
+        sources=restore_extracts(texts["sources"]) if "sources" in texts else {},
     )
+    # The advice on how the covenant is drafted changes no result, so it is skipped.
     return inspect_files(files, registry, doubts=False).require_bloc()
 
 

@@ -28,15 +28,15 @@ CRITERION = ("points", "bonus", "penalty", "status", "low", "high", "stated", "a
 
 
 def results_of(standings: Standings, *, format_1: bool = False) -> Json:
-    """Return points, ranks, classes and awards as a record holds them."""
+    """Return points, ranks, classes and awards as a record holds them; in *format_1*, without the later keys."""
     document = standings_data(standings)
     keys = UNIT if format_1 else UNIT + UNIT_SINCE_FORMAT_2
     units = [_only(unit, keys) for unit in document["units"]]
     # Most of a record is criteria, and the same few scores stand there again and again.
     # So they are taken out here, and put back below with each distinct score converted only once.
     criteria = [unit.pop("criteria") for unit in units]
-    results = plain({**_only(document, HEAD), "units": list(_tied_once(units))})
-    recorded_score = cache(lambda items: plain(_only(dict(items), CRITERION)))
+    results = plain({**_only(document, HEAD), "units": list(_with_each_tie_listed_once(units))})
+    recorded_score = cache(_recorded_score)
     recorded_name = cache(plain)
     for unit, scores in zip(results["units"], criteria, strict=True):
         unit["criteria"] = {
@@ -48,6 +48,11 @@ def results_of(standings: Standings, *, format_1: bool = False) -> Json:
     return results
 
 
+def _recorded_score(items: tuple[tuple[str, object], ...]) -> Json:
+    """Return a criterion's score as a record holds it. It is given by its *items*, since a cache takes no dict."""
+    return plain(_only(dict(items), CRITERION))
+
+
 def comparable(results: Json) -> Json:
     """Return *results* so that those of any release can be compared: in today's shape, and without our own wording.
 
@@ -56,7 +61,10 @@ def comparable(results: Json) -> Json:
     unit is not classified may be reworded. A forged record may have any shape, so each type is checked.
     """
     if isinstance(results.get("units"), list):
-        results = {**results, "units": list(map(_without_sentence, _tied_once(results["units"])))}
+        results = {
+            **results,
+            "units": list(map(_without_sentence, _with_each_tie_listed_once(results["units"]))),
+        }
     awards = results.get("awards")
     if not isinstance(awards, dict) or not isinstance(awards.get("decisions"), list):
         return results
@@ -81,7 +89,7 @@ def _only(mapping: Mapping[str, Any], keys: tuple[str, ...]) -> dict[str, Any]:
     return {key: mapping[key] for key in keys if key in mapping}
 
 
-def _tied_once(units: list[Json]) -> Iterator[Json]:
+def _with_each_tie_listed_once(units: list[Json]) -> Iterator[Json]:
     """Yield *units* with each tie written out only once, since a large one would be repeated for every unit in it.
 
     If `a`, `b` and `c` are tied, `a` keeps `b` and `c` under `tied_with`, and these two name only `a`.
