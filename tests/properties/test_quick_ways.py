@@ -33,7 +33,7 @@ SHORTCUTS = {
     "StraightLine.numbers",
     "_numbers_of_slots",
     "computed_card",
-    "OpenRanges.at",
+    "OpenRanges.ranges_at",
     "_KeptLines.placed",
     "plain_document",
     "cells_of_figures",

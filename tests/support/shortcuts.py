@@ -25,7 +25,7 @@ def plain_ranges(open_ranges, places, numbers, narrowed):
 OFF = {
     "scoring.cards.quick_totals": lambda evidence, otherwise: otherwise(evidence),
     "scoring._shortcuts.generated_code.GeneratedCode.numbers": declines,
-    "formula.open_ranges.OpenRanges.at": plain_ranges,
+    "formula.open_ranges.OpenRanges.ranges_at": plain_ranges,
     "formula.quantity.parse_simple_number": declines,
     "files.year_parts.plain_document": declines,
     "files.reports.failed_checks.is_suspect": lambda _evidence: True,
