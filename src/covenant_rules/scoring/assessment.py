@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from covenant_rules.scoring.participation import Participation
     from covenant_rules.scoring.scorecard import Scorecard
 
-MAX_KINDS = 512  # participations whose standards a covenant keeps
+MAX_CACHED_PARTICIPATIONS = 512  # participations whose standards a covenant keeps
 
 
 @frozen
@@ -103,7 +103,7 @@ def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
     cache = _standards_by_participation(evidence.shared_covenant)
     standards = cache.get(evidence.participation)
     if standards is None:
-        if len(cache) >= MAX_KINDS:
+        if len(cache) >= MAX_CACHED_PARTICIPATIONS:
             cache.clear()
         standards = _compute_standards(evidence)
         cache[evidence.participation] = standards
@@ -179,18 +179,18 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
 def _former_portion(participation: Participation, part: str) -> Fraction:
     """Return the share of its standard that a part kept in earlier releases.
 
-    That is the weight of the periods in which neither an exemption nor its content replaced the part, among all
-    periods that count.
+    It is the weight of the periods in which the part kept its standard, among all periods that count. It lost that
+    by an exemption such as `drop`, and a criterion also while its content was exempt or had stated points.
     """
     covenant = participation.covenant
-    node = covenant.nodes[part]
+    exemption_keeps_standard = covenant.nodes[part].not_applicable in KEEPS_STANDARD_POINTS
+    lost_with_content = participation.overridden_by_content.get(part, ())
     counting = [period for period in covenant.periods if period.id in participation.counted_periods]
     kept = Fraction(0)
     for period in counting:
-        is_removed = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
-            part, period.id
-        )
-        if not is_removed and period.id not in participation.overridden_by_content.get(part, ()):
+        if period.id in lost_with_content:
+            continue
+        if exemption_keeps_standard or not participation.is_exempt(part, period.id):
             kept += period.weight
     # A part that was removed in every period kept the portion 1, since points are divided by it.
     return kept / sum(period.weight for period in counting) if kept else Fraction(1)

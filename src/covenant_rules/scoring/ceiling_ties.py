@@ -2,7 +2,7 @@
 
 A ceiling comes off the bonus first. Of two units at the ceiling, the one with more other points keeps less of its
 bonus, so a tie-breaker on the bonus prefers the other one. An upper limit on bonus less penalty, `net_high`, does the
-same. A card's `ties` are its values for the covenant's tie-breakers, and `number` is an index into them.
+same. A card's `ties` are its values for the covenant's tie-breakers, in their order.
 """
 
 from __future__ import annotations
@@ -58,19 +58,19 @@ def _has_penalties(node: Covenant | Content) -> bool:
 def reversed_ranks(standings: Standings) -> Iterator[tuple[Result, Result]]:
     """Yield, for each tie that a bonus broke, a unit and one below it that earned more before the ceiling."""
     covenant = standings.covenant
-    for number, breaker in enumerate(covenant.ranking.tie_breakers):
+    for index, breaker in enumerate(covenant.ranking.tie_breakers):
         if not any(ceilings_over(covenant, breaker)):
             continue  # it is not on the bonus, or no ceiling limits that bonus
         # Score the tied units again as if there were no ceiling.
         uncapped = evolve(standings.bloc, covenant=_without_ceilings(covenant, breaker))
-        for tied in _tied_before(standings, number):
+        for tied in _tied_before(standings, index):
             cards = (scorecard_of(uncapped, result.unit, standings.stage) for result in tied)
             earned = [
                 (result, card.unrounded.exact)
                 for result, card in zip(tied, cards, strict=True)
                 if card.unrounded.exact is not None
             ]
-            if pair := _first_reversal(earned, number):
+            if pair := _first_reversal(earned, index):
                 yield pair
 
 
@@ -85,30 +85,30 @@ def _without_ceilings(covenant: Covenant, breaker: TieBreaker) -> Covenant:
     return evolve(covenant, contents=tuple(contents), limits=other_limits(covenant))
 
 
-def _tied_before(standings: Standings, number: int) -> list[list[Result]]:
-    """Return the groups of units that were still equal when the tie-breaker *number* parted them, best first."""
+def _tied_before(standings: Standings, index: int) -> list[list[Result]]:
+    """Return the groups of units that were still equal when the tie-breaker at *index* parted them, best first."""
     groups = defaultdict[object, list[Result]](list)
     for result in standings:
         if result.rank is not None:
             total = compared_total(result.card, standings.covenant)
-            groups[result.card.bloc, total, result.card.ties[:number]].append(result)
+            groups[result.card.bloc, total, result.card.ties[:index]].append(result)
     # Each group is in the order of ranks, so its first and last differ if any two do.
     return [
-        tied for tied in groups.values() if tied[0].card.ties[number] != tied[-1].card.ties[number]
+        tied for tied in groups.values() if tied[0].card.ties[index] != tied[-1].card.ties[index]
     ]
 
 
 def _first_reversal(
-    earned: Sequence[tuple[Result, Fraction]], number: int
+    earned: Sequence[tuple[Result, Fraction]], index: int
 ) -> tuple[Result, Result] | None:
-    """Return a unit that won by the tie-breaker *number*, and one that lost to it with more points; or None.
+    """Return a unit that won by the tie-breaker at *index*, and one that lost to it with more points; or None.
 
     *earned* holds the tied units, best rank first, each with its points before the ceiling.
     """
     ahead: list[tuple[Result, Fraction]] = []
     # Go down the ranks, taking units with the same bonus together, and hold the best of each such group against all
     # units above it.
-    for _, same_bonus in groupby(earned, key=lambda entry: entry[0].card.ties[number]):
+    for _, same_bonus in groupby(earned, key=lambda entry: entry[0].card.ties[index]):
         behind = list(same_bonus)
         loser, loser_points = max(behind, key=lambda entry: entry[1])
         for winner, winner_points in ahead:

@@ -6,7 +6,7 @@ standard: three criteria of 100/3 that are rounded to two decimals give both 99.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from covenant_rules.compiled.covenant import Content, Criterion, Effect, Group, Item
 from covenant_rules.formula import tree
@@ -18,52 +18,50 @@ from covenant_rules.text.semantics import undone
 
 
 def full_points(node: Content | Criterion, rounding: Rounding) -> Node:
-    """Return the formula for the standard points of a content or criterion, rounded as earned points would be.
-
-    An exempt unit gets these under `not_applicable: full`. They must equal what a perfect unit earns, which for three
-    rounded criteria of 100/3 is 99.99 and not 100.
-    """
+    """Return the formula for the standard points of a content or criterion, rounded as earned points would be."""
     standard = tree.amount(node.points)
-    level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
-    is_rounded_here_or_below = rounding.at in (Stage.LINE, Stage.CRITERION, level)
+    # A covenant rounds at one level: its lines, its criteria, its contents, or only its total.
+    own_level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
+    is_rounded_higher_up = rounding.at not in (Stage.LINE, Stage.CRITERION, own_level)
     # Old records never rounded these points.
-    if not is_rounded_here_or_below or undone("exempt-points-are-rounded"):
+    if is_rounded_higher_up or undone("exempt-points-are-rounded"):
         return standard
+    if rounding.at is own_level:
+        return _rounded(standard, rounding)
+    # The criteria or lines inside it are rounded. They need not make up its standard: a cap may cut them, and a slot
+    # may have none yet.
+    parts_make_up_standard = tree.apply(Op.EQUAL, _of_parts(node, rounding=None), standard)
+    return tree.when(
+        parts_make_up_standard, _of_parts(node, rounding), _rounded(standard, rounding)
+    )
 
-    def rounded(points: Node) -> Node:
-        return tree.rounded(points, rounding.decimals, rounding.mode)
 
-    if rounding.at is level:
-        return rounded(standard)
-    # The covenant rounds its criteria or lines, so combine their standards, both exact and rounded.
-    if isinstance(node, Content):
-        of_exact_parts = _of_criteria(node, lambda criterion: tree.amount(criterion.points))
-        of_rounded_parts = _of_criteria(node, lambda criterion: full_points(criterion, rounding))
-    else:
+def _rounded(points: Node, rounding: Rounding) -> Node:
+    return tree.rounded(points, rounding.decimals, rounding.mode)
+
+
+def _of_parts(node: Content | Criterion, rounding: Rounding | None) -> Node:
+    """Return the combined standard points of the criteria or scoring lines of *node*; exact without *rounding*."""
+    if isinstance(node, Criterion):
         scoring_lines = [item for item in node.items if item.effect is Effect.AWARD]
-        of_exact_parts = _of_lines(scoring_lines, node.combine, lambda points: points)
-        of_rounded_parts = _of_lines(scoring_lines, node.combine, rounded)
-    # The parts need not make up the standard: a cap may cut them, and a slot may have none yet.
-    parts_make_up_standard = tree.apply(Op.EQUAL, of_exact_parts, standard)
-    return tree.when(parts_make_up_standard, of_rounded_parts, rounded(standard))
+        return _of_lines(scoring_lines, node.combine, rounding)
+    children = []
+    for criterion in node.criteria:
+        points = full_points(criterion, rounding) if rounding else tree.amount(criterion.points)
+        children.append(
+            Child(Parts(points), criterion.points, criterion.weight, not_applicable=None)
+        )
+    return combined(children, node.combine).points
 
 
-def _of_criteria(content: Content, points_of: Callable[[Criterion], Node]) -> Node:
-    """Return the points of a content whose criteria all apply."""
-    children = [
-        Child(Parts(points_of(criterion)), criterion.points, criterion.weight, treatment=None)
-        for criterion in content.criteria
-    ]
-    return combined(children, content.combine).points
-
-
-def _of_lines(items: Sequence[Item], combine: Combine, rounded: Callable[[Node], Node]) -> Node:
+def _of_lines(items: Sequence[Item], combine: Combine, rounding: Rounding | None) -> Node:
     """Return the points of scoring lines that are all in force, and each earn their standard."""
     values = []
     for item in items:
         if isinstance(item, Group):
-            value = _of_lines(item.members, item.combine, rounded)
-            values.append(tree.at_most(value, item.at_most))
+            of_members = _of_lines(item.members, item.combine, rounding)
+            values.append(tree.at_most(of_members, item.at_most))
         else:
-            values.append(rounded(tree.at_most(tree.amount(item.points), item.at_most)))
-    return combine_lines(values, items, combine, lambda _: ONE)
+            points = tree.at_most(tree.amount(item.points), item.at_most)
+            values.append(_rounded(points, rounding) if rounding else points)
+    return combine_lines(values, items, combine, in_force=lambda _line: ONE)

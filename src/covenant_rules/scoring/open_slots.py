@@ -54,9 +54,10 @@ def _most_bonus(written: str | None, decimals: int) -> Fraction:
     if written is None:
         return Fraction(UNBOUNDED_POINTS)
     try:
-        return ANY.read(written)
+        return ANY.read(written)  # a number in any unit
     except NumberError:
-        # It is no number, so each unit registers its own cap. That may be the least amount that rounding keeps.
+        # Each unit registers its own cap, so all that is known is that there can be a bonus. No more is assumed
+        # than the least one that rounding keeps: 0.01 at two decimals.
         return Fraction(1, 10**decimals)
 
 

@@ -7,7 +7,7 @@ Where people compete, a *post* is a person's job, and the covenant's `posts` lis
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import cached_property
 from operator import attrgetter
 
@@ -92,27 +92,27 @@ class Participation:
 
     @cached_property
     def applying(self) -> Mapping[str | None, tuple[Criterion, ...]]:
-        """For each period, the criteria that apply; stated points count in spite of an exemption."""
-        return {
-            period: tuple(
-                criterion
-                for content in self.covenant.contents
-                if not self.is_exempt(content.id, period)
-                for criterion in content.criteria
-                if criterion.not_applicable is None  # the covenant allows no exemption from it
-                or is_marked(self.stated, content.id, period)
-                or self._applies(criterion, period)
-            )
-            for period in self.covenant.period_ids
-        }
+        """For each period, the criteria that apply."""
+        return {period: tuple(self._applying_in(period)) for period in self.covenant.period_ids}
+
+    def _applying_in(self, period: str | None) -> Iterator[Criterion]:
+        for content in self.covenant.contents:
+            if is_marked(self.stated, content.id, period):
+                # Points that are stated for a content count in spite of any exemption from it or in it.
+                yield from content.criteria
+            elif not is_marked(self.exempt, content.id, period):
+                yield from (
+                    criterion for criterion in content.criteria if self._applies(criterion, period)
+                )
 
     def is_exempt(self, node: str, period: str | None) -> bool:
-        """Return whether a content or criterion is itself exempt in *period*."""
+        """Return whether a content or criterion is itself exempt in *period*, and has no stated points."""
         return is_marked(self.exempt, node, period) and not is_marked(self.stated, node, period)
 
     def _applies(self, criterion: Criterion, period: str | None) -> bool:
-        """Say whether a criterion that allows exemptions applies in *period*."""
-        if is_marked(self.stated, criterion.id, period):
+        """Say whether a criterion applies in *period*, given that its content does."""
+        allows_exemption = criterion.not_applicable is not None
+        if not allows_exemption or is_marked(self.stated, criterion.id, period):
             return True
         # It lapses if all its scoring lines are dated outside the year or the unit's existence.
         scoring_lines = [line for line in criterion.lines if line.effect is Effect.AWARD]
@@ -186,7 +186,7 @@ class Participation:
     @cached_property
     def open_slots(self) -> tuple[Criterion, ...]:
         """The slots that the unit has not filled, among the criteria that are scored from figures."""
-        slots = {
+        slots = {  # by id, since several periods list the same slot
             criterion.id: criterion
             for criteria in self.scored_from_figures.values()
             for criterion in criteria
@@ -281,11 +281,14 @@ def _lines_by_measure(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
     uses: dict[str, list[tuple[str, Line]]] = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:
-            # The measure comes last, both in its own variable `late` and in the bloc's `bloc:mean:late`.
+            # `roles` has each variable as role and key: `late` is `(None, ("late",))`, and the bloc's mean of it
+            # is `(Role.BLOC, ("mean", "late"))`.
             for measure in {key[-1] for role, key in line.roles if role in (None, Role.BLOC)}:
                 uses.setdefault(measure, []).append((criterion.id, line))
-    # A line that takes a unit's own computed figure holds its formula and not its name, so look for that formula.
-    for name in uses.keys() & covenant.computed.keys():
+    # So far a computed figure is listed only where a line compares it with the bloc's. The lines that take the unit's
+    # own figure hold its formula and not its name, and are added now.
+    compared_computed_figures = uses.keys() & covenant.computed.keys()
+    for name in compared_computed_figures:
         figure = covenant.computed[name].source.node
         for criterion in covenant.criteria:
             for line in criterion.lines:

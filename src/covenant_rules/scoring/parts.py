@@ -46,12 +46,12 @@ def chosen(condition: Node, then: Parts, otherwise: Parts) -> Parts:
 
 @frozen
 class Child:
-    """A criterion or content, ready to be combined with its siblings; *treatment* is its `not_applicable`."""
+    """A criterion or content, ready to be combined with its siblings; *not_applicable* says what an exemption does."""
 
     parts: Parts
     standard: Fraction
     weight: Fraction
-    treatment: NotApplicable | None
+    not_applicable: NotApplicable | None
 
     @property
     def exempt(self) -> Node:
@@ -66,7 +66,7 @@ class Child:
     @property
     def is_removable(self) -> bool:
         """Whether an exemption removes its standard points, as `drop` does and `full` or `zero` do not."""
-        return self.treatment not in KEEPS_STANDARD_POINTS
+        return self.not_applicable not in KEEPS_STANDARD_POINTS
 
 
 def mean(values: Sequence[Node], weights: Sequence[Node]) -> Node:
@@ -83,19 +83,22 @@ def mean_of(parts: Sequence[Parts], weights: Sequence[Node]) -> Parts:
 
 
 def combine_lines(
-    values: Sequence[Node], items: Sequence[Item], combine: Combine, on: Callable[[Item], Node]
+    values: Sequence[Node],
+    items: Sequence[Item],
+    combine: Combine,
+    in_force: Callable[[Item], Node],
 ) -> Node:
     """Return the sum, the best or the weighted mean of *values*, which are the points of the lines *items*.
 
-    *on* gives the condition that a line is in force. One that is not takes no part in the best or the mean.
+    *in_force* gives the condition that a line is in force. One that is not takes no part in the best or the mean.
     """
     if not values:
         return ZERO
     if combine is Combine.SUM:
         return tree.add(*values)
     if combine is Combine.BEST_OF:
-        return _best(values, [on(item) for item in items])
-    weights = [tree.multiply(tree.amount(item.weight), on(item)) for item in items]
+        return _best(values, [in_force(item) for item in items])
+    weights = [tree.multiply(tree.amount(item.weight), in_force(item)) for item in items]
     return _weighted_mean(values, weights)
 
 
@@ -145,12 +148,12 @@ def _best_child(children: Sequence[Child]) -> Parts:
 class Removal:
     """The standard points that an exemption removes.
 
-    The formula *absent* is 1 for an exempt unit. With *scales* the remaining points are scaled up to replace them.
+    The formula *is_exempt* is 1 for an exempt unit. If they are *made up for*, the remaining points are scaled up.
     """
 
     standard: Fraction
-    absent: Node
-    scales: bool
+    is_exempt: Node
+    is_made_up_for: bool
 
 
 def scaling(standards: Iterable[Fraction], removals: Sequence[Removal]) -> Node:
@@ -158,15 +161,17 @@ def scaling(standards: Iterable[Fraction], removals: Sequence[Removal]) -> Node:
 
     Points that are dropped instead come off both numbers: with 10 more dropped, it is 90 / 70.
     """
-    if not any(removal.scales for removal in removals):
+    if not any(removal.is_made_up_for for removal in removals):
         return ONE
     standard = tree.add(*map(tree.amount, standards))
 
     def standard_without(some: Iterable[Removal]) -> Node:
-        removed = [tree.multiply(tree.amount(removal.standard), removal.absent) for removal in some]
+        removed = [
+            tree.multiply(tree.amount(removal.standard), removal.is_exempt) for removal in some
+        ]
         return tree.subtract(standard, tree.add(*removed))
 
-    dropped = (removal for removal in removals if not removal.scales)
+    dropped = (removal for removal in removals if not removal.is_made_up_for)
     # Where no standard points are left there is nothing to scale: a bonus stays what it is.
     return tree.ratio(standard_without(dropped), standard_without(removals), if_zero=ONE)
 
@@ -182,12 +187,14 @@ def with_award_scaled(parts: Parts, factor: Node) -> Parts:
     if undone("rescale-keeps-bonus"):
         return scaled(parts, factor)
     award = tree.multiply(factor, parts.award)
-    # What the award gains is added to each number that includes the award.
     gain = tree.multiply(tree.subtract(factor, ONE), parts.award)
-    rounded = parts.rounded
-    if rounded is not None:
-        rounded = Sides(tree.add(rounded.with_bonus, gain), tree.add(rounded.with_penalty, gain))
-    return evolve(parts, award=award, points=tree.add(parts.points, gain), rounded=rounded)
+    points = tree.add(parts.points, gain)
+    if parts.rounded is None:
+        return evolve(parts, award=award, points=points)
+    # Rounded parts also keep award + bonus and award - penalty, for the caps above them. Both include the award.
+    with_bonus, with_penalty = parts.rounded
+    sides = Sides(tree.add(with_bonus, gain), tree.add(with_penalty, gain))
+    return evolve(parts, award=award, points=points, rounded=sides)
 
 
 def limited(parts: Parts, limits: Limits) -> Parts:

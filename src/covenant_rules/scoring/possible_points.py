@@ -36,25 +36,27 @@ from covenant_rules.text.memo import once_per_value
 def possible_total_range(bloc: Bloc) -> Interval:
     """Return the range of totals that the units of a bloc can have, whatever is reported."""
     without_reports = BlocEvidence(evolve(bloc, reports=()), "final")
-    # Units with other indicators have other formulas. Of those that registered alike, one stands for all.
-    known_by_formula: dict[Compiled, dict[object, dict[str, Interval]]] = {}
+    # Units with other indicators have other formulas. Under each stand the ranges of its units' variables.
+    units_by_formula: dict[Compiled, list[dict[str, Interval]]] = {}
+    seen = set()
     for evidence in map(without_reports.of, without_reports.registrations):
-        compiled = _with_usual_slots(evidence.shared_covenant)
-        known_by_kind = known_by_formula.setdefault(compiled, {})
+        compiled = _compile_with_bounded_slots(evidence.shared_covenant)
         registration = evidence.registration
-        # All that can set a unit's possible total apart: what applies to it, when it signed, its bloc and its
-        # targets.
-        kind = (
+        # This is all that can set a unit's possible total apart, so one unit stands for all that agree in it.
+        traits = (
+            compiled,
             evidence.participation,
             registration.signed,
             registration.bloc,
             *evidence.targets.items(),
         )
-        if kind not in known_by_kind:
-            known_by_kind[kind] = _known_before_reports(compiled, evidence)
+        if traits not in seen:
+            seen.add(traits)
+            known = _known_before_reports(compiled, evidence)
+            units_by_formula.setdefault(compiled, []).append(known)
     return hull(
-        _range_of_total(compiled.formula.total, list(known_by_kind.values()))
-        for compiled, known_by_kind in known_by_formula.items()
+        _range_of_total(compiled.formula.total, units)
+        for compiled, units in units_by_formula.items()
     )
 
 
@@ -81,7 +83,7 @@ def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[st
 
 
 @once_per_value
-def _with_usual_slots(covenant: Covenant) -> Compiled:
+def _compile_with_bounded_slots(covenant: Covenant) -> Compiled:
     """Return the covenant's formula, in which each unfilled slot stays within its standard points and its caps."""
     if any(criterion.slot and not criterion.items for criterion in covenant.criteria):
         return Compiled(covenant, build_whole_formula(covenant, usual_slots=True))
@@ -121,23 +123,25 @@ def compiled_for(
 
 def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the points, or their range, that a unit's figures give a content or criterion, `ID` or `ID@PERIOD`."""
-    return _derived_points(evidence.shared_covenant, node_key).evaluate(evidence).values()[0]
+    return _points_from_figures(evidence.shared_covenant, node_key).evaluate(evidence).values()[0]
 
 
 def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the possible points of a content or criterion under any figures, widened to include 0 and its standard."""
-    formulas = _derived_points(evidence.shared_covenant, node_key)
-    numbers, _ = formulas.compute(evidence, without_figures=True)
-    (limits,) = formulas.open_ranges.ranges_at(formulas.calculation.results, numbers, {})
-    standard = evidence.shared_covenant.nodes[node_key.partition("@")[0]].points
-    return hull([limits, Interval.of(0, 0), Interval.point(standard)])
+    points = _points_from_figures(evidence.shared_covenant, node_key)
+    # Put in only the unit's targets and exemptions. Each figure then spans all that its measure allows.
+    numbers, _ = points.compute(evidence, without_figures=True)
+    (possible,) = points.open_ranges.ranges_at(points.calculation.results, numbers, narrowed={})
+    node_id, _, _period = node_key.partition("@")
+    standard = evidence.shared_covenant.nodes[node_id].points
+    return hull([possible, Interval.of(0, 0), Interval.point(standard)])
 
 
 @once_per_value
-def _derived_points(covenant: Covenant, node_key: str) -> Formulas:
+def _points_from_figures(covenant: Covenant, node_key: str) -> Formulas:
     """Return the formula for the points that figures give a content or criterion: `ID` for the year, or `ID@PERIOD`."""
     node, _, period = node_key.partition("@")
-    formula = _with_usual_slots(covenant).formula
+    formula = _compile_with_bounded_slots(covenant).formula
     periods = [formula.periods[period]] if period else formula.periods.values()
     points = [in_period.nodes[node].points for in_period in periods]
     return Formulas([mean(points, [in_period.weight for in_period in periods])])

@@ -225,14 +225,12 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
     surely_ahead = [_count_above(lows, high) for _, high in bounds]
     if ranking.method is not Method.DENSE:
         return [1 + units for units in surely_ahead]
-    # The units ahead may all tie and take one dense rank, unless their keys cannot meet.
-    ranks = []
-    for units, taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True):
-        if units:
-            ranks.append(1 + max(taken, 1))
-        else:
-            ranks.append(1)
-    return ranks
+    # Ranks go 1, 1, 2, so what counts is not how many units are ahead, but how many ranks they take.
+    # That is at least one, although old records may have counted none.
+    return [
+        1 + max(ranks_taken, 1) if units_ahead else 1
+        for units_ahead, ranks_taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True)
+    ]
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
@@ -248,10 +246,14 @@ def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]
     # Later ones counted only results that were known exactly.
     if undone("separate-ranges-take-places"):
         return _former_dense_ranks_taken(bounds)
-    # Each of these two counts is a lower limit, so the greater one holds.
-    keys = _fewest_keys(bounds)
-    keys_apart = _fewest_keys_by_tie_breakers(bounds)
-    return [max(_count_above(keys, high), _count_above(keys_apart, high)) for _, high in bounds]
+    # The first count takes in all units, but may let two tie whose tie-breakers differ. The second keeps those apart,
+    # but leaves out units with an unknown tie-breaker. Either may be too low, so the greater one holds.
+    of_all_units = _fewest_distinct_keys(bounds)
+    by_tie_breakers = _fewest_keys_per_tie_breakers(bounds)
+    return [
+        max(_count_above(of_all_units, best), _count_above(by_tie_breakers, best))
+        for _, best in bounds
+    ]
 
 
 def _former_dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
@@ -264,20 +266,21 @@ def _former_dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> li
     return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
 
 
-def _fewest_keys_by_tie_breakers(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
-    """Return the fewest keys, in rising order, at which the units with known tie-breakers can end.
+def _fewest_keys_per_tie_breakers(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
+    """Return the distinct keys, in rising order, if the units with known tie-breakers tie as often as they can.
 
-    Units whose tie-breakers differ never tie, even if their totals meet, so each group needs keys of its own.
+    Totals of 70 to 80 and of 75 to 90 may both end at 75. But with bonuses of 1 and 2 as tie-breakers the two units
+    still do not tie, so their keys are `(70, 1)` and `(75, 2)`.
     """
     by_tie_breakers = defaultdict(list)
     for low, high in bounds:
         tie_breakers = low[1:]  # what follows the total
         if tie_breakers == high[1:]:
             by_tie_breakers[tie_breakers].append((low, high))
-    return sorted(key for group in by_tie_breakers.values() for key in _fewest_keys(group))
+    return sorted(key for group in by_tie_breakers.values() for key in _fewest_distinct_keys(group))
 
 
-def _fewest_keys(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
+def _fewest_distinct_keys(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
     """Return the fewest keys, in rising order, such that every unit can end at one of them.
 
     For totals of 70 to 80, 75 to 90 and 95 to 99, they are 75 and 95.

@@ -36,14 +36,14 @@ class PeriodFormula:
         points: the total of the period.
         weight: its weight in the year; zero where it does not count for the unit.
         nodes: the parts of its contents and criteria.
-        counts: the condition that it counts for the unit.
+        counts_for_unit: the condition that it counts for the unit.
         scalings: the factor that makes up for exempt children, of each content and of `TOTAL` that is a sum.
     """
 
     points: Node
     weight: Node
     nodes: Mapping[str, Parts]
-    counts: Node
+    counts_for_unit: Node
     scalings: Mapping[str, Node]
 
 
@@ -78,7 +78,7 @@ class Standards:
     def applies(self, part: str) -> Node:
         """Return the condition that something of a part applies in a period that counts."""
         in_periods = [
-            tree.all_of(formula.counts, self._applies(part, period))
+            tree.all_of(formula.counts_for_unit, self._applies(part, period))
             for period, formula in self.periods.items()
         ]
         return tree.any_of(*in_periods)
@@ -88,14 +88,15 @@ class Standards:
         portions = [self._portion(part, period) for period in self.periods]
         node = self._nodes.get(part)
         if isinstance(node, Criterion):
-            # A criterion has no standard in the periods in which its content is exempt or has stated points.
             content = self._nodes[self.parents[part]]
-            counts = {period: formula.counts for period, formula in self.periods.items()}
-            inside = counts_inside([content], self.stated, counts)
+            # A criterion has no standard in the periods in which its content is exempt or has stated points.
+            periods = {period: formula.counts_for_unit for period, formula in self.periods.items()}
+            content_is_scored_by_period = counts_inside([content], self.stated, periods)
+            # Those conditions are all true for a content that is exempt all year, so that case is tested apart.
             content_applies = self._applies_in_some_period(content)
             portions = [
-                tree.when(tree.all_of(content_applies, counted), portion, ZERO)
-                for counted, portion in zip(inside, portions, strict=True)
+                tree.when(tree.all_of(content_applies, is_scored), portion, ZERO)
+                for is_scored, portion in zip(content_is_scored_by_period, portions, strict=True)
             ]
         if all(portion == ONE for portion in portions):
             return ONE
@@ -117,16 +118,13 @@ class Standards:
             if_removed = tree.multiply(share, self.comparable_points(parent, points))
         return tree.ratio(points[part], portion, if_removed)
 
-    def _applies_in_some_period(self, content: Content | Criterion) -> Node:
-        """Return the condition that a content is not exempt all year.
-
-        If it is, its criteria show what their evidence would have given, and that counts for nothing.
-        """
-        if content.not_applicable is None:
+    def _applies_in_some_period(self, node: Content | Criterion) -> Node:
+        """Return the condition that the unit is not exempt from *node* in all periods that count for it."""
+        if node.not_applicable is None:
             return ONE
         in_periods = [
-            tree.all_of(formula.counts, formula.nodes[content.id].applies)
-            for formula in self.periods.values()
+            tree.all_of(period.counts_for_unit, period.nodes[node.id].applies)
+            for period in self.periods.values()
         ]
         return tree.any_of(*in_periods)
 

@@ -20,10 +20,10 @@ from covenant_rules.text.by_id import FrozenById
 
 @define(eq=False)
 class _ComputedDetails:
-    """The lazy fields of a scorecard: total and contents come from *numbers*, and all others from calling *score*."""
+    """The lazy fields of a scorecard: `unrounded` and `contents` come from *numbers*, and all others from *score*."""
 
     numbers: Sequence[Pair | None]
-    applies: Mapping[str, bool]
+    applies_by_content: Mapping[str, bool]
     score: Callable[[], Scorecard]
     _ordinary: Scorecard | None = None
     has_stated_points: ClassVar[bool] = False
@@ -36,21 +36,21 @@ class _ComputedDetails:
 
     def field(self, name: str) -> object:
         """Compute the field *name* of the card."""
-        # The numbers are the total, the unrounded total, and then points, bonus and penalty of each content in turn.
         numbers = self.numbers
         if name == "unrounded":
             return point_interval(numbers[1])
-        if name != "contents" or not all(numbers):
-            return getattr(self.ordinary, name)
-        points, bonuses, penalties = numbers[2::3], numbers[3::3], numbers[4::3]
-        earned = map(exact_earned, points, bonuses, penalties, self.applies.values())
-        return FrozenById(zip(self.applies, earned))  # noqa: B905  (the keyword is slow)
+        if name == "contents" and all(numbers):  # none is None; zero is the pair (0, 1)
+            points, bonuses, penalties = numbers[2::3], numbers[3::3], numbers[4::3]
+            earned = map(exact_earned, points, bonuses, penalties, self.applies_by_content.values())
+            content_ids = self.applies_by_content.keys()
+            return FrozenById(zip(content_ids, earned))  # noqa: B905  (the keyword is slow)
+        return getattr(self.ordinary, name)
 
 
 def computed_card(
     numbers: Sequence[Pair | None],
     status: Status,
-    applies: Mapping[str, bool],
+    applies_by_content: Mapping[str, bool],
     score: Callable[[], Scorecard],
 ) -> Scorecard:
     """Return the card of a unit without stated points, from numbers that are computed already.
@@ -58,13 +58,13 @@ def computed_card(
     Args:
         numbers: the total first, and then the others in the order that this module describes.
         status: that of the card.
-        applies: whether each content applies to the unit, by id.
+        applies_by_content: whether each content applies to the unit.
         score: gives the same card in the ordinary way; it is called when another field is first read.
     """
-    # This is `lazy_card` without its keywords and its loop, which cost as much as a small formula.
+    # Bypass the constructor of the frozen class: a field that is left unset is asked of `_details` when it is read.
+    # `lazy_card` does the same, but its keywords and its loop cost as much as a small formula.
     card = object.__new__(Scorecard)
-    put = object.__setattr__.__get__(card)
-    put("_details", _ComputedDetails(numbers, applies, score))
-    put("status", status)
-    put("total", point_interval(numbers[0]))
+    object.__setattr__(card, "_details", _ComputedDetails(numbers, applies_by_content, score))
+    object.__setattr__(card, "status", status)
+    object.__setattr__(card, "total", point_interval(numbers[0]))
     return card

@@ -38,11 +38,11 @@ class GeneratedCode:
     def __init__(self, roots: Callable[[], Sequence[Node]], patience: int = 1) -> None:
         """Compile *roots* no sooner than after *patience* times `FIRST_UNITS` units."""
         self._roots = roots
-        self._first_units = patience * FIRST_UNITS
+        self._sample_size = patience * FIRST_UNITS
         # Old records let a gap empty a line in all periods, which generated code does not imitate.
-        self._is_allowed = not undone("gap-stays-in-its-period")
+        self._may_compile = not undone("gap-stays-in-its-period")
         self._units_seen = 0
-        self._complete: Counter[Participation] = Counter()
+        self._complete_unit_counts: Counter[Participation] = Counter()
         self._compiled: dict[Participation, StraightLine | None] = {}
 
     def numbers(self, evidence: UnitEvidence) -> list[Pair] | None:
@@ -59,38 +59,38 @@ class GeneratedCode:
         return self._compiled.get(participation)
 
     def count(self, evidence: UnitEvidence) -> None:
-        """Note that a unit without gaps was scored the slow way, and compile the formulas once that would pay.
-
-        Compiling costs as much as it saves on `MANY_UNITS` units with the same exemptions and dates. So after a small
-        sample, the number of such units in the whole bloc is estimated from their share so far.
-        """
+        """Note that a complete unit was scored in the ordinary way, and compile the formulas once that would pay."""
         participation = evidence.participation
         # Both tables are bounded, so that a bloc in which every unit differs cannot fill the memory.
         if participation in self._compiled or len(self._compiled) >= MAX_PARTICIPATIONS:
             return
-        if len(self._complete) >= MAX_PARTICIPATIONS:
-            self._complete.clear()
-        self._complete[participation] += 1
-        alike_so_far = self._complete[participation]
+        if len(self._complete_unit_counts) >= MAX_PARTICIPATIONS:
+            self._complete_unit_counts.clear()
+        self._complete_unit_counts[participation] += 1
+        if self._may_compile and self._expects_many_like(evidence):
+            self._compiled[participation] = _compile(self._roots(), evidence)
 
-        # How many units may come in all, and how many must be seen before that is trusted?
+    def _expects_many_like(self, evidence: UnitEvidence) -> bool:
+        """Say whether the units so far suggest that the bloc has `MANY_UNITS` complete ones of this participation."""
         if _is_single_report(evidence):
-            # A program that has brought some reports in turn mostly goes through its whole bloc.
+            # A program scores one report in each call. After several calls, it will likely go through all units.
             sample_size = FIRST_UNITS
             units_in_all = len(evidence.bloc.registrations)
         else:
-            sample_size = self._first_units
+            sample_size = self._sample_size
             units_in_all = _units_with_figures(evidence)
-        has_sample = alike_so_far >= sample_size
-        if evidence.registration.slots and has_sample:
-            # Units with other indicators have other formulas, and never come here.
-            choices = roster_of(evidence.bloc).choices
-            units_in_all = min(units_in_all, choices[shared_slots(evidence.registration)])
-
-        # Expect the same share of them to be like this one as among those seen so far.
+        alike_so_far = self._complete_unit_counts[evidence.participation]
+        if alike_so_far < sample_size:
+            return False
+        if evidence.registration.slots:
+            # Units that chose other indicators have other formulas, and never come here.
+            units_by_indicators = roster_of(evidence.bloc).choices
+            units_in_all = min(
+                units_in_all, units_by_indicators[shared_slots(evidence.registration)]
+            )
+        # Expect the same share of all to be like this one as among those seen so far.
         expected = units_in_all * alike_so_far // max(self._units_seen, 1)
-        if self._is_allowed and has_sample and max(alike_so_far, expected) >= MANY_UNITS:
-            self._compiled[participation] = _compile(self._roots(), evidence)
+        return max(alike_so_far, expected) >= MANY_UNITS
 
 
 def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], Totals]) -> Totals:
@@ -108,7 +108,8 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     numbers = totals_code.numbers(evidence)
     if numbers is not None:
         values = map(point_interval, numbers[sections["totals"]])
-        return compiled.totals(values, terms=numbers[sections["terms"]])
+        terms = numbers[sections["terms"]]  # empty if the code stops at the totals
+        return compiled.totals(values, terms=terms)
 
     # There is no code for the totals alone, or it cannot serve this unit.
     card_code = _code_of(compiled.points)
@@ -117,14 +118,14 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
         totals = otherwise(evidence)
     else:
         values = map(point_interval, numbers[sections["totals"]])
-        totals = compiled.totals(values, Evaluation(compiled.points, evidence, numbers))
+        totals = compiled.totals(values, evaluation=Evaluation(compiled.points, evidence, numbers))
 
-    # Count the unit towards compiling either code, unless a missing figure left one of its results None.
+    # Count the unit towards compiling each code for which it is complete: a missing figure leaves a result None.
     assert totals.evaluation is not None
     results = totals.evaluation.results
     if all(results):
         card_code.count(evidence)
-    # A single card is often read whole, so the code of all its points serves for the total too.
+    # Code for the totals alone pays only where many reports are scored together. A single card is often read whole.
     if all(results[sections["totals"]]) and not _is_single_report(evidence):
         totals_code.count(evidence)
     return totals
@@ -137,8 +138,9 @@ def evaluate_with_generated_code(formulas: Formulas, evidence: UnitEvidence) -> 
     if numbers is not None:
         return Evaluation(formulas, evidence, numbers)
     evaluation = formulas.evaluate(evidence)
-    if all(evaluation.results):
-        code.count(evidence)
+    is_complete = all(evaluation.results)  # only None is false, since zero is the pair (0, 1)
+    if is_complete:
+        code.count(evidence)  # enough such units make it compile the formulas
     return evaluation
 
 

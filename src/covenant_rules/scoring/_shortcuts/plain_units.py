@@ -19,20 +19,20 @@ from covenant_rules.text.semantics import is_replay
 
 
 class PlainUnits:
-    """The ids of the plain units of a bloc at one stage, and the evidence of the first."""
+    """The ids of the plain units of a bloc at one stage, and the evidence of one of them as an *example*."""
 
     def __init__(self, ids: Collection[str], example: UnitEvidence) -> None:
         self.ids = ids
         self.example = example
 
     def numbers(self, code: GeneratedCode, unit: str) -> list[Pair] | None:
-        """Return the numbers of *code* for one of them; None where the ordinary way must compute them."""
-        compiled = code.compiled_for(self.example)
-        if compiled is None:
+        """Return the result of each formula in *code* for a plain *unit*; None if that needs the ordinary way."""
+        function = code.compiled_for(self.example)  # it serves all plain units
+        if function is None:
             return None
         all_units = self.example.bloc_evidence
         figures = all_units.reports[unit].values
-        return compiled.plain_numbers(figures, all_units.registrations[unit].targets)
+        return function.plain_numbers(figures, all_units.registrations[unit].targets)
 
 
 @once_per_value

@@ -41,8 +41,9 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     # record is always verified by the ordinary scoring.
     if not has_filled_slots or covenant.periods or evidence.participation.stated or is_replay():
         return None
-    # The full points of an exempt slot are those of its lines, where these are rounded.
-    if evidence.participation.exempt and covenant.rounding.at is Stage.LINE:
+    # Where each line is rounded, the full points of an exempt slot depend on its lines, which the common formula lacks.
+    rounds_each_line = covenant.rounding.at is Stage.LINE
+    if evidence.participation.exempt and rounds_each_line:
         return None
     # Many units with the same indicators are quicker with a formula of their own, which they share.
     units_alike = roster_of(evidence.bloc).choices[shared_slots(evidence.registration)]
@@ -51,7 +52,8 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     slot_numbers = _numbers_of_slots(evidence)
     if slot_numbers is None:
         return None
-    compiled = compile_covenant(common, frozenset())
+    no_stated_points = frozenset[str]()
+    compiled = compile_covenant(common, no_stated_points)
     numbers, _ = compiled.points.compute(evidence, given=slot_numbers)
     places = compiled.points.calculation.results[compiled.sections["totals"]]
     results = [numbers[place] for place in places]
@@ -89,7 +91,7 @@ def _slot_formulas(covenant: Covenant) -> tuple[Sequence[str | None], Formulas] 
     """
     names: list[str | None] = []
     roots: list[Node] = []
-    variables = _variables(covenant_with_empty_slots(covenant))
+    variables = _slot_variable_names(covenant_with_empty_slots(covenant))
     for slot in filled_slots(covenant):
         if slot.id not in variables or not _is_three_numbers(slot):
             return None
@@ -99,12 +101,13 @@ def _slot_formulas(covenant: Covenant) -> tuple[Sequence[str | None], Formulas] 
 
 
 @once_per_value
-def _variables(common: Covenant) -> Mapping[str, Sequence[str | None]]:
-    """Return the names of the three variables of each empty slot; None where the formula has 0."""
+def _slot_variable_names(bloc_covenant: Covenant) -> Mapping[str, Sequence[str | None]]:
+    """Return the names of the variables for each empty slot's award, bonus and penalty; None for a fixed 0."""
     names = {}
-    for criterion in common.criteria:
-        if criterion.slot is not None and not criterion.items:
-            variables = slot_variables(criterion, usual=False)
+    for criterion in bloc_covenant.criteria:
+        is_empty_slot = criterion.slot is not None and not criterion.items
+        if is_empty_slot:
+            variables = slot_variables(criterion, assume_bounded=False)
             names[criterion.id] = [
                 node.name if isinstance(node, Symbol) else None for node in variables
             ]
