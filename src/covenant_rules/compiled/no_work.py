@@ -29,7 +29,7 @@ def workload_figures(figure: Source, better: str) -> tuple[Source, ...]:
     """Return the figures that measure a unit's workload under the per cent *figure*, such as the cases received.
 
     These are the divisor of a ratio, or all amounts from which a rule computes the per cent. The result is empty
-    where no workload already gives the worst value.
+    if a unit with nothing to do gets the worst per cent anyway.
     """
     worst = _worst_value(figure, better)
     if figure.quantity.unit is not Unit.PERCENT or worst is None:

@@ -26,7 +26,7 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
         for line in criterion.lines:
             for setting, bound in line.bound.items():
                 if isinstance(bound, Constant | Symbol):  # a number, fixed or to be registered
-                    ids = dict.fromkeys([line.id, *_other_ids(criterion, line, setting)])
+                    ids = dict.fromkeys([line.id, *_common_ids(criterion, line, setting)])
                     names[line.id, setting] = tuple((name, setting) for name in ids)
     return names
 
@@ -43,31 +43,28 @@ def settings_by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Ke
     return values
 
 
-def _other_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
-    """Return the ids, besides the line's own, under which a program may give the *setting* of *line*.
+def _common_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
+    """Return the ids under which a program may give the *setting* of *line* once, for all lines that share it.
 
     If the scoring line `1.1/1` and its bonus `1.1/2` have one target, it can be given once under `1.1`. For an
     indicator, it can also be given under either line.
     """
     with_setting = [other for other in criterion.lines if setting in other.bound]
-    # Those that leave the number to each unit; `settings` holds only fixed numbers.
-    registering = [other for other in with_setting if setting not in other.settings]
-    # Lines share the setting if they have the same measures, and all register it or all fix it at one number.
-    sharing = [
-        other
-        for other in with_setting
-        if set(other.measures) == set(line.measures)
-        and other.settings.get(setting) == line.settings.get(setting)
-    ]
+    sharing = [other for other in with_setting if _share_setting(line, other, setting)]
+    left_to_units = [other for other in with_setting if setting not in other.settings]
+    # The criterion's id stands for the lines that leave the number to units; if none does, for all with the setting.
+    meant_by_criterion_id = left_to_units or with_setting
+    is_left_open_by_ready_criterion = criterion.ready is not None and line in left_to_units
     ids = []
-    # The criterion's id means the lines that leave the setting to units, or if none does, all that have it.
-    # It may be used if those are exactly the lines that share it, and for any setting that a ready criterion
-    # leaves to units.
-    is_unambiguous = sharing == (registering or with_setting)
-    is_registered_for_ready_criterion = criterion.ready is not None and line in registering
-    if is_unambiguous or is_registered_for_ready_criterion:
+    if meant_by_criterion_id == sharing or is_left_open_by_ready_criterion:
         ids.append(criterion.id)
     # Only the lines of an indicator surely have one target. Hand-written ones may compare a figure with two.
     if line.is_of_indicator and any(target.setting == setting for target in targets_of(line)):
         ids += [other.id for other in sharing]
     return ids
+
+
+def _share_setting(line: Line, other: Line, setting: str) -> bool:
+    """Say whether two lines have the same measures, and both leave *setting* to units or fix it at one number."""
+    has_same_measures = set(other.measures) == set(line.measures)
+    return has_same_measures and other.settings.get(setting) == line.settings.get(setting)

@@ -36,22 +36,28 @@ def own_items(
 
 
 def _own_line(line: Line, arguments: Mapping[tuple[str, str], Fraction]) -> Line:
-    """Return a shared *line* with the unit's numbers in place of its variables, in its formula and its settings."""
+    """Return a shared *line* with the unit's numbers in place of its variables.
+
+    A line holds a setting such as `target` three times: inside its `formula`, as a formula of its own in `bound`, and,
+    once it is fixed, as a plain number in `settings`. A unit's target of 80 goes into all three.
+    """
+    constant_by_variable: dict[str, Node] = {}
     bound = dict(line.bound)
     settings = {}
-    constants: dict[str, Node] = {}
-    for name, node in line.bound.items():
-        if isinstance(node, Symbol) and (line.id, name) in arguments:
-            settings[name] = arguments[line.id, name]
-            constants[node.name] = Constant(settings[name], node.quantity)
-            bound[name] = constants[node.name]
+    for name, variable in line.bound.items():
+        if isinstance(variable, Symbol) and (line.id, name) in arguments:
+            number = arguments[line.id, name]
+            constant = Constant(number, variable.quantity)
+            constant_by_variable[variable.name] = constant
+            bound[name] = constant
+            settings[name] = number
         elif name in line.settings:  # a number that is the same for all units
             settings[name] = line.settings[name]
     return evolve(
         line,
-        formula=substitute(line.formula, constants),
+        formula=substitute(line.formula, constant_by_variable),
         settings=settings,
         bound=bound,
-        # `Line` refuses fields that differ from these, as out of step with its formula.
+        # A line notes what its formula was made of, and refuses a copy with other settings. So renew that note.
         made_of=(line.rule, line.sources, settings, bound, line.points),
     )

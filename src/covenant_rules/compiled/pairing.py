@@ -22,7 +22,7 @@ _YEAR = re.compile(r"(?<![\w/.,])(?:năm )?20\d\d(?![\w/])")
 _AMOUNT = r"\b\d++(?:[.,]\d+)*+ ?+"
 _SCALE = r"(?:nghìn|ngàn|triệu|tỷ|tỉ)\b"
 # Such as “tối thiểu 80” (at least 80). But in “đạt 3 sao” (with 3 stars) the number says what is counted.
-_REQUIRED_LEVEL = (
+_THRESHOLD = (
     r"(?:\b(?:đạt(?: từ| trên)?|cho|tối thiểu|ít nhất|tối đa|không quá|at least|at most)|[≥≤]) ?"
     rf"{_AMOUNT}(?!sao|tuổi|tiêu chí|tháng)"
 )
@@ -86,11 +86,11 @@ def place_descriptions(title: str, headings: Sequence[str], content: str) -> lis
 def pair_measures(old: Covenant, new: Covenant) -> dict[str, str]:
     """Return the new id of each measure that asks the same under the same criterion.
 
-    Its unit of measure may differ, and so may a year or a level in the titles.
+    Its unit of measure may differ, and so may a year or a threshold in the titles.
     """
     before = _measure_descriptions(old)
     after = _measure_descriptions(new)
-    # Exact titles come first. The rest are paired by titles without their year and level.
+    # Exact titles come first. The rest are paired by titles without their year and threshold.
     in_any_year = pair_by_title(_for_any_year(before, old), _for_any_year(after, new))
     return with_further_pairs(pair_by_title(before, after), in_any_year)
 
@@ -120,33 +120,38 @@ def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
 def _for_any_year(
     measures: Mapping[str, list[Description]], covenant: Covenant
 ) -> dict[str, list[Description]]:
-    """Return the descriptions of *measures* without the years and levels in their titles, which change yearly."""
+    """Return the descriptions of *measures* without the years and thresholds in their titles, which change yearly.
+
+    So “Trồng 800 ha rừng năm 2026” (plant 800 ha of forest in 2026) can be paired with “Trồng 900 ha rừng năm 2027”.
+    """
     lasting: dict[str, list[Description]] = defaultdict(list)
     for name, descriptions in measures.items():
-        unit = last_brackets(covenant.measures[name].title.vi)
+        # A number is known as a threshold by the measure's own unit after it, such as the "ha" of "Trồng rừng (ha)".
+        unit_of_measure = last_brackets(covenant.measures[name].title.vi)
         for titles in descriptions:
-            lasting[name].append(tuple(_without_year_and_level(title, unit) for title in titles))
+            stripped = (_without_year_and_threshold(title, unit_of_measure) for title in titles)
+            lasting[name].append(tuple(stripped))
     return lasting
 
 
-def _without_year_and_level(title: str, unit: str) -> str:
-    """Return *title* in lower case, without its year and without the level that it asks for in the measure's *unit*.
+def _without_year_and_threshold(title: str, unit: str) -> str:
+    """Return *title* in lower case, without its year and the threshold that it sets in the measure's *unit*.
 
     With the unit "ha", “Trồng 800 ha rừng năm 2026” (plant 800 ha of forest in 2026) loses “800” and “năm 2026”.
     Any other number, as in “loại 2” (type 2), tells things apart and stays.
     """
     own_unit = _own_unit_pattern(unit.lower())
-    # After words such as "at least", a number is a level unless it is a per cent or a sum in another unit.
-    title = re.sub(rf"{_REQUIRED_LEVEL}(?:{own_unit}|(?!%|{_SCALE}))", "", title.lower())
+    # After words such as "at least", a number is a threshold unless it is a per cent or a sum in another unit.
+    title = re.sub(rf"{_THRESHOLD}(?:{own_unit}|(?!%|{_SCALE}))", "", title.lower())
     title = re.sub(rf"{_AMOUNT}(?:{own_unit})", "", title)
     return _YEAR.sub("", title)
 
 
 def _own_unit_pattern(unit: str) -> str:
-    """Return a pattern for what follows a number that is in a measure's *unit*, which may be empty.
+    """Return a pattern for what follows a threshold in a title, so that it can be removed; the *unit* may be empty.
 
-    Where projects or villages are counted, “trên 5 tỷ” (above 5 billion) or “đạt 80%” says which ones count.
-    So such a number is a level only for a measure of money or per cents, or one without a unit.
+    A threshold is a number in the measure's own unit, such as the 800 of “800 ha”. “5 tỷ” (5 billion) or “80%” is one
+    only for a measure of money or per cents, or without a unit. Where projects are counted, it says which ones count.
     """
     # The alternatives: a word of scale such as "tỷ" (billion), a per cent sign, or the unit itself.
     # The last two are only looked ahead at, so that they stay in the title when the number is removed.
@@ -174,8 +179,8 @@ def _pair(
         before = _by_description(old, length, paired=pairs)
         after = _by_description(new, length, paired=set(pairs.values()))
         if only_sure:
-            before = _without_repeated(before, old, length)
-            after = _without_repeated(after, new, length)
+            before = _without_ambiguous(before, old, length)
+            after = _without_ambiguous(after, new, length)
         pairs |= _sure_pairs(before, after)
     return {key: pairs[key] for key in old if key in pairs}
 
@@ -185,14 +190,14 @@ def _descriptions(
 ) -> dict[Key, set[Description]]:
     """Return the descriptions of each thing, in a form that all spellings share."""
     descriptions = {}
-    for key, title_or_list in things.items():
-        listed = [title_or_list] if isinstance(title_or_list, str) else title_or_list
+    for key, given in things.items():
+        listed = [(given,)] if isinstance(given, str) else given
         descriptions[key] = {_comparable(titles) for titles in listed}
     return descriptions
 
 
 def _comparable(titles: Sequence[str]) -> Description:
-    if isinstance(titles, str):
+    if isinstance(titles, str):  # a program listed a single title without its tuple
         return (name_key(titles),)
     return tuple(map(name_key, titles))
 
@@ -209,25 +214,27 @@ def _by_description(
     return keys
 
 
-def _without_repeated(
+def _without_ambiguous(
     unpaired: Mapping[Description, set[Key]], things: Mapping[Key, set[Description]], length: int
 ) -> dict[Description, set[Key]]:
-    """Return *unpaired* without the descriptions that are too short to tell some of all *things* apart.
+    """Return *unpaired* without the descriptions that stand for several different *things* of their edition.
 
-    "Cases" under both "Late reports" and "Absence" is dropped, even if one of the two is paired already.
+    *unpaired* has the ids that still need a partner, by their descriptions of *length* titles. If two measures are
+    `("Cases", "Late reports")` and `("Cases", "Absence")`, then `("Cases",)` is dropped, even if one is paired already.
     """
     longer_descriptions = {
         key: frozenset(description for description in descriptions if len(description) > length)
         for key, descriptions in things.items()
     }
-    sharing = _by_description(things, length, paired=())
+    all_ids = _by_description(things, length, paired=())
     kept = {}
-    for description, keys in unpaired.items():
-        # A description stays if no longer one tells its things apart, or if the unpaired have no longer one.
-        are_all_alike = len({longer_descriptions[key] for key in sharing[description]}) == 1
-        is_all_that_is_known = not any(longer_descriptions[key] for key in keys)
-        if are_all_alike or is_all_that_is_known:
-            kept[description] = keys
+    for description, unpaired_ids in unpaired.items():
+        # Things count as different only if their longer descriptions differ.
+        is_ambiguous = len({longer_descriptions[key] for key in all_ids[description]}) > 1
+        # Even an ambiguous description stays if it is the longest that the unpaired things have.
+        has_longer_description = any(longer_descriptions[key] for key in unpaired_ids)
+        if not (is_ambiguous and has_longer_description):
+            kept[description] = unpaired_ids
     return kept
 
 

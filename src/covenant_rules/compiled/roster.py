@@ -11,7 +11,7 @@ from attrs import frozen
 
 from covenant_rules.compiled.bloc import Bloc, Filling, Registration, shared_slots
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.text.memo import once_per_value, stand_in
+from covenant_rules.text.memo import memo_of, once_per_value, stand_in
 from covenant_rules.text.names import name_key
 
 WHOLE_SHARE = Fraction(100)
@@ -69,16 +69,11 @@ class Roster:
 @once_per_value
 def roster_of(bloc: Bloc) -> Roster:
     """Return the roster of *bloc*; copies of it with other reports share one."""
-    # Such copies have the same covenant and the same tuple of registrations, so the covenant keeps the roster.
-    latest = _latest_roster(bloc.covenant)
-    roster = latest[0]
-    if roster.units is not bloc.registrations:
+    # Such copies have the same covenant and the same tuple of registrations, so the covenant caches its latest roster.
+    cache = memo_of(bloc.covenant)
+    roster: Roster | None = cache.get(Roster)
+    if roster is None or roster.units is not bloc.registrations:
+        # It gets a copy of the covenant, since the covenant itself would make a reference cycle through that cache.
         roster = Roster(stand_in(bloc.covenant), bloc.registrations)
-        latest[0] = roster
+        cache[Roster] = roster
     return roster
-
-
-@once_per_value
-def _latest_roster(covenant: Covenant) -> list[Roster]:
-    """Return a list of one item that caches the roster last used with *covenant*."""
-    return [Roster(covenant, ())]

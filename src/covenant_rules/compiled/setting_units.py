@@ -8,7 +8,7 @@ A line's `sources` are its figures, by the name of the rule's parameter.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from math import inf
 from typing import Protocol
@@ -16,7 +16,7 @@ from typing import Protocol
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Computed, Line, Source
-from covenant_rules.compiled.targets import target_uses
+from covenant_rules.compiled.targets import TargetComparison, target_uses
 from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Quantity, Unit, fit_to_quantity
@@ -69,8 +69,8 @@ class SettingUnit:
     @property
     def decimals(self) -> int | None:
         """The decimals to which a computed number is rounded; None where it stays a fraction."""
-        decimals = self.rounding_quantity.decimals or 0
-        return decimals if decimals >= RELIABLE_FLOAT_DIGITS else None
+        quantity = self.rounding_quantity
+        return quantity.decimals if _has_float_precision(quantity) else None
 
     def read(self, text: str, decimal_mark: str | None = None) -> Fraction:
         """Return the number that *text* writes, without checking its limits, or raise NumberError."""
@@ -86,12 +86,13 @@ class SettingUnit:
             raise NumberError(
                 diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
             )
-        # A program's `Fraction` arrives as a ratio such as "200/3". It is accepted for a rate, and for
-        # a figure with as many decimals as a float has.
-        takes_ratio = (
-            quantity.unit in RATE_UNITS or (quantity.decimals or 0) >= RELIABLE_FLOAT_DIGITS
+        # A program's `Fraction` arrives as a ratio such as "200/3". It is accepted for a rate, and where either the
+        # setting or the figure that it is compared with allows as many decimals as a float has.
+        is_computed_ratio = "/" in text and (
+            quantity.unit in RATE_UNITS
+            or _has_float_precision(quantity)
+            or _has_float_precision(self.rounding_quantity)
         )
-        is_computed_ratio = "/" in text and (takes_ratio or self.decimals is not None)
         # Such a ratio, or a number whose decimal mark is known, is read without the figure's limit on decimals.
         if decimal_mark is not None or is_computed_ratio:
             quantity = evolve(quantity, decimals=None)
@@ -99,6 +100,10 @@ class SettingUnit:
             text, quantity, self.title or "", decimal_mark=decimal_mark, is_target=True
         )
         return fit_to_quantity(value, self.rounding_quantity)
+
+
+def _has_float_precision(quantity: Quantity) -> bool:
+    return (quantity.decimals or 0) >= RELIABLE_FLOAT_DIGITS
 
 
 @frozen
@@ -122,43 +127,60 @@ def setting_unit(
     if like is not None:  # the rule names the figure whose unit the setting has
         return SettingUnit(quantity, _scale_title(sources[like], figures))
 
+    has_no_unit = quantity.unit in (Unit.ANY, Unit.NUMBER)
+    if has_no_unit and (as_step := _unit_of_step(setting, quantity, sources, figures)):
+        return as_step
     # Otherwise the setting has the unit that the rule declares, in the scale of the line's figures of that unit.
     title = _scale_title_of_unit(quantity, sources, figures)
-    as_declared = SettingUnit(quantity, title, figure=_compared_quantity(setting, sources))
-    if quantity.unit not in (Unit.ANY, Unit.NUMBER):
-        return as_declared
+    return SettingUnit(quantity, title, figure=_compared_quantity(setting, sources))
 
-    # A setting without a unit may be a step, such as `per` in "1 point per 100 million above the target".
-    # It then has the unit of the figure that is compared with that target.
-    for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
-        if setting.name == use.relative_step:  # counted in per cent of the target
+
+def _unit_of_step(
+    setting: Setting, quantity: Quantity, sources: Mapping[str, Source], figures: Figures
+) -> SettingUnit | None:
+    """Return the unit of a step, such as `per` in "1 point per 100 million above the target"; None if it is no step.
+
+    A step has the unit of the figure that is compared with the target.
+    """
+    for target, comparison in _comparisons(setting, sources):
+        if setting.name == comparison.relative_step:  # "1 point per 5 % of the target"
             return SettingUnit(evolve(quantity, unit=Unit.PERCENT), title="")
-        if setting.name != use.step:
+        if setting.name != comparison.step:
             continue
-        result = use.unclamped_result
-        if isinstance(result, Symbol):  # one of the line's figures is compared with the target
-            counted = sources[result.name].quantity
-            title = _scale_title(sources[result.name], figures)
+        compared = comparison.unclamped_result
+        if isinstance(compared, Symbol):  # it is one of the line's figures
+            counted = sources[compared.name].quantity
+            title = _scale_title(sources[compared.name], figures)
         else:  # the rule computes the figure, in the unit of its target
-            counted = parameters[target].quantity
+            counted = next(each.quantity for each in setting.rule.settings if each.name == target)
             title = _scale_title_of_unit(counted, sources, figures)
         # A step between dates or levels stays a bare number.
         unit = quantity.unit if counted.unit in UNITS_IN_WORDS else counted.unit
         return SettingUnit(evolve(quantity, unit=unit), title, is_step=True)
-    return as_declared
+    return None
+
+
+def _comparisons(
+    setting: Setting, sources: Mapping[str, Source]
+) -> Sequence[tuple[str, TargetComparison]]:
+    """Return the name of each target in the line of *setting*, and how a figure is compared with it."""
+    return target_uses(setting.rule, setting.bound, frozenset(sources))
 
 
 def _compared_quantity(setting: Setting, sources: Mapping[str, Source]) -> Quantity | None:
-    """Return the quantity of the figure that the target *setting* is compared with; None if the rule computes that."""
+    """Return the quantity of the figure that the target *setting* is compared with; None if the rule computes that.
+
+    A computed target such as 200/3 is fitted to that figure's decimals, so that an equal result meets it.
+    """
     # Old records did not fit a target to the decimals of its figure.
     if undone("result-meets-equal-target") or undone("computed-number-is-its-fraction"):
         return None
     quantities = []
-    for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
-        result = use.unclamped_result
-        if target == setting.name and isinstance(result, Symbol):
-            quantities.append(sources[result.name].quantity)
-    # Of several figures, the finest is the one that can equal a computed number.
+    for target, comparison in _comparisons(setting, sources):
+        compared = comparison.unclamped_result
+        if target == setting.name and isinstance(compared, Symbol):  # one of the line's figures
+            quantities.append(sources[compared.name].quantity)
+    # Of several figures, take the one with the most decimals: the others could not equal such a target.
     return max(quantities, key=_fineness, default=None)
 
 
