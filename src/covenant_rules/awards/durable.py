@@ -198,7 +198,8 @@ def _matching_facts(rules: Sequence[Sequence[Any]], facts: Sequence[Mapping[str,
     # `sid` is the session. The opening event has the id 0, so the facts count from 1.
     opening = {"id": "0", "sid": "0", "$open": 1}
     _, state = engine.assert_event(handle, json.dumps(opening))
-    fired_ids = _fetch_fired_ids(engine, handle, state)
+    _fetch_fired_ids(engine, handle, state)  # only to complete the opening event's action
+    fired_ids: set[int] = set()
     try:
         for fact_id, fact in enumerate(facts, start=1):
             message = {"id": str(fact_id), "sid": "0", "kind": 1, **fact}

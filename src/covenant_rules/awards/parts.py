@@ -77,46 +77,50 @@ def divide(facts: Facts, quota: Quota) -> Division:
     It also notes where that is unclear, so that those decisions can stay open: somebody is in two groups, or a linked
     result has yet to say who is a member.
     """
+    # `within` is `group`, `unit`, `all` for one quota over all blocs, or empty for one in each bloc.
     # A quota whose size goes by the class of the unit gives each unit its own places.
     within = "unit" if quota.by_class else (quota.within or "")
     # A ballot is held by one body, whichever blocs its candidates come from.
     across_blocs = within == ALL or (quota.order is Order.VOTES and not within)
-    groups: dict[str, list[str]] = {}
-    undecided_groups: dict[str, list[str]] = {}
-    if within == "group":
-        links = facts.standings.bloc.links
-        groups = groups_of(facts.policy, quota, links)
-        undecided_groups = _undecided_groups(links, quota)
+    is_by_group = within == "group"
+    groups = groups_of(facts.policy, quota, facts.standings.bloc.links) if is_by_group else {}
 
-    awaited: set[Part] = set()
     part_of = {}
     overlaps = {}
-    for who, unit in facts.units.items():
+    for who, unit in facts.units.items():  # each person with their unit, and each unit with itself
         bloc = None if across_blocs else facts.results[unit].card.bloc
-        # A person without a group has their unit's. Those without any form the part "" together.
-        names = [unit] if within == "unit" else (groups.get(who) or groups.get(unit) or [""])
+        names = [unit] if within == "unit" else _group_names(groups, who, unit)
         part_of[who] = Part(bloc, names[0])
         if len(names) > 1:
             overlaps[who] = [Part(bloc, name) for name in names]
-        # A unit's open membership matters for itself, and for its people who have no group of their own.
-        goes_by_unit = who == unit or who not in groups
-        if unit in undecided_groups and goes_by_unit:
-            possible_parts = {Part(bloc, name) for name in (*names, *undecided_groups[unit])}
-            if len(possible_parts) > 1 and unit not in facts.numbers.unassessed_units:
-                awaited |= possible_parts  # each of them has to wait for the linked result
 
     return Division(
         within="" if within == ALL else within,  # `all` joins the blocs, and so divides none
         except_groups=frozenset(quota.except_groups),
         part_of=part_of,
         overlaps=overlaps,
-        awaited=awaited,
+        awaited=_awaited_parts(facts, quota, groups, part_of) if is_by_group else set(),
     )
 
 
-def _undecided_groups(links: Links, quota: Quota) -> dict[str, list[str]]:
-    """Return the groups that each unit may still turn out to be in, once a linked result is known."""
-    groups: dict[str, list[str]] = {}
-    for who, name in _linked_members(links, quota, MAYBE):
-        groups.setdefault(who, []).append(name)
-    return groups
+def _group_names(groups: Mapping[str, list[str]], who: str, unit: str) -> list[str]:
+    """Return the groups of *who*, or else of their *unit*. Those without any form the group "" together."""
+    return groups.get(who) or groups.get(unit) or [""]
+
+
+def _awaited_parts(
+    facts: Facts, quota: Quota, groups: Mapping[str, list[str]], part_of: Mapping[str, Part]
+) -> set[Part]:
+    """Return the parts whose members are not known, since a linked result may still put a unit into a group."""
+    undecided_groups: dict[str, list[str]] = {}
+    for unit, name in _linked_members(facts.standings.bloc.links, quota, MAYBE):
+        undecided_groups.setdefault(unit, []).append(name)
+    awaited: set[Part] = set()
+    for who, unit in facts.units.items():
+        is_person_with_own_group = who != unit and who in groups
+        if unit not in undecided_groups or is_person_with_own_group:
+            continue
+        possible_groups = {*_group_names(groups, who, unit), *undecided_groups[unit]}
+        if len(possible_groups) > 1 and unit not in facts.numbers.unassessed_units:
+            awaited |= {Part(part_of[who].bloc, name) for name in possible_groups}
+    return awaited

@@ -19,9 +19,10 @@ class Rivals:
     leaving: int = 0
 
     def ahead_of(self, keys: Mapping[str, Interval]) -> dict[str, int]:
-        """Return, for everybody in *keys*, how many of the rivals among them stay ahead in any case.
+        """Return, for those in *keys*, how many of the rivals among them stay ahead in any case.
 
-        A greater key comes first. A rival is surely ahead if its lowest key lies above the other's highest.
+        A greater key comes first. A rival is surely ahead if its lowest key lies above the other's highest, so those
+        without a highest key are left out. The count is below 0 where more rivals may leave than are ahead.
         """
         rival_lows = sorted(
             key.low for who, key in keys.items() if who in self.members and key.low is not None
