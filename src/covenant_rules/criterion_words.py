@@ -47,7 +47,7 @@ def rule_in_words(
     """
     if isinstance(bloc, model.Covenant):
         bloc = load_covenant(bloc, None)
-    if isinstance(criterion, UnitKey):
+    if isinstance(criterion, UnitKey):  # any id may also come as a number, a UUID or an enum
         criterion = key_text(criterion)
     require_type(bloc, Bloc, "bloc")
     require_type(criterion, str, "criterion")
@@ -60,29 +60,35 @@ def rule_in_words(
         targets = registration.targets
 
     criteria = {known.id: known for known in covenant.criteria}
-    if criterion not in criteria:
-        # No criterion has this id. If a heading has it, each criterion under that is worded in turn.
+    if criterion in criteria:
+        method = Method(criteria[criterion], covenant, language, targets)
+        return _method_in_words(method, language, is_for_unit=unit is not None)
+
+    # A heading is a row that only groups some criteria within a content, so these are worded in turn.
+    # A content is not worded so, since that would leave out its own caps and weights.
+    is_content = criterion in covenant.nodes
+    under_heading = [] if is_content else criteria_of(covenant, criterion)
+    if under_heading:
         paragraphs = []
-        for part in criteria_of(covenant, criterion):
+        for part in under_heading:
             words = rule_in_words(bloc, part.id, unit=unit, language=language)
             paragraphs.append(f"{part.title.in_(language)}\n{words}")
-        # A content has caps and weights of its own, which these words would leave out.
-        is_content = criterion in covenant.nodes
-        if paragraphs and not is_content:
-            return "\n\n".join(paragraphs)
-        # Otherwise it may be a class, an award or an election.
-        decisions = {rule.id: rule for rule in bloc.awards.decisions} if bloc.awards else {}
-        if criterion in decisions:
-            return _terms_of(bloc, decisions[criterion], language)
-        suggestion = did_you_mean(criterion, [*criteria, *decisions])
-        ids = ", ".join(criteria)
-        raise ReportError(diagnostic("E515", node=criterion, nodes=ids, suggestion=suggestion))
+        return "\n\n".join(paragraphs)
 
-    method = Method(criteria[criterion], covenant, language, targets)
+    decisions = {rule.id: rule for rule in bloc.awards.decisions} if bloc.awards else {}
+    if criterion in decisions:  # a class, an award or an election
+        return _terms_of(bloc, decisions[criterion], language)
+    suggestion = did_you_mean(criterion, [*criteria, *decisions])
+    ids = ", ".join(criteria)
+    raise ReportError(diagnostic("E515", node=criterion, nodes=ids, suggestion=suggestion))
+
+
+def _method_in_words(method: Method, language: Language, *, is_for_unit: bool) -> str:
+    """Return how one criterion is scored, with a line for each part and each cap."""
     texts = method.texts()
     if not texts and method.criterion.slot is not None:
         # An empty slot has no lines to word. Say so, and by which rule its indicator will be scored.
-        state = "ledger.as_each_unit_registers" if unit is None else "papers.unfilled"
+        state = "papers.unfilled" if is_for_unit else "ledger.as_each_unit_registers"
         texts = [say(state, language), *slot_rule_texts(method.criterion, language)]
     return "\n".join([*texts, *method.limits()])
 

@@ -277,26 +277,32 @@ def _evaluation(
 
     The generated code, a *shortcut*, makes calls in a loop fast. Both ways give the same result.
     """
-    bloc = prepared.bloc
     shortcuts = prepared.shortcuts
-    report = _Report(bloc, prepared.unit, prepared.stage, figures)
+    report = _Report(prepared.bloc, prepared.unit, prepared.stage, figures)
+    # A shortcut's card calls `report.score` only if somebody reads a detail that the generated code did not compute.
     card = None if shortcuts is None else shortcuts.card(figures, report.score)
     if card is not None:
-        # Bypass the constructor: it wants the bloc with the report, which a shortcut has not read.
+        # Bypass the constructor of the frozen class: it wants the bloc with the report, which has not been read.
         evaluation = object.__new__(Evaluation)
-        put = object.__setattr__.__get__(evaluation)
-        put("card", card)
-        put("warnings", prepared.warnings)
-        put("_is_criterion", is_criterion)
-        put("_report", report)
+        object.__setattr__(evaluation, "card", card)
+        object.__setattr__(evaluation, "warnings", prepared.warnings)
+        object.__setattr__(evaluation, "_is_criterion", is_criterion)
+        object.__setattr__(evaluation, "_report", report)
         return evaluation
 
-    # None is a missing figure. Without those names, the others may have a shortcut.
+    # None is a missing figure. Try again without those names, since the others may have a shortcut.
     present = {key: value for key, value in figures.items() if value is not None}
     if len(present) < len(figures):
         return _evaluation(prepared, present, is_criterion=is_criterion)
+    return _ordinary_evaluation(report, shortcuts, is_criterion=is_criterion)
 
-    # The ordinary way.
+
+def _ordinary_evaluation(
+    report: _Report, shortcuts: Shortcuts | None, *, is_criterion: bool
+) -> Evaluation:
+    """Read and score a *report*, and count the call towards a shortcut for its names of figures."""
+    bloc = report.bloc
+    figures = report.figures
     card = report.score()
     reported = report.read()
     has_total = card.is_classified and card.unrounded.exact is not None
@@ -397,8 +403,9 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
     # The figures are read and checked like any report, and the other units' reports are then put back.
     problems = Findings()
     reported = with_cells(bloc, _cells(bloc, unit, stage, present, problems), problems)
-    if problems:
-        # The reader saw only this report, so drop its warnings that other units lack a figure.
+    has_new_warnings = bool(problems)  # `with_cells` has raised any errors
+    if has_new_warnings:
+        # The reader saw only this report, so drop those that say that other units lack a figure.
         reported = evolve(reported, warnings=without_other_units(reported.warnings, {unit}))
     return evolve(reported, reports=(*others, *reported.reports)) if others else reported
 

@@ -88,7 +88,6 @@ class Awards:
     disqualification: policy.Below | None = field(default=None, converter=optional(policy.to_below))
     facts: policy.Facts | None = None
 
-    # The field `covenant` has no default of its own, so that files still state it.
     def __init__(  # noqa: PLR0913, PLR0917
         self,
         covenant: Id = DEFAULT_ID,
@@ -108,6 +107,7 @@ class Awards:
         disqualification: policy.Below | Literal["stay", "move_up"] | None = None,
         facts: policy.Facts | None = None,
     ) -> None:
+        # This constructor gives programs a default for `covenant`. The field has none, since a file must state it.
         if compare is _REQUIRED:
             raise TypeError(
                 '`Awards` needs `compare="rounded"` or `compare="exact"`: '

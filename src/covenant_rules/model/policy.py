@@ -315,7 +315,6 @@ class Quota(AddedFields):
     share: Portion | None = field(default=None, converter=to_optional_number, kw_only=True)
     use: str | None = field(default=None, converter=to_ready_name, kw_only=True)
 
-    # The fields `ties` and `unused` have no defaults of their own, so that files still state them.
     def __init__(  # noqa: PLR0913, PLR0917
         self,
         order: Order | Literal["rank", "points", "votes", "listed"],
@@ -338,6 +337,8 @@ class Quota(AddedFields):
         share: ExactNumber | None = None,
         use: str | Ready | None = None,
     ) -> None:
+        # This constructor gives programs defaults for `ties` and `unused`. The fields have none, since a file must
+        # state both.
         self.__attrs_init__(
             order=order,
             ties=ties,
