@@ -63,7 +63,7 @@ def test_results_and_diagnostics_are_those_of_plain_rounds(link, staff, figures)
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(own_results, "compares_units", lambda _: True)
-        patch.setattr(own_results, "_with_first_level", lambda bloc, *_: bloc)
+        patch.setattr(own_results, "_with_lowest_leaders", lambda bloc, *_: bloc)
         expected = outcome(year)
 
     assert outcome(year) == expected

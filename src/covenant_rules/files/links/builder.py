@@ -33,7 +33,7 @@ from covenant_rules.files.links.structuring import (
     named_sources,
     own_part,
     register_links_hooks,
-    without_own_part,
+    without_own_figures,
 )
 from covenant_rules.files.links.succession import renamed_units, report_succession, successions
 from covenant_rules.files.links.vetoes import Vetoes
@@ -69,16 +69,17 @@ def apply_links(
 
     Unless the caller *concludes* classes and awards, the groups, earlier awards and vetoes are left out.
     """
-    # The list is kept for the check of the sources' years, since it may be emptied below.
-    earlier_sources = shape.earlier
-    shape = without_own_part(shape)
-    if not concludes:
-        # So a body may take its people's points while they take its class, without a cycle.
-        shape = evolve(shape, groups={}, earlier=())
-    # Links between this year's units need a list of those units.
+    # Links between this year's units are applied later, but need a list of those units.
     has_units = bool(bloc.registrations or shape.units)
     if own_part(shape).sources and not has_units:
         problems.add(NO_UNITS, ("sources",), key=True)
+    # The list is kept for the check of the sources' years, since it may be emptied below.
+    earlier_sources = shape.earlier
+    shape = without_own_figures(shape)
+    if not concludes:
+        # Points need neither. Leaving them out lets two years link each other without a cycle: an agency may take its
+        # staff's points as a figure, while their year takes the agency's class as a group.
+        shape = evolve(shape, groups={}, earlier=())
 
     # Score the sources, and turn the names of units under `match` into ids.
     extracts, standings = _open_sources(shape, finder, problems, with_vetoes=concludes)
@@ -139,7 +140,7 @@ def link_awards(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
     # `match` may call units by their titles, so find again which units here are which in each source.
     whole_shape = with_source_unit_ids(shape, links.extracts)
     whole_shape = with_own_unit_ids(whole_shape, bloc, links.extracts)
-    shape = without_own_part(whole_shape)
+    shape = without_own_figures(whole_shape)
     by_source = successions(bloc.registrations, shape, links.extracts)
 
     # Note the units that a source bars from awards here, and the sources whose vetoes count.
@@ -193,17 +194,20 @@ def with_own_unit_ids(
         there = UnitNames(extract.units)
         match = {}
         for name, counterparts in written_match.items():
-            # `X: []` says either that X is new here, or that the source's X has ended. An exact id of the source is
-            # tried first, then the names here, and then the names there.
-            may_have_ended = not counterparts
-            unit = name if may_have_ended and name in extract.units else here.id_for(name)
-            if may_have_ended and unit not in here.titles:
-                unit = there.id_for(name)
+            unit = here.id_for(name) if counterparts else _id_of_new_or_ended(name, here, there)
             # A second name for the same unit stays as written, and is then reported as unknown.
-            is_id_taken = unit in match or unit in written_match
-            match[name if is_id_taken else unit] = counterparts
+            is_second_name = unit != name and (unit in match or unit in written_match)
+            match[name if is_second_name else unit] = counterparts
         sources[source] = evolve(sources[source], match=match)
     return evolve(shape, sources=sources)
+
+
+def _id_of_new_or_ended(name: str, here: UnitNames, there: UnitNames) -> str:
+    """Return the unit that `name: []` means: one that is new *here*, or one *there* that has ended; else *name*."""
+    if name in there.titles:  # an exact id there comes before a title here
+        return name
+    unit_here = here.id_for(name)
+    return unit_here if unit_here in here.titles else there.id_for(name)
 
 
 def _with_units_of_member_blocs(

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager
 from fractions import Fraction
 from hashlib import sha256
 
@@ -61,13 +62,22 @@ def unit_of_measure(quantity: Quantity) -> str:
     return ", ".join([quantity.unit, *quantity.names])
 
 
+def empty_policy(covenant: Covenant) -> Policy:
+    """Return a policy without classes or awards, for code that needs one where the year has none."""
+    return Policy(covenant.id, rounded=True)
+
+
+def as_when_recorded(standings: Standings) -> AbstractContextManager[None]:
+    """Return a context without the library's later fixes, if *standings* come from a record of an earlier release."""
+    return undoing(getattr(standings, "undone", ()))  # only those of a record have that attribute
+
+
 def extract_results(standings: Standings, shape: Links, name: str, problems: Problems) -> Extract:
     """Return the extract of the source *name*; results that it does not have are added to *problems*."""
     covenant = standings.covenant
     conclusions = None
     if needs_decisions(shape, name):
-        # A record of an earlier release is concluded as it was then, without the library's later fixes.
-        with undoing(getattr(standings, "undone", ())):
+        with as_when_recorded(standings):
             conclusions = conclude(standings)
 
     # Only a dated source under `earlier` hands on who had which award.
@@ -108,9 +118,7 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
 
 def idle_units(standings: Standings) -> tuple[str, ...]:
     """Return the units that have nothing to assess."""
-    # The code for awards calls them bystanders, and finds them without any rules of awards.
-    empty_policy = Policy(standings.covenant.id, rounded=True)
-    return tuple(sorted(Numbers(empty_policy, standings).unassessed_units))
+    return tuple(sorted(Numbers(empty_policy(standings.covenant), standings).unassessed_units))
 
 
 def extract_columns(
@@ -277,29 +285,30 @@ def _percentages(
             yield unit, total * Interval.point(100 / scale)
 
 
-def _figure_column(standings: Standings, key: str, source: str) -> ResultColumn:
-    """Return the figures of one measure; *key* is its id or title, with the period if any: `revenue@h1`."""
-    covenant = standings.covenant
+def _figure_column(standings: Standings, written_key: str, source: str) -> ResultColumn:
+    """Return the figures of one measure; *written_key* is its id or title, with the period if any: `revenue@h1`."""
+    measures = all_measures_of(standings.covenant)
+    written_name, _, period = written_key.partition("@")
+    titles = {name: measure.title for name, measure in measures.items()}
+    measure_id = _require_id(written_name, titles, source)
+    # The measure exists; now its period must, too. A key has no title, so it stands for its own.
     measures_by_key = {
-        id_at_period(name, period): measure
-        for name, measure in all_measures_of(covenant).items()
-        for period in covenant.period_ids
+        id_at_period(name, period_id): measure
+        for name, measure in measures.items()
+        for period_id in standings.covenant.period_ids
     }
-    name, _, period = key.partition("@")
-    titles = {known: measure.title for known, measure in all_measures_of(covenant).items()}
-    name = _require_id(name, titles, source)
-    # The measure exists; now its period must, too.
-    known_keys = {known: Text.same(known) for known in measures_by_key}
-    key = _require_id(id_at_period(name, period or None), known_keys, source)
+    key_titles = {key: Text.same(key) for key in measures_by_key}
+    key = _require_id(id_at_period(measure_id, period or None), key_titles, source)
 
-    evidence = evidence_of(standings.bloc, standings.stage)
+    bloc_evidence = evidence_of(standings.bloc, standings.stage)
     values = {}
     for result in standings:
-        if evidence.of(result.unit).is_excused_juror(name, period or None):
+        evidence = bloc_evidence.of(result.unit)
+        if evidence.is_excused_juror(measure_id, period or None):
             continue  # the mark of a juror who is absent, or is the unit itself
-        value = value_of(key, evidence.of(result.unit))
-        # A missing figure stays as an open range, but nobody waits for one that does not apply to the unit.
-        if value.exact is not None or evidence.of(result.unit).counts_in_aggregates(key):
+        value = value_of(key, evidence)
+        # A missing figure stays as an open range, but nobody waits for one that does not count for the unit.
+        if value.exact is not None or evidence.counts_in_aggregates(key):
             values[result.unit] = value
     measure = measures_by_key[key]
     return ResultColumn(measure.title, values, unit_of_measure(measure.quantity))

@@ -9,13 +9,14 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import EarlierAward
 from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.files.links.extraction import empty_policy
 from covenant_rules.files.links.succession import (
     Pairing,
     Succession,
@@ -48,7 +49,7 @@ class History:
     @property
     def policy(self) -> Policy:
         """The classes and awards here; empty for a year without any, which only passes history on."""
-        return self.bloc.awards or Policy(self.bloc.covenant.id, rounded=True)
+        return self.bloc.awards or empty_policy(self.bloc.covenant)
 
     def awards(self) -> tuple[EarlierAward, ...]:
         """Return the awards of all earlier years, under the ids that they and their holders have in this year.
@@ -56,46 +57,46 @@ class History:
         It also warns where a condition, such as "had the flag last year", may miss an award because an id has
         changed.
         """
-        policy = self.policy
-        extracts = self.bloc.links.extracts
         # The awards whose earlier holders some condition asks for. Only these are worth a warning.
-        queried = {
-            condition.award for condition in conditions_of(policy) if isinstance(condition, Held)
-        }
-        # Awards are recognised across years by id and title.
-        titles_here = _without_years({rule.id: rule.title for rule in policy.decisions})
+        conditions = conditions_of(self.policy)
+        queried = {condition.award for condition in conditions if isinstance(condition, Held)}
+        pairings = self._pair_awards()
+        history: list[EarlierAward] = []
+        for source, pairing in pairings.items():
+            pairing.report(source, PATH, self.problems, only=queried)
+            history += self._awards_from(source, pairing, queried)
+            self._report_uninherited(source, pairing, queried)
+        self._report_unknown(queried, pairings.values())
+        return tuple(dict.fromkeys(history))
+
+    def _pair_awards(self) -> dict[str, Pairing]:
+        """Return for each earlier year which of its awards are which of this year's, by their ids and titles."""
+        extracts = self.bloc.links.extracts
+        titles_here = _without_years({rule.id: rule.title for rule in self.policy.decisions})
         titles_by_source = {
             source: _without_years(extracts[source].awards) for source in self.shape.earlier
         }
-        # An award that one year has under the same id and title is not paired with a namesake in another year.
-        same_in_some_source = {
+        # If 2024 has `flag` under the same id and title, another award of 2025 with that title is not taken for it.
+        unchanged = {
             award
             for titles_there in titles_by_source.values()
             for award in ids_with_agreeing_titles(titles_here, titles_there)
         }
+        return {
+            source: pair_by_id_and_title(titles_here, titles_there, found_elsewhere=unchanged)
+            for source, titles_there in titles_by_source.items()
+        }
 
-        # Translate each source's history, and collect the awards that some earlier year, or a typed fact, knows.
-        known_earlier = {typed.award for typed in policy.year.earlier or ()}
-        history: list[EarlierAward] = []
-        for source, titles_there in titles_by_source.items():
-            pairing = pair_by_id_and_title(
-                titles_here, titles_there, found_elsewhere=same_in_some_source
-            )
-            pairing.report(source, PATH, self.problems, only=queried)
-            known_earlier.update(pairing.pairs, titles_there.keys() - titles_here.keys())
-            history += self._awards_from(source, pairing, queried)
-            self._report_uninherited(source, pairing, queried)
-        # A condition on an award that no earlier year knows finds no holder, which is likely a mistake.
-        self._report_unknown((queried & titles_here.keys()) - known_earlier, titles_by_source)
-        return tuple(dict.fromkeys(history))
-
-    def _report_unknown(self, awards: set[str], titles_by_source: Mapping[str, Titles]) -> None:
-        """Warn that no earlier year knows these *awards*, and list those that the sources do know."""
-        if not all(titles_by_source.values()):
+    def _report_unknown(self, queried: set[str], pairings: Collection[Pairing]) -> None:
+        """Warn of each *queried* award of this year that no earlier year knows, since its condition finds no holder."""
+        if not all(pairing.there for pairing in pairings):
             return  # the records of earlier releases do not list their awards
-        known = dict.fromkeys(name for titles in titles_by_source.values() for name in titles)
-        names = ", ".join(known)
-        for name in sorted(awards):
+        awards_here = {rule.id for rule in self.policy.decisions}
+        in_sources = {award for pairing in pairings for award in pairing.pairs}
+        in_facts = {fact.award for fact in self.policy.year.earlier or ()}
+        awards_there = dict.fromkeys(award for pairing in pairings for award in pairing.there)
+        names = ", ".join(awards_there)
+        for name in sorted((queried & awards_here) - in_sources - in_facts):
             self.problems.add(UNKNOWN_EARLIER_AWARD, PATH, key=True, name=name, names=names)
 
     def _awards_from(
@@ -107,25 +108,30 @@ class History:
         """
         extract = self.bloc.links.extracts[source]
         counterparts = self.successions[source].counterparts
-        people = self._pair_people(source, reports_holders=bool(queried))
-
+        # A holder whose id or name has changed is worth a warning only if some condition asks about earlier awards.
+        people = self._pair_people(source, warns_of_changes=bool(queried))
         heirs = _heirs(counterparts, people)
-        reused_ids = self._reused_ids(source, people)
+        ids_in_use = self._ids_in_use(source, people)
 
         # Hand each earlier award to whoever stands for its holder now.
         award_ids_here = {there: here for here, there in awards.pairs.items()}
         for earlier in extract.history:
             if earlier.who in heirs:  # the holder goes on, perhaps under another id
                 holders = heirs[earlier.who]
-            elif earlier.who in reused_ids:
-                continue
+            elif earlier.who in ids_in_use:
+                continue  # the holder has no heir, and its id now means somebody else
             else:
                 holders = [earlier.who]  # absent this year, but they may come back
+            # A renamed award is handed on under its new id, and under the old one while that is free.
             for award in _ids_of_award(earlier.award, award_ids_here, awards):
                 yield from (evolve(earlier, who=who, award=award) for who in holders)
 
-    def _reused_ids(self, source: str, people: Pairing) -> set[str]:
-        """Return the ids that stand for somebody else here, so that what they held in *source* is not theirs."""
+    def _ids_in_use(self, source: str, people: Pairing) -> set[str]:
+        """Return the ids of the units and people here who have a counterpart in *source*, or whose id it has too.
+
+        The awards of a holder without an heir must not stay under such an id. If An Bình was unit `1` and has ended,
+        and `1` is now Cẩm Sơn, then Cẩm Sơn would get An Bình's flag.
+        """
         if undone("linked-by-title"):  # a record from before that fix, which paired by id alone
             return set(self.shape.sources[source].match)
         extract = self.bloc.links.extracts[source]
@@ -134,14 +140,14 @@ class History:
         units_in_both = succession.pairing.here.keys() & extract.units.keys()
         return {*succession.counterparts, *people.pairs, *people_in_both, *units_in_both}
 
-    def _pair_people(self, source: str, *, reports_holders: bool) -> Pairing:
+    def _pair_people(self, source: str, *, warns_of_changes: bool) -> Pairing:
         """Pair the people here with those of *source*; optionally warn of award holders whose id or name changed."""
         extract = self.bloc.links.extracts[source]
         titles_here = {person.person: person.title for person in self.policy.year.people}
         people = pair_by_id_and_title(titles_here, extract.people)
         holders_there = {earlier.who for earlier in extract.history}
         holders_here = {here for here, there in people.pairs.items() if there in holders_there}
-        people.report(source, PATH, self.problems, only=holders_here if reports_holders else ())
+        people.report(source, PATH, self.problems, only=holders_here if warns_of_changes else ())
         return people
 
     def _report_uninherited(self, source: str, awards: Pairing, queried: set[str]) -> None:
@@ -150,18 +156,18 @@ class History:
         queried_there = {awards.pairs.get(award, award) for award in queried}
         history = self.bloc.links.extracts[source].history
         holders = {earlier.who for earlier in history if earlier.award in queried_there}
-        for unit, formers in succession.formers.items():
-            absorbed = sorted(holders.intersection(formers.values()))
-            # A paired unit existed there too, and `match` says nothing of it.
-            if absorbed and unit in succession.pairing.pairs:
-                own_id = succession.pairing.pairs[unit]
+        for unit in succession.absorbed:
+            absorbed_holders = sorted(holders.intersection(succession.absorbed_by(unit)))
+            # Only units that `match` does not name are paired. Such a unit inherits from its earlier self alone.
+            own_id = succession.pairing.pairs.get(unit)
+            if absorbed_holders and own_id is not None:
                 self.problems.add(
                     NOT_INHERITED,
                     PATH,
                     key=True,
                     unit=unit,
                     own=own_id,
-                    formers=", ".join(absorbed),
+                    formers=", ".join(absorbed_holders),
                 )
 
 

@@ -57,8 +57,9 @@ class _SourceUnit(NamedTuple):
     unit: str
 
 
-def _stage_keys(link: Link) -> tuple[str, ...]:
-    return tuple(map(stage_key, link.stages))
+def _linked_value(link: Link, value: Interval, origin: Text) -> LinkedValue:
+    """Return *value* with its *origin*; it counts at the stages that *link* lists, or else at all."""
+    return LinkedValue(value, origin, stages=tuple(map(stage_key, link.stages)))
 
 
 @frozen
@@ -122,14 +123,17 @@ class LinkBuilder:
         """Yield each group with whether each unit is a member, and warn of units that the sources do not know."""
         for name, link in self.shape.groups.items():
             path = ("groups", name)
-            memberships = dict(self._values(link, path, {}))
-            # If no unit was found by its id or title, `match` names the few that matter, such as the heads.
-            has_paired_units = any(self.successions[source].pairing.pairs for source in link.from_)
+            memberships = dict(self._values(link, path, origins={}))
             if not memberships:  # the link found nobody at all
                 self._warn_of_unmatched(list(self.units), link.from_, path)
-            elif has_paired_units:
+            elif self._finds_units_by_name(link.from_):
                 self._warn_of_unmatched(self._without_counterpart(link.from_), link.from_, path)
+            # Otherwise `match` lists the few units that matter, such as the heads, and leaves out the rest on purpose.
             yield name, memberships
+
+    def _finds_units_by_name(self, sources: Sequence[str]) -> bool:
+        """Say whether one of *sources* has some unit of this year under its id or title, without help of `match`."""
+        return any(self.successions[source].pairing.pairs for source in sources)
 
     def check_earlier(self) -> None:
         """Report sources under `earlier` that are not dated before this year, and units that none of them knows."""
@@ -197,7 +201,7 @@ class LinkBuilder:
         # A unit for which the sources have no result gets the default.
         if link.default is not None:
             origin = word("links.default").filled(self._labels(link.from_))
-            default = LinkedValue(Interval.point(link.default), origin, _stage_keys(link))
+            default = _linked_value(link, Interval.point(link.default), origin)
             figures = {unit: figures.get(unit, default) for unit in self.units}
         for unit, figure in figures.items():
             try:
@@ -248,7 +252,8 @@ class LinkBuilder:
         for unit, figure in merged.items():
             yield unit, evolve(figure, origin=origins.get(unit, figure.origin))
 
-        # Of a leader's staff nobody may have worked in a month; then none of them failed.
+        # Within one year, a sum over nobody is 0 and not missing. A leader's figure may count the staff who failed in
+        # a month, and none of the staff may have worked in that month.
         allows_empty_sum = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
         # Any other unit takes the results of its counterparts. Several need `over` to say how they combine.
         for unit, givers in counterparts.items():
@@ -259,7 +264,7 @@ class LinkBuilder:
             if givers or allows_empty_sum:
                 results = [columns[giver.source].values[giver.unit] for giver in givers]
                 origin = origins.get(unit) or self._origin(link, unit, givers)
-                yield unit, LinkedValue(combine_results(link, results), origin, _stage_keys(link))
+                yield unit, _linked_value(link, combine_results(link, results), origin)
 
     def _counterparts_with_result(
         self, link: Link, columns: Mapping[str, ResultColumn]
@@ -307,22 +312,24 @@ class LinkBuilder:
         for unit, registration in self.units.items():
             if not registration.merged_from:
                 continue
-            shares = self._predecessors(registration, {name: columns[name] for name in sources})
+            asked_columns = {source: columns[source] for source in sources}
+            share_by_predecessor = self._shares_of_predecessors(registration, asked_columns)
             # The measure does not say how to merge, or the figure of some predecessor is lacking.
-            if merge is None or not shares:
+            if merge is None or not share_by_predecessor:
                 self._warn_of_unmerged(unit, columns, path)
                 continue
+            predecessors = share_by_predecessor.keys()
             # The origin, which an account cites, names the predecessors and the sources.
-            titles = [self.extracts[former.source].units[former.unit] for former in shares]
-            values = [columns[former.source].values[former.unit] for former in shares]
+            titles = [self.extracts[source].units[name] for source, name in predecessors]
             description = word("links.merged").filled(
                 columns[sources[0]].title, Text.joined(", ", titles)
             )
             origin = word("links.origin").filled(description, self._labels(sources))
-            value = merge_results(merge, values, list(shares.values()))
-            yield unit, LinkedValue(value, origin, _stage_keys(link))
+            figures = [columns[source].values[name] for source, name in predecessors]
+            merged = merge_results(merge, figures, shares=list(share_by_predecessor.values()))
+            yield unit, _linked_value(link, merged, origin)
 
-    def _predecessors(
+    def _shares_of_predecessors(
         self, registration: Registration, columns: Mapping[str, ResultColumn]
     ) -> dict[_SourceUnit, Fraction]:
         """Return the units there of which a merged unit consists, each with the share of it that was taken over.
@@ -347,7 +354,7 @@ class LinkBuilder:
         for former in registration.merged_from:
             candidates = []
             for source, column in columns.items():
-                ids_there = self.successions[source].formers[unit]
+                ids_there = self.successions[source].absorbed[unit]
                 if former in ids_there and ids_there[former] in column.values:
                     candidates.append(_SourceUnit(source, ids_there[former]))
             if len(candidates) != 1:  # no source has its figure, or several do
@@ -365,7 +372,7 @@ class LinkBuilder:
         formers = [
             name
             for source, column in columns.items()
-            for name in self.successions[source].formers.get(unit, {}).values()
+            for name in self.successions[source].absorbed_by(unit)
             if name in column.values and name not in self.counterparts[source].get(unit, ())
         ]
         if formers:

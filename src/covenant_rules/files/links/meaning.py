@@ -100,14 +100,16 @@ def _expected_years(shape: Links, years: Mapping[str, int | None], own_year: int
     expected = {name: own_year for name, year in years.items() if year and year > own_year}
     for (_, name), link in links_of(shape):
         known_years = [year for source in link.from_ if (year := years[source]) is not None]
+        combines_several_units = link.over is not None  # as `over: sum` does
         # A measure such as `revenue_before` should come from last year.
         if _is_baseline(str(name), link):
             expected |= dict.fromkeys(link.from_, own_year - 1)
-        elif link.over is None and known_years:
+        elif not combines_several_units and known_years:
             # Each unit takes one result, and all are compared, so the sources should be of one year.
             expected |= dict.fromkeys(link.from_, min(own_year, max(known_years)))
-    # The blocs whose units take part here are of this year.
-    expected |= {name: own_year for name in shape.units if name not in shape.earlier}
+    # The blocs whose units take part here are of this year, unless the file itself lists them as earlier years.
+    member_blocs = shape.units
+    expected |= {name: own_year for name in member_blocs if name not in shape.earlier}
     # The source `last-year` should be what its name says.
     if LAST_YEAR in years:
         expected[LAST_YEAR] = own_year - 1
@@ -221,15 +223,27 @@ def check_columns(
         if link.take is Take.FIGURE:
             _check_unit_of_measure(covenant, link, columns, path, problems)
         elif link.take is Take.POINTS and link.over is not Over.SUM:  # any points may be added up
-            scales = {name: column.scale for name, column in columns.items() if column.scale}
-            is_earlier = any(is_earlier_year(extracts[name], covenant) for name in scales)
-            takes_plain_total = not link.of and link.is_ is None
-            # Last year's total is compared with this year's, so this year's scale must agree too.
-            if is_earlier and takes_plain_total and covenant.scale:
-                scales[covenant.edition] = covenant.scale
+            scales = _compared_scales(covenant, link, columns, extracts)
             if len(set(scales.values())) > 1:
                 listed = ", ".join(f"{name}: {exact_text(scale)}" for name, scale in scales.items())
                 problems.add(OTHER_SCALES, (*path, "take"), scales=listed)
+
+
+def _compared_scales(
+    covenant: Covenant,
+    link: Link,
+    columns: Mapping[str, ResultColumn],
+    extracts: Mapping[str, Extract],
+) -> dict[str, Fraction]:
+    """Return out of how many points each source of *link* scores, and this year too if it is compared with them."""
+    scales = {name: column.scale for name, column in columns.items() if column.scale}
+    is_earlier = any(is_earlier_year(extracts[name], covenant) for name in scales)
+    takes_total = not link.of  # `of` would name one content or criterion
+    takes_number = link.is_ is None  # a band such as `is: ">= 90"` would give yes or no
+    # Last year's total is compared with this year's.
+    if is_earlier and takes_total and takes_number and covenant.scale:
+        scales[covenant.edition] = covenant.scale
+    return scales
 
 
 def _sample_column(extract: Extract, link: Link) -> ResultColumn:

@@ -46,9 +46,13 @@ def is_running(movement: Covenant, year: Standings) -> bool:
     # Where a part of the year is scored alone, the other periods have no weight.
     is_part_of_year = any(not period.weight for period in year.covenant.periods)
     is_mid_year = is_half_year(year.stage) or is_part_of_year
-    # A movement of this year has a mid-year stage of its own, which says whether it was over by then.
-    if is_mid_year and days.first is not None and began_before(movement, year.covenant):
+    if not is_mid_year or days.first is None:
+        return _outlasts(movement, days.last)
+    if began_before(movement, year.covenant):
+        # Its stages are not those of this year, so only its dates tell whether it was over by mid-year.
         return _outlasts(movement, days.first + HALF_A_YEAR)
+    # A movement of this year has a mid-year stage of its own, which tells that. So its dates count only if it goes on
+    # after the whole year.
     return _outlasts(movement, days.last)
 
 

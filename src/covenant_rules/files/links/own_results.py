@@ -9,8 +9,9 @@ narrows the range, since a giver may be a leader too. A unit is *independent* if
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from graphlib import CycleError, TopologicalSorter
+from typing import NamedTuple
 
 from attrs import evolve, field, frozen
 
@@ -25,7 +26,7 @@ from covenant_rules.files.links.builder import (
     with_own_unit_ids,
     with_source_unit_ids,
 )
-from covenant_rules.files.links.extraction import extract_columns, idle_units
+from covenant_rules.files.links.extraction import empty_policy, extract_columns, idle_units
 from covenant_rules.files.links.linked_values import LinkBuilder
 from covenant_rules.files.links.structuring import EACH_PERIOD, own_part
 from covenant_rules.files.reports.mergers import check_merged_values
@@ -76,31 +77,45 @@ def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc
     if not shape.figures:
         return bloc
     # Nothing is scored yet, but extracts without results are enough to check the names in the links.
-    no_standings = _standings(bloc, FINAL, ())
-    policy = bloc.awards or Policy(bloc.covenant.id, rounded=True)
-    extracts = _extracts(no_standings, Conclusions(policy, no_standings, ()), shape, problems)
+    no_standings = _standings(bloc, FINAL, cards=())
+    no_conclusions = Conclusions(bloc.awards or empty_policy(bloc.covenant), no_standings, ())
+    extracts = _extracts(no_standings, shape, problems, no_conclusions)
     shape = with_own_unit_ids(with_source_unit_ids(shape, extracts), bloc, extracts)
     if not has_errors(problems):
         check_names(bloc, shape, extracts, problems)
     if has_errors(problems):
         return bloc
+    return _with_awaited_figures(bloc, shape, extracts, problems)
 
+
+def _with_awaited_figures(
+    bloc: Bloc, shape: shapes.Links, extracts: Mapping[str, Extract], problems: Problems
+) -> Bloc:
+    """Return *bloc* with an open range for each figure that a leader awaits, and with the means to settle it."""
     # Run the links on results that are all unknown, to learn which unit will take which figure from whom.
     open_extracts = {name: _with_open_results(extract) for name, extract in extracts.items()}
     builder = LinkBuilder(bloc, shape, open_extracts, problems)
     givers = _givers(builder.counterparts, problems)
+    leaders = {unit for unit, staff in _staff_lists(builder) if staff}
     figures = {unit: dict(values) for unit, values in bloc.links.figures.items()}
     awaited = {}
     for unit, values in builder.figures().items():
-        # A unit without givers waits for nobody: it has the link's default, or a sum of 0.
-        has_givers = any(givers_of.get(unit) for givers_of in builder.counterparts.values())
-        if has_givers:
+        unit_figures = figures.setdefault(unit, {})
+        if unit in leaders:
             awaited[unit] = {
                 key: evolve(figure, value=_range_of(bloc, key)) for key, figure in values.items()
             }
-        figures.setdefault(unit, {}).update(awaited.get(unit, values))
+            unit_figures.update(awaited[unit])
+        else:  # it waits for nobody, and has the link's default, or a sum of 0
+            unit_figures.update(values)
     own = OwnResults(shape, givers, awaited, bloc.covenant.periods, bloc.awards, problems.places)
     return evolve(bloc, links=evolve(bloc.links, figures=FrozenDict(figures), own=own))
+
+
+def _staff_lists(builder: LinkBuilder) -> Iterator[tuple[str, Sequence[str]]]:
+    """Yield each unit with those whose results it takes, once for each source that lists it."""
+    for staff_by_unit in builder.counterparts.values():
+        yield from staff_by_unit.items()
 
 
 def _range_of(bloc: Bloc, key: str) -> Interval:
@@ -142,72 +157,90 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     stopped them.
     """
     links = evolve(bloc.links, own=None)  # or scoring the year would start to settle it again
-    year = evolve(_with_whole_year(bloc, own), links=links)
+    # The rounds score a working copy. If *bloc* was cut to one period, all periods may count in that copy.
+    working = evolve(_with_needed_periods(bloc, own), links=links)
     # Nothing can be computed if a unit whose results are taken is not in this bloc, or some unit cannot be scored.
     units = [registration.unit for registration in bloc.registrations]
     lacks_givers = not own.givers <= set(units)
-    if lacks_givers or _has_impossible_figures(year, stage):
+    if lacks_givers or _has_impossible_figures(working, stage):
         return links, []  # the figures stay open
 
     # Classes and awards may depend on all units; points need only the givers.
     scored_units = units if takes_own_decisions(own.shape) else own.givers
     # Scorecards are cached with their bloc, so those of *bloc* itself serve again when it is scored.
-    card_owner = bloc if year.covenant is bloc.covenant else year
-    # Score once those units that take no figure from others and are not compared with others; no round changes them.
-    independent = {}
-    for unit in scored_units:
-        if unit in own.awaited or compares_units(
-            evidence_of(card_owner, stage).of(unit).shared_covenant
-        ):
-            continue
-        independent[unit] = scorecard_of(card_owner, unit, stage)
+    has_same_periods = working.covenant is bloc.covenant
+    independent = _independent_cards(
+        bloc if has_same_periods else working, scored_units, stage, own
+    )
+    rounds = _Rounds(own, stage, scored_units, independent, open_figures=links.figures)
 
     # Some of the units to score depend on others, as a deputy who is both staff and leader does.
     if len(independent) < len(scored_units):
         # A shortcut saves the first round. After an error, plain rounds find the first figure that does not fit.
-        head_start = _with_first_level(year, stage, own, independent)
-        links, errors = _run_rounds(bloc, head_start, stage, own, scored_units, independent)
+        settled, errors = rounds.run(_with_lowest_leaders(working, stage, own, independent))
         if not errors:
-            return links, []
-    return _run_rounds(bloc, year, stage, own, scored_units, independent)
+            return settled, []
+    return rounds.run(working)
 
 
-def _run_rounds(
-    bloc: Bloc,
-    year: Bloc,
-    stage: str,
-    own: OwnResults,
-    scored_units: Collection[str],
-    independent: Mapping[str, Scorecard],
-) -> tuple[Links, list[Diagnostic]]:
-    """Score the units and recompute the awaited figures, until these are exact or no longer change.
+def _independent_cards(
+    bloc: Bloc, units: Collection[str], stage: str, own: OwnResults
+) -> dict[str, Scorecard]:
+    """Return the scorecards of those *units* that take no figure from others and are not compared with others."""
+    cards = {}
+    for unit in units:
+        if unit in own.awaited or compares_units(evidence_of(bloc, stage).of(unit).shared_covenant):
+            continue
+        cards[unit] = scorecard_of(bloc, unit, stage)
+    return cards
 
-    *year* is the working copy of *bloc*. The result is its last links, with the errors that stopped the rounds.
-    """
-    links = year.links
-    for _ in own.awaited:  # each round settles at least one more level of superiors
-        problems = Problems(own.places, [])
-        # Score the units with the figures known so far, and take from that what the links ask for.
-        cards = [independent.get(unit) or scorecard_of(year, unit, stage) for unit in scored_units]
-        standings = _standings(year, stage, cards)
+
+class _Rounds(NamedTuple):
+    """What all rounds of one stage share. *open_figures* are the linked figures before any was computed."""
+
+    own: OwnResults
+    stage: str
+    scored_units: Collection[str]
+    independent: Mapping[str, Scorecard]
+    open_figures: Figures
+
+    def run(self, bloc: Bloc) -> tuple[Links, list[Diagnostic]]:
+        """Score *bloc* and recompute the awaited figures, again and again until they are exact or no longer change.
+
+        The result is its last links, with the errors that stopped the rounds.
+        """
+        own = self.own
+        # Each round settles at least one more leader, so there are at most as many rounds as leaders.
+        for _ in range(len(own.awaited)):
+            problems = Problems(own.places, [])
+            cards = [
+                self.independent.get(unit) or scorecard_of(bloc, unit, self.stage)
+                for unit in self.scored_units
+            ]
+            computed = self._figures_of_leaders(bloc, cards, problems)
+            if has_errors(problems):
+                return bloc.links, problems.diagnostics
+            figures = _with_computed(self.open_figures, computed, keys_by_unit=own.awaited)
+            links = evolve(bloc.links, figures=figures)
+            if _are_exact(computed, cards, own.givers) or links == bloc.links:
+                return links, []
+            bloc = evolve(bloc, links=links)
+        return bloc.links, []
+
+    def _figures_of_leaders(
+        self, bloc: Bloc, cards: Sequence[Scorecard], problems: Problems
+    ) -> Figures:
+        """Return the figures that follow from these *cards*; after an error in *problems* they are not to be used."""
+        shape = self.own.shape
+        standings = _standings(bloc, self.stage, cards)
         conclusions = None
-        if takes_own_decisions(own.shape):
-            conclusions = conclude(standings, bloc.awards or own.policy)
-        extracts = _extracts(standings, conclusions, own.shape, problems)
+        if takes_own_decisions(shape):
+            # A bloc that was cut to one period has lost its awards, so those of the whole year are used.
+            conclusions = conclude(standings, bloc.awards or self.own.policy)
+        extracts = _extracts(standings, shape, problems, conclusions)
         if has_errors(problems):
-            return links, problems.diagnostics
-        # Compute the leaders' figures from those results.
-        computed = LinkBuilder(year, own.shape, extracts, problems).figures()
-        if has_errors(problems):
-            return links, problems.diagnostics
-
-        links = evolve(links, figures=_with_computed(bloc.links.figures, own.awaited, computed))
-        # Stop once all are exact, or the round has changed nothing.
-        is_settled = _are_exact(computed, cards, own.givers)
-        if links == year.links or is_settled:
-            break
-        year = evolve(year, links=links)
-    return links, []
+            return {}
+        return LinkBuilder(bloc, shape, extracts, problems).figures()
 
 
 def _are_exact(computed: Figures, cards: Sequence[Scorecard], givers: Collection[str]) -> bool:
@@ -221,36 +254,35 @@ def _are_exact(computed: Figures, cards: Sequence[Scorecard], givers: Collection
     return are_figures_exact and all(total.exact is not None for total in totals)
 
 
-def _with_first_level(
-    year: Bloc, stage: str, own: OwnResults, settled: Mapping[str, Scorecard]
+def _with_lowest_leaders(
+    bloc: Bloc, stage: str, own: OwnResults, independent: Mapping[str, Scorecard]
 ) -> Bloc:
-    """Return *year* with the figures of those leaders whose whole staff has its final, *settled* scorecards.
+    """Return *bloc* with the figures of the lowest leaders: those whose whole staff has *independent* scorecards.
 
     This only saves time: the first round would give the same, but after scoring those leaders with unknown figures,
-    which is slow. *year* stays as it is unless one more round would then compute all the rest.
+    which is slow. In any but the simple case, *bloc* is returned as it is, and the rounds do all the work.
     """
     takes = {link.take for link in own.shape.figures.values()}
     if not takes <= {shapes.Take.POINTS, shapes.Take.PERCENT}:
-        return year  # ranks and decisions depend on everybody
+        return bloc  # ranks and decisions depend on everybody
     problems = Problems(own.places, [])
-    extracts = _extracts(_standings(year, stage, list(settled.values())), None, own.shape, problems)
+    extracts = _extracts(_standings(bloc, stage, list(independent.values())), own.shape, problems)
     if has_errors(problems):
-        return year  # the first round reports them
-    builder = LinkBuilder(year, own.shape, extracts, problems)
-    # Keep only the figures of leaders whose whole staff is scored already.
-    first_level = dict(builder.figures())
-    for givers_of in builder.counterparts.values():
-        for unit, givers in givers_of.items():
-            if any(giver not in settled for giver in givers):
-                first_level.pop(unit, None)
-    needs_one_more_round_only = own.givers <= {*settled, *first_level}
-    if has_errors(problems) or not needs_one_more_round_only:
-        return year
-    figures = _with_computed(year.links.figures, awaited=first_level, computed=first_level)
-    return evolve(year, links=evolve(year.links, figures=figures))
+        return bloc  # the first round reports them
+    builder = LinkBuilder(bloc, own.shape, extracts, problems)
+    of_lowest_leaders = dict(builder.figures())
+    for unit, staff in _staff_lists(builder):
+        if any(member not in independent for member in staff):
+            of_lowest_leaders.pop(unit, None)
+    # The simple case: every giver can now be scored for good, so that one round computes all the other figures.
+    can_score_all_givers = own.givers <= {*independent, *of_lowest_leaders}
+    if has_errors(problems) or not can_score_all_givers:
+        return bloc
+    figures = _with_computed(bloc.links.figures, of_lowest_leaders, keys_by_unit=of_lowest_leaders)
+    return evolve(bloc, links=evolve(bloc.links, figures=figures))
 
 
-def _with_whole_year(bloc: Bloc, own: OwnResults) -> Bloc:
+def _with_needed_periods(bloc: Bloc, own: OwnResults) -> Bloc:
     """Return *bloc* with all its periods counting again, if it was cut to some and a link needs the others.
 
     A cut bloc has the same periods as the whole year, with other weights. A link with `period: each` needs no others.
@@ -280,7 +312,10 @@ def _standings(bloc: Bloc, stage: str, cards: Sequence[Scorecard]) -> Standings:
 
 
 def _extracts(
-    standings: Standings, conclusions: Conclusions | None, shape: shapes.Links, problems: Problems
+    standings: Standings,
+    shape: shapes.Links,
+    problems: Problems,
+    conclusions: Conclusions | None = None,
 ) -> dict[str, Extract]:
     """Return an extract of this year's *standings* for each source; no record holds it, so it needs no hash."""
     bloc = standings.bloc
@@ -301,13 +336,15 @@ def _extracts(
     }
 
 
-def _with_computed(figures: Figures, awaited: Figures, computed: Figures) -> Figures:
-    """Return *figures* with the *awaited* ones as computed; one that nobody has a result for is missing."""
+def _with_computed(
+    figures: Figures, computed: Figures, keys_by_unit: Mapping[str, Collection[str]]
+) -> Figures:
+    """Return *figures* in which those under *keys_by_unit* have their *computed* value and origin."""
     replaced = {unit: dict(values) for unit, values in figures.items()}
     for unit, values in replaced.items():
-        for key in values.keys() & awaited.get(unit, {}).keys():
-            if key in computed.get(unit, {}):
+        for key in values.keys() & keys_by_unit.get(unit, ()):
+            if key in computed.get(unit, {}):  # it goes on counting at the same stages
                 values[key] = evolve(computed[unit][key], stages=values[key].stages)
-            else:
+            else:  # none of the unit's staff has a result, so the figure is missing
                 del values[key]
     return FrozenDict(replaced)

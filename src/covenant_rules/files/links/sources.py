@@ -16,15 +16,14 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import Extract
 from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.files.links.extraction import extract_results, needs_decisions
-from covenant_rules.files.links.vetoes import barred_units, decides_standing, needs_vetoes
+from covenant_rules.files.links.extraction import as_when_recorded, extract_results, needs_decisions
+from covenant_rules.files.links.vetoes import barred_units, gives_units_or_places, needs_vetoes
 from covenant_rules.model.links import Links, Source
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
 from covenant_rules.text.language import Text
-from covenant_rules.text.semantics import undoing
 from covenant_rules.text.stages import FINAL, corrections_of_final, find_stage, stage_key
 
 NOT_GIVEN = "E451"
@@ -139,16 +138,19 @@ class SourceFinder:
     def _score_and_extract(
         self, shape: Links, name: str, problems: Problems, *, with_vetoes: bool
     ) -> tuple[Extract, Standings] | None:
-        """Score the source *name* and take its extract; None, with the errors in *problems*, if it cannot be scored."""
+        """Score the source *name* and take its extract; None, with the errors in *problems*, if it cannot be scored.
+
+        *with_vetoes*, the extract also lists the units that the source bars from awards, if that can matter here.
+        """
         path = ("sources", name)
         source = shape.sources[name]
-        with_vetoes = with_vetoes and needs_vetoes(shape, name)
+        takes_vetoes = with_vetoes and needs_vetoes(shape, name)
         # For its vetoes alone, the awards of a source are read only if they have no errors.
-        reads_awards = needs_decisions(shape, name) or (
-            with_vetoes and self._has_sound_awards(name, source)
+        with_awards = needs_decisions(shape, name) or (
+            takes_vetoes and self._has_sound_awards(name, source)
         )
         try:
-            standings = self._score(name, source, problems, concludes=reads_awards)
+            standings = self._score(name, source, problems, with_awards=with_awards)
         except CovenantError as error:
             # Errors with a place point into the source's files, so one more points at the link.
             if any(problem.span for problem in error.diagnostics):
@@ -157,12 +159,11 @@ class SourceFinder:
             return None
 
         extract = extract_results(standings, shape, name, problems)
-        if with_vetoes:
-            # A record of an earlier release is judged as it was then, without the library's later fixes.
-            with undoing(getattr(standings, "undone", ())):
+        if takes_vetoes:
+            with as_when_recorded(standings):
                 extract = evolve(extract, barred=barred_units(standings))
             # Its awards could not be read, so vetoes that are written there may be missed.
-            if not reads_awards and decides_standing(shape, name):
+            if not with_awards and gives_units_or_places(shape, name):
                 problems.add(UNKNOWN_VETOES, path, key=True, source=name)
         if lacks_reports(standings.bloc):
             problems.add(NO_REPORTS, path, key=True, source=name)
@@ -174,7 +175,7 @@ class SourceFinder:
         try:
             year = self._locate(name, source)
             if isinstance(year, str | os.PathLike):
-                self._open(Path(year), name, concludes=True)
+                self._open(Path(year), name, with_awards=True)
         except CovenantError:
             # Forget the failures of this attempt: a cycle that only it closed is no fault of the years on the way.
             for key in self.visited.keys() - visited_before:
@@ -192,48 +193,56 @@ class SourceFinder:
         return self.folder / source.path.replace("\\", "/")
 
     def _score(
-        self, name: str, source: Source, problems: Problems, *, concludes: bool
+        self, name: str, source: Source, problems: Problems, *, with_awards: bool
     ) -> Standings:
-        """Return the standings of a source, however it is given, and check its signature and its warnings.
-
-        A path becomes a bloc or a record, a record is recomputed, and a bloc is scored.
-        """
-        year = self._locate(name, source)
-        if isinstance(year, str | os.PathLike):
-            year = self._open(Path(year), name, concludes=concludes)
-        if isinstance(year, bytes | memoryview):
-            year = self._replay(bytes(year), name)
-        if isinstance(year, Mapping):  # what JSON gives of a record
-            year = self._replay(year, name)
+        """Return the standings of a source, however it is given, and check its signature and its warnings."""
+        year = self._load(name, source, with_awards=with_awards)
         signer = year.signer if isinstance(year, Recorded) else None
-        # `key` is the public key that must have signed: alone, or as one line of a whole PEM file.
-        if source.key is not None and signer not in source.key.split():
-            problems.add(OTHER_SIGNER, ("sources", name, "key"), source=name)
-        # A signature proves little unless a key says whose it must be. What a program gives itself is trusted.
-        elif signer is not None and source.key is None and name not in self.given:
-            problems.add(UNKNOWN_SIGNER, ("sources", name), key=True, source=name)
-        # A record has its standings. A source that was loaded hands on its warnings, and may still need scoring.
+        self._check_signer(signer, name, source, problems)
         if isinstance(year, Recorded):
-            year = year.standings
-        elif isinstance(year, Bloc | Standings):
-            _pass_on_warnings(year if isinstance(year, Bloc) else year.bloc, name, problems)
+            return year.standings
+        if isinstance(year, Standings):
+            _pass_on_warnings(year.bloc, name, problems)
+            return year
         if isinstance(year, Bloc):
-            year = score(year, stage=source.stage or self._unnamed_stage(year))
-        if not isinstance(year, Standings):
-            raise TypeError(
-                f"source `{name}` is of type {type(year).__name__}; "
-                "wanted is a Bloc, Standings, a path, or the bytes of a record"
-            )
-        return year
+            _pass_on_warnings(year, name, problems)
+            return score(year, stage=source.stage or self._default_stage(year))
+        raise TypeError(
+            f"source `{name}` is of type {type(year).__name__}; "
+            "wanted is a Bloc, Standings, a path, or the bytes of a record"
+        )
 
-    def _unnamed_stage(self, year: Bloc) -> str | None:
+    def _load(self, name: str, source: Source, *, with_awards: bool) -> object:
+        """Return a source with its path opened and its record recomputed; anything else is returned as it was given."""
+        given = self._locate(name, source)
+        if isinstance(given, str | os.PathLike):
+            return self._open(Path(given), name, with_awards=with_awards)
+        if isinstance(given, bytes | memoryview):
+            return self._replay(bytes(given), name)
+        if isinstance(given, Mapping):  # what JSON gives of a record
+            return self._replay(given, name)
+        return given
+
+    def _check_signer(
+        self, signer: str | None, name: str, source: Source, problems: Problems
+    ) -> None:
+        """Compare the public key that signed a source, if any, with the `key` that `links.yaml` demands."""
+        if source.key is not None:
+            # The key may be written alone, or as a whole PEM file, of which it is one line.
+            if signer not in source.key.split():
+                problems.add(OTHER_SIGNER, ("sources", name, "key"), source=name)
+        elif signer is not None and name not in self.given:
+            # A signature proves little unless a key says whose it must be. What a program gives itself is trusted.
+            problems.add(UNKNOWN_SIGNER, ("sources", name), key=True, source=name)
+
+    def _default_stage(self, year: Bloc) -> str | None:
         """Return the stage of *year* that a link takes if it names none."""
         if self.recorded_stage in corrections_of_final(year.stages, year.covenant.corrects):
             return self.recorded_stage  # the link was given the results of that correction
         # `final` comes before its corrections, since stored records took it.
         return find_stage(FINAL, year.stages) or year.deciding_stage
 
-    def _open(self, path: Path, name: str, *, concludes: bool) -> Bloc | Recorded:
+    def _open(self, path: Path, name: str, *, with_awards: bool) -> Bloc | Recorded:
         """Return the folder or the record at *path*, which is loaded only once in a run.
 
         Raises:
@@ -244,7 +253,7 @@ class SourceFinder:
         if not is_record and not os.path.isdir(path):  # noqa: PTH112
             raise SpecError(diagnostic(NOT_FOUND, source=name, file=path))
         path = path.resolve()
-        key = (path, concludes)
+        key = (path, with_awards)
         in_progress = [other for other, year in self.visited.items() if year is None]
         # Load it at the first visit. A failure is remembered too, and raised again for each year that links it.
         if key not in self.visited and len(in_progress) < MAX_DEPTH:
@@ -253,7 +262,7 @@ class SourceFinder:
                 if is_record:
                     self.visited[key] = self._replay(path, name)
                 else:
-                    self.visited[key] = self.load_folder(path, concludes)
+                    self.visited[key] = self.load_folder(path, with_awards)
             except CovenantError as error:
                 self.visited[key] = error
         year = self.visited.get(key)

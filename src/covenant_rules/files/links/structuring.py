@@ -55,8 +55,8 @@ def own_part(shape: Links) -> Links:
     return Links(sources=sources, figures=figures)
 
 
-def without_own_part(shape: Links) -> Links:
-    """Return what is taken from other years."""
+def without_own_figures(shape: Links) -> Links:
+    """Return *shape* without the figures that the year takes from itself; all its sources stay."""
     own = own_part(shape).figures
     figures = {name: link for name, link in shape.figures.items() if name not in own}
     return evolve(shape, figures=figures)

@@ -2,7 +2,7 @@
 
 *Here* is this year, and *there* is the source. Ids and titles may both change from year to year, so units are
 *paired* by both. In `links.yaml`, a source's `match` can instead list a unit's *counterparts* there.
-A unit's *formers* are those that were merged into it. An *idle* unit had nothing to assess.
+An *idle* unit had nothing to assess.
 """
 
 from __future__ import annotations
@@ -39,23 +39,23 @@ class Pairing:
 
     Attributes:
         pairs: by the id here, the id there.
-        by_title: those of them whose ids differ.
-        by_id: those of them whose titles differ.
+        with_other_id: those of them whose ids differ.
+        with_other_title: those of them whose titles differ.
         namesakes: those there that were left alone, although something here has their title.
     """
 
     here: Titles
     there: Titles
     pairs: Mapping[str, str]
-    by_title: tuple[str, ...]
-    by_id: tuple[str, ...]
+    with_other_id: tuple[str, ...]
+    with_other_title: tuple[str, ...]
     namesakes: tuple[str, ...]
 
     def report(
         self, source: str, path: PathKey, problems: Problems, only: Collection[str] | None = None
     ) -> None:
         """Warn of the pairs whose ids or titles differ; *only* limits them to the ids here that matter."""
-        for code, names in ((OTHER_ID, self.by_title), (OTHER_TITLE, self.by_id)):
+        for code, names in ((OTHER_ID, self.with_other_id), (OTHER_TITLE, self.with_other_title)):
             pairs = [self._pair_text(name) for name in names if only is None or name in only]
             if pairs:
                 problems.add(
@@ -87,35 +87,41 @@ def pair_by_id_and_title(
     {'1': '2'}
     """
     pairs: dict[str, str] = {}
-    by_title = []
+    with_other_id = []
     namesakes = set()
     # Whole titles are compared first, and then only the names of places, since a commune may have become a ward.
     for key in (_title_key, _place_key):
-        free_here = {name: here[name] for name in here.keys() - pairs.keys()}
-        free_there = {name: there[name] for name in there.keys() - pairs.values()}
         # First, those with the same id and the same title.
-        pairs.update({name: name for name in ids_with_agreeing_titles(free_here, free_there, key)})
+        unchanged = ids_with_agreeing_titles(
+            _without(here, pairs), _without(there, pairs.values()), key
+        )
+        pairs.update({name: name for name in unchanged})
 
         # Second, those whose id has changed, but whose title only one on each side has.
-        candidates_there = free_there.keys() - pairs.values() - set(taken)
-        unique_there = _ids_by_unique_title(there, candidates_there, key)
-        unique_here = _ids_by_unique_title(here, free_here.keys() - pairs.keys(), key)
-        for id_here, id_there in _ids_with_same_title(unique_here, unique_there):
-            # Its true counterpart is in another source, so this one only shares its title.
-            if id_here in found_elsewhere and id_here not in there:
+        free_here = _without(here, pairs)
+        free_there = _without(there, [*pairs.values(), *taken])
+        for id_here, id_there in _pairs_by_unique_title(free_here, free_there, key):
+            is_only_in_other_source = id_here in found_elsewhere and id_here not in there
+            if is_only_in_other_source:
                 namesakes.add(id_there)
                 continue
             pairs[id_here] = id_there
             # Where one side has only a name, and no id of its own, the other id is worth no warning.
             has_two_ids = not (_is_untitled(id_here, here) or _is_untitled(id_there, there))
             if key is _place_key or has_two_ids:
-                by_title.append(id_here)
+                with_other_id.append(id_here)
 
     # Last, those that share only their id, and so were presumably renamed.
-    by_id = sorted((here.keys() - pairs.keys()) & (there.keys() - pairs.values()))
-    pairs.update({name: name for name in by_id})
-    unpaired = namesakes - set(pairs.values())
-    return Pairing(here, there, pairs, tuple(by_title), tuple(by_id), tuple(sorted(unpaired)))
+    with_other_title = sorted((here.keys() - pairs.keys()) & (there.keys() - pairs.values()))
+    pairs.update({name: name for name in with_other_title})
+    unpaired_namesakes = tuple(sorted(namesakes.difference(pairs.values())))
+    return Pairing(
+        here, there, pairs, tuple(with_other_id), tuple(with_other_title), unpaired_namesakes
+    )
+
+
+def _without(titles: Titles, ids: Iterable[str]) -> Titles:
+    return {name: titles[name] for name in titles.keys() - ids}
 
 
 def _title_key(title: Text) -> str:
@@ -146,19 +152,18 @@ def abbreviated_list(names: Iterable[str], separator: str = ", ") -> str:
     return separator.join(shown)
 
 
-def _ids_by_unique_title(titles: Titles, names: Iterable[str], key: TitleKey) -> dict[str, str]:
-    """Return those of the ids *names* whose title none of the others has, by the *key* of that title."""
+def _ids_by_unique_title(titles: Titles, key: TitleKey) -> dict[str, str]:
+    """Return the ids whose title none of the others has, by the *key* of that title."""
     by_title = defaultdict(list)
-    for name in sorted(names):
+    for name in sorted(titles):
         by_title[key(titles[name])].append(name)
     return {title: ids[0] for title, ids in by_title.items() if len(ids) == 1}
 
 
-def _ids_with_same_title(
-    ids_here: Mapping[str, str], ids_there: Mapping[str, str]
-) -> Iterator[tuple[str, str]]:
-    """Yield the id here and the id there for each title that both sides have; both are given by title."""
-    for title, id_here in ids_here.items():
+def _pairs_by_unique_title(here: Titles, there: Titles, key: TitleKey) -> Iterator[tuple[str, str]]:
+    """Yield the id here and the id there for each title that each side has exactly once."""
+    ids_there = _ids_by_unique_title(there, key)
+    for title, id_here in _ids_by_unique_title(here, key).items():
         # A record from before the fix `linked-by-title` is recomputed with pairs by id alone.
         if title in ids_there and not undone("linked-by-title"):
             yield id_here, ids_there[title]
@@ -175,13 +180,17 @@ class Succession:
 
     Attributes:
         counterparts: by unit here, the units there whose results are its own.
-        formers: by unit here and by its `merged_from`, the unit there that was merged into it.
+        absorbed: by merged unit here, and then by each name in its `merged_from`, that unit's id there.
         pairing: how the units that `match` does not name were found.
     """
 
     counterparts: Mapping[str, tuple[str, ...]]
-    formers: Mapping[str, Mapping[str, str]]
+    absorbed: Mapping[str, Mapping[str, str]]
     pairing: Pairing
+
+    def absorbed_by(self, unit: str) -> Collection[str]:
+        """Return the ids there of the units that were merged into *unit*."""
+        return self.absorbed.get(unit, {}).values()
 
 
 def successions(
@@ -210,34 +219,37 @@ def succession(
     """Return who is who in one source: as `match` says, and for the other units by id and title.
 
     If the source is this very year, only `match` counts, since no unit takes its own results.
+    The units *found_elsewhere*, in another source, are not paired with a namesake in this one.
     """
     is_this_year = source.path in THIS_YEAR
     here = {registration.unit: registration.title for registration in registrations}
-    formers = _find_formers(registrations, {} if is_this_year else there)
+    absorbed = _find_absorbed(registrations, {} if is_this_year else there)
+    absorbed_ids: list[str] = []
+    for ids_by_name in absorbed.values():
+        absorbed_ids += ids_by_name.values()
     # Pair the units of which `match` says nothing. A unit that was merged into another is not paired by its title.
     unmatched_here = {
         unit: title for unit, title in here.items() if unit not in source.match and not is_this_year
     }
     matched_there = renamed_units(source) | ended_units(source, here)
+    unmatched_there = {unit: title for unit, title in there.items() if unit not in matched_there}
     pairing = pair_by_id_and_title(
-        unmatched_here,
-        {unit: title for unit, title in there.items() if unit not in matched_there},
-        found_elsewhere=found_elsewhere,
-        taken=[former for ids_there in formers.values() for former in ids_there.values()],
+        unmatched_here, unmatched_there, found_elsewhere=found_elsewhere, taken=absorbed_ids
     )
 
     counterparts: dict[str, tuple[str, ...]] = {
         unit: (unit_there,) for unit, unit_there in sorted(pairing.pairs.items())
     }
-    # Add what `match` lists; `all` stands for every unit of the source.
+    # Add what `match` lists for units here. Its other keys are units of the source that have ended: `old: []`.
     for unit, listed in source.match.items():
         if unit not in here:
-            continue  # a unit of the source that has ended
+            continue
         units_there = listed
+        # `all` stands for every unit of the source; within this year, for all the others.
         if listed == ALL_UNITS:
             units_there = tuple(other for other in there if not (is_this_year and other == unit))
         counterparts[unit] = tuple(sorted(units_there))
-    return Succession(counterparts, formers, pairing)
+    return Succession(counterparts, absorbed, pairing)
 
 
 def renamed_units(source: Source) -> set[str]:
@@ -250,10 +262,13 @@ def ended_units(source: Source, here: Collection[str]) -> set[str]:
     return {name for name, names in source.match.items() if not names and name not in here}
 
 
-def _find_formers(
+def _find_absorbed(
     registrations: Sequence[Registration], there: Titles
 ) -> dict[str, dict[str, str]]:
-    """Return for each merged unit here which unit *there* each name in its `merged_from` is, if any."""
+    """Return by merged unit the ids that the units in its `merged_from` have *there*, as far as they are found.
+
+    For `merged_from: [an-binh]` it may be `{"tan-phu": {"an-binh": "7"}}`.
+    """
     titles = {
         former: registration.former_names.get(former, Text.same(former))
         for registration in registrations
@@ -262,8 +277,11 @@ def _find_formers(
     if not titles:
         return {}
     pairs = dict(pair_by_id_and_title(titles, there).pairs)
-    if not undone("linked-by-title"):  # `next-year` gives ids to units that only the reports named
-        pairs = {id_of(name): name for name in there if _is_untitled(name, there)} | pairs
+    if not undone("linked-by-title"):
+        # A unit that only the reports named has its name as its id there, such as `Xã An Bình`. The command
+        # `next-year` has since made the id `xa-an-binh` of it, which `merged_from` may use.
+        names_by_new_id = {id_of(name): name for name in there if _is_untitled(name, there)}
+        pairs = names_by_new_id | pairs
     return {
         registration.unit: {
             former: pairs[former] for former in registration.merged_from if former in pairs
@@ -283,27 +301,34 @@ def report_succession(
     path = ("sources", source)
     pairing = succession.pairing
     # A doubtful pair is worth a warning only if the unit there had something to assess.
-    not_idle = {unit for unit, name in pairing.pairs.items() if name not in extract.idle}
+    not_idle = {here for here, there in pairing.pairs.items() if there not in extract.idle}
     pairing.report(source, path, problems, only=not_idle)
 
     # A unit there should not both go on as one unit here and be merged into another.
-    successors = {name: unit for unit, name in pairing.pairs.items()}
-    with_successor = {name for names in succession.counterparts.values() for name in names}
-    for unit, formers in succession.formers.items():
-        with_successor.update(formers.values())
-        for name in formers.values():
-            if name in successors and is_earlier:  # its figures may count twice
-                other = successors[name]
+    goes_on_as = {there: here for here, there in pairing.pairs.items()}
+    with_successor = {there for units in succession.counterparts.values() for there in units}
+    for unit_here in succession.absorbed:
+        for unit_there in succession.absorbed_by(unit_here):
+            with_successor.add(unit_there)
+            if unit_there in goes_on_as and is_earlier:  # its figures may count twice
                 problems.add(
-                    GOES_ON_TOO, path, key=True, source=source, name=name, unit=unit, other=other
+                    GOES_ON_TOO,
+                    path,
+                    key=True,
+                    source=source,
+                    name=unit_there,
+                    unit=unit_here,
+                    other=goes_on_as[unit_there],
                 )
 
-    # Units there that nobody here stands for may have been renamed unnoticed.
+    # Units there that nobody here stands for may have been renamed unnoticed. Those that were not paired although a
+    # unit here has their title are always named.
     left_over = set(pairing.namesakes)
     # A source most of whose units are not here is another bloc, of which only a few units are wanted.
     is_same_bloc = 2 * len(with_successor) >= len(extract.units)
     if is_earlier and is_same_bloc:
-        left_over |= pairing.there.keys() - with_successor - set(extract.idle)
+        not_in_match = pairing.there.keys()
+        left_over |= not_in_match - with_successor - set(extract.idle)
     if left_over:
         units = abbreviated_list(f"{name} ({extract.units[name].vi})" for name in sorted(left_over))
         problems.add(LEFT_OVER, path, key=True, source=source, units=units)

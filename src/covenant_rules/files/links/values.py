@@ -64,27 +64,39 @@ def is_in(band: Band, value: Interval) -> Interval:
 
 
 def fit_to_measure(value: Interval, quantity: Quantity, mode: RoundingMode | None) -> Interval:
-    """Return *value* with the decimals of *quantity*; a range is cut to its limits.
+    """Return *value* with the decimals of *quantity*, rounded by *mode*; a range is cut to its limits.
 
     Raises:
         NumberError: the measure cannot hold it. Formulas are proved only for what it can.
     """
-    low = value.low
-    high = value.high
-    # Without a *mode*, a range is rounded outwards, and an exact value not at all.
-    if quantity.decimals is not None and (mode is not None or value.exact is None):
-        if low is not None:
-            low = round_exact(low, quantity.decimals, mode or RoundingMode.FLOOR)
-        if high is not None:
-            high = round_exact(high, quantity.decimals, mode or RoundingMode.CEILING)
+    low, high = _rounded_ends(value, quantity.decimals, mode)
     limits = quantity.range
-    # `check` raises: for an exact value that does not fit, and for a range wholly above or below the limits.
-    if low is not None and (low == high or (limits.high is not None and low > limits.high)):
-        quantity.check(low)
-    if high is not None and limits.low is not None and high < limits.low:
-        quantity.check(high)
+    # An exact value must fit the measure, and a range must meet its limits. `check` raises the error.
+    if low is not None:
+        is_exact = low == high
+        is_wholly_above = limits.high is not None and low > limits.high
+        if is_exact or is_wholly_above:
+            quantity.check(low)
+    if high is not None:
+        is_wholly_below = limits.low is not None and high < limits.low
+        if is_wholly_below:
+            quantity.check(high)
     # What reaches beyond the measure's limits is cut off; None is an open end.
     return Interval(
         max((end for end in (low, limits.low) if end is not None), default=None),
         min((end for end in (high, limits.high) if end is not None), default=None),
+    )
+
+
+def _rounded_ends(
+    value: Interval, decimals: int | None, mode: RoundingMode | None
+) -> tuple[Fraction | None, Fraction | None]:
+    """Return the ends of *value*, rounded by *mode*; without one, a range is widened and an exact value stays."""
+    low = value.low
+    high = value.high
+    if decimals is None or (mode is None and value.exact is not None):
+        return low, high
+    return (
+        None if low is None else round_exact(low, decimals, mode or RoundingMode.FLOOR),
+        None if high is None else round_exact(high, decimals, mode or RoundingMode.CEILING),
     )

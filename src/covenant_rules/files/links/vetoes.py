@@ -15,12 +15,13 @@ from covenant_rules.awards.facts import MAYBE, YES, Facts
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.files.links.extraction import empty_policy
 from covenant_rules.files.links.meaning import is_earlier_year
 from covenant_rules.files.links.structuring import ALL_UNITS, links_of
 from covenant_rules.files.links.succession import Succession, abbreviated_list
 from covenant_rules.model.conditions import AnyOf, Marked
 from covenant_rules.model.links import Links, Take
-from covenant_rules.model.policy import ALL, Policy
+from covenant_rules.model.policy import ALL
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.semantics import undone
@@ -35,10 +36,10 @@ def needs_vetoes(shape: Links, source: str) -> bool:
     stated = shape.sources[source].vetoes
     if stated is not None:
         return stated
-    return decides_standing(shape, source) or _gives_points(shape, source)
+    return gives_units_or_places(shape, source) or _gives_points(shape, source)
 
 
-def decides_standing(shape: Links, source: str) -> bool:
+def gives_units_or_places(shape: Links, source: str) -> bool:
     """Say whether the units of *source* take part here, or are chosen by their place there."""
     return source in shape.units or _gives_places(shape, source)
 
@@ -61,19 +62,21 @@ def _gives_points(shape: Links, source: str) -> bool:
 
 
 def barred_units(standings: Standings) -> dict[str, LinkedValue]:
-    """Return the units that are vetoed, disqualified or withdrawn from all awards, or may be, and why."""
-    policy = standings.bloc.awards or Policy(standings.covenant.id, rounded=True)
+    """Return the units that are barred from all awards (YES) or may be (MAYBE), each with its reasons.
+
+    There are three grounds: a veto that `awards.yaml` defines, a veto line of the covenant (the fact "struck"), and a
+    withdrawal or disqualification (the fact "barred").
+    """
+    policy = standings.bloc.awards or empty_policy(standings.covenant)
     facts = Facts.of(policy, standings)
     evaluator = Evaluator(facts)
+    is_excluded = Marked("barred", (ALL,))
     # A truth has the units for which a condition surely holds, and those for which it possibly does.
-    barred = evaluator.truth(AnyOf((VETOED, Marked("barred", (ALL,)))))
+    barred = evaluator.truth(AnyOf((VETOED, is_excluded)))  # `VETOED` is either kind of veto
     vetoes = {veto.title: evaluator.truth(Marked("veto", (veto.id,))) for veto in policy.vetoes}
     units = {}
-    for unit in sorted(
-        barred.possible - facts.numbers.unassessed_units
-    ):  # those have nothing to assess
+    for unit in sorted(barred.possible - facts.numbers.unassessed_units):
         reasons = [title for title, truth in vetoes.items() if unit in truth.possible]
-        # "struck" is a veto line of the covenant, and "barred" any other ground, such as a withdrawal.
         reasons += [fact.says for fact in facts.stored_facts(unit, "struck")]
         reasons += [fact.says for fact in facts.stored_facts(unit, "barred") if fact.name == ALL]
         units[unit] = LinkedValue(YES if unit in barred.sure else MAYBE, Text.joined("; ", reasons))
@@ -106,12 +109,14 @@ class Vetoes:
         return barred
 
     def _bars_in(self, source: str) -> Iterator[tuple[str, LinkedValue]]:
-        """Yield each unit here that stands for one barred unit there; a body is not barred by those that it sums up."""
+        """Yield each unit here that *source* bars, with whether that is certain and why."""
         barred = self.bloc.links.extracts[source].barred
         match = self.shape.sources[source].match
-        for unit, names in self.successions[source].counterparts.items():
-            if len(names) == 1 and names[0] in barred and match.get(unit) != ALL_UNITS:
-                yield unit, barred[names[0]]
+        for unit, units_there in self.successions[source].counterparts.items():
+            # An agency that takes the results of several units, or of `all`, is not barred because one of them is.
+            is_same_unit = len(units_there) == 1 and match.get(unit) != ALL_UNITS
+            if is_same_unit and units_there[0] in barred:
+                yield unit, barred[units_there[0]]
 
     def carries(self, source: str) -> bool:
         """Say whether a unit that *source* bars is barred here too."""
@@ -133,7 +138,7 @@ class Vetoes:
         policy = self.bloc.awards
         if policy is None or not policy.awards or self.shape.sources[source].vetoes is not None:
             return False
-        return decides_standing(self.shape, source) or not self._is_earlier(source)
+        return gives_units_or_places(self.shape, source) or not self._is_earlier(source)
 
     def _is_earlier(self, source: str) -> bool:
         return is_earlier_year(self.bloc.links.extracts[source], self.bloc.covenant)
