@@ -2,7 +2,6 @@
 
 A unit without late reports may well leave that cell blank. Such a measure is *best at zero*: it counts from 0, less
 is better, and its line gives nothing without it. A *key* is a measure's id with its period, such as `late@h1`.
-Units that fill a slot alike share one formula, and each unit's own numbers are that formula's *arguments*.
 A unit's *evidence* is its report at one stage with all that follows from it.
 """
 
@@ -72,10 +71,11 @@ def keys_at_stake(evidence: UnitEvidence) -> dict[str, list[str]]:
 
     A rejected figure is left out, since it was not left blank.
     """
-    # In a slot, the unit's own numbers may decide whether less is better, so those lines are kept as possible.
+    # Units that fill a slot alike share one formula, in which each unit's own numbers are variables. Whether less is
+    # better may depend on those numbers, so such a line is included unless its formula rules that out.
     fillings = evidence.registration.slots.values()
-    lines_with_arguments = [line for filling in fillings for line, _ in filling.arguments]
-    measures_by_line = best_at_zero(evidence.shared_covenant, *lines_with_arguments)
+    lines_with_variables = [line for filling in fillings for line, _setting in filling.arguments]
+    measures_by_line = best_at_zero(evidence.shared_covenant, *lines_with_variables)
     keys: dict[str, list[str]] = {}
     # Only the lines and periods that count for this unit matter.
     if measures_by_line:
@@ -92,22 +92,23 @@ def is_best_at_zero(key: str, lines: Iterable[str], signed: Covenant) -> bool:
 
 
 @once_per_value
-def best_at_zero(covenant: Covenant, *with_arguments: str) -> Mapping[str, list[str]]:
+def best_at_zero(covenant: Covenant, *lines_with_variables: str) -> Mapping[str, list[str]]:
     """Return by line the measures of which less is better, and without which the line gives nothing.
 
-    For the lines *with_arguments* it is enough that a unit's own numbers may make less better.
+    The ids *lines_with_variables* name lines whose formula lacks a unit's own numbers, such as its target.
+    A measure of such a line is included also where its direction is unknown.
     """
     by_line: dict[str, list[str]] = {}
     for criterion in covenant.criteria:
-        for line, name, trend in _directions(criterion):
-            may_fall = trend is Direction.UNKNOWN and line.id in with_arguments
+        for line, name, trend in _trends_where_blank_earns_nothing(criterion):
+            may_fall = trend is Direction.UNKNOWN and line.id in lines_with_variables
             if (trend is Direction.FALLING or may_fall) and _counts_from_zero(name, line, covenant):
                 by_line.setdefault(line.id, []).append(name)
     return by_line
 
 
 @once_per_value
-def _directions(criterion: Criterion) -> list[tuple[Line, str, Direction]]:
+def _trends_where_blank_earns_nothing(criterion: Criterion) -> list[tuple[Line, str, Direction]]:
     """Return each line that gives nothing without a measure, that measure, and how the points move with it."""
     lines = filter(_is_lost_without_figure, criterion.lines)
     return [(line, name, _direction(line, name)) for line in lines for name in line.measures]
@@ -156,7 +157,11 @@ def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:
 def without_other_units(
     warnings: Iterable[Diagnostic], units: Container[str]
 ) -> tuple[Diagnostic, ...]:
-    """Drop the warnings of absent zeros, except those about *units*: their reports cannot show what others lack."""
+    """Return *warnings* without those of absent zeros that are about others than *units*.
+
+    Where only the reports of *units* were read, such as one uploaded form, all other units seem to lack every figure.
+    """
+    # A diagnostic holds each value as a text in both languages, even a unit's id.
     return tuple(
         warning
         for warning in warnings

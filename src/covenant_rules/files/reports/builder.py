@@ -171,27 +171,34 @@ def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> 
     for draft in drafts:
         if not draft.stated:
             continue
-        stated_cells = {
-            name: draft.cells[f"{STATED}:{name}"]
-            for name in draft.stated.keys() - draft.agreed.keys()
-        }
-        on_form_with_note = {
-            name: cell for name, cell in stated_cells.items() if cell.origin.may_agree and cell.note
-        }
-        # Only a form has one row for both stated and agreed points. An unregistered unit has nothing to compare with.
-        if not on_form_with_note or draft.unit not in roster_of(bloc).registrations:
+        candidates = _points_that_may_be_agreed(draft)
+        # An unregistered unit has nothing to compare with.
+        if not candidates or draft.unit not in roster_of(bloc).registrations:
             continue
         evidence = evidence_of(bloc, draft.stage).of(draft.unit)
         if any(check_merged_values(evidence, locate)):
             continue  # a merged unit with a faulty figure, for which formulas may have no value
-        for name, cell in sorted(on_form_with_note.items()):
-            if not limits_of_evidence(evidence, name).contains(draft.stated[name]):
-                # The key `points:ID` becomes `agreed:ID`.
-                draft.agreed[name] = cell.note
-                draft.cells[f"{AGREED}:{name}"] = draft.cells.pop(cell.measure)
-                draft.notes[f"{AGREED}:{name}"] = draft.notes.pop(cell.measure)
+        for node in candidates:
+            points_by_figures = limits_of_evidence(evidence, node)
+            if not points_by_figures.contains(draft.stated[node]):
+                stated_key = f"{STATED}:{node}"
+                agreed_key = f"{AGREED}:{node}"
+                draft.agreed[node] = draft.cells[stated_key].note
+                draft.cells[agreed_key] = draft.cells.pop(stated_key)
+                draft.notes[agreed_key] = draft.notes.pop(stated_key)
                 changed = True
     return changed
+
+
+def _points_that_may_be_agreed(draft: Draft) -> list[str]:
+    """Return the contents and criteria whose points are stated with a note, on a form."""
+    nodes = []
+    for node in sorted(draft.stated.keys() - draft.agreed.keys()):
+        cell = draft.cells[f"{STATED}:{node}"]
+        is_on_form = cell.origin.may_agree  # only a form has one row for both kinds of points
+        if is_on_form and cell.note:
+            nodes.append(node)
+    return nodes
 
 
 def borrowed_mark_warning(
@@ -199,16 +206,20 @@ def borrowed_mark_warning(
 ) -> Diagnostic | None:
     """Return a warning if a figure such as `2.500` depends on a *decimal_mark* that only other units show.
 
-    It is None if the figure is invalid with that mark, or has no other reading anyway.
+    It is None if the figure is invalid with that mark, or is clear without it. As a percentage, `2.500` can only
+    be 2.5. As money with three decimals it may be 2.5 or 2500, which gets the warning.
     """
     readings: dict[str | None, Fraction] = {}  # under None, the reading without a known mark
     for mark in (None, ".", ","):
         with suppress(NumberError):
             readings[mark] = parse_value(value, quantity, title=title, decimal_mark=mark)
     number = readings.get(decimal_mark)
-    # Nobody pads a count with zeros, so there a mark only confirms the one sensible reading.
-    is_clear_alone = None in readings or quantity.decimals == 0
-    if number is None or (is_clear_alone and set(readings.values()) == {number}):
+    if number is None:
+        return None
+    has_one_reading = set(readings.values()) == {number}
+    # Without a mark, the count `2.000` is refused as ambiguous. But nobody writes 2 so, and the mark only confirms it.
+    is_whole_number = quantity.decimals == 0
+    if has_one_reading and (None in readings or is_whole_number):
         return None
     return diagnostic(
         READ_LIKE_OTHER_UNITS,
@@ -273,7 +284,7 @@ class _Builder:
             skipped[origin].append(cells[0])
             if origin.measure_column is None:
                 # A column is skipped. A unit that has nothing else is still listed, by a blank cell.
-                without_draft = (cell for cell in cells if not self.drafts.beside(cell))
+                without_draft = (cell for cell in cells if not self.drafts.of_same_unit(cell))
                 self.take_all(cell._replace(value=None, note="") for cell in without_draft)
         for cells in skipped.values():
             parts = Text.joined("; ", map(_skipped_part, cells))
@@ -288,29 +299,35 @@ class _Builder:
         name, _, named_period = cells[0].measure.partition("@")
         periods = [named_period] if named_period else self.vocabulary.covenant.period_ids
         resembled = cells[0].origin.lookalikes[name]
-        # Begin with all that it resembles, and strike out what one of its units has reported.
         lacking = {id_at_period(measure, period) for measure in resembled for period in periods}
         for cell in cells:
-            if drafts := self.drafts.beside(cell):
-                lacking = {
-                    key for key in lacking if any(key not in draft.cells for draft in drafts)
+            drafts = self.drafts.of_same_unit(cell)
+            if drafts:
+                also_reported = {
+                    key for key in lacking if all(key in draft.cells for draft in drafts)
                 }
+                lacking -= also_reported
         return bool(lacking)
 
     def take_all(self, cells: Iterable[Cell]) -> None:
-        """Take each cell into the draft of its unit and stage, or add why it cannot be taken."""
+        """Take each cell into the draft of its unit and stage, or add why it cannot be taken.
+
+        A cell holds many rows of a frame, a bundle, a task, or a single value. A file may have a million, so the
+        commonest case is written out here, without a further call.
+        """
         parsers = self.vocabulary.plain_parsers
-        owner = None
+        last_owner = None
         draft = None
         for cell in cells:
-            unit, stage, key, value, note, origin, _, _, bloc = cell
-            if type(value) is PlainRows:  # many rows of a frame; most become drafts at once
-                self.take_all(self.drafts.begin_rows(cell, value))
+            unit, stage, key, value, note, origin, _row, _column, bloc = cell
+            if type(value) is PlainRows:
+                self._take_rows(cell, value)
                 continue
-            if draft is None or owner != (unit, stage, bloc):  # else the last cell's draft holds
-                owner = (unit, stage, bloc)
+            # Neighbouring cells mostly belong to one draft, which is then looked up only once.
+            if draft is None or last_owner != (unit, stage, bloc):
+                last_owner = (unit, stage, bloc)
                 draft = self.drafts.of(cell)
-                if draft is None:
+                if draft is None:  # its unit or stage was refused
                     continue
             if type(value) is Bundle:
                 self._take_bundle(cell, value, draft)
@@ -318,7 +335,7 @@ class _Builder:
             # A task is kept until its whole list is read. Sums that came bundled must then be taken apart too.
             if origin.lists_tasks:
                 if draft not in self.with_single_tasks:
-                    self._unbundle_tasks(draft)
+                    self._unbundle_tasks(draft)  # which adds it to that set
                 self.tasks[draft, key].append(cell)
                 continue
             if note:
@@ -331,6 +348,13 @@ class _Builder:
                 draft.values[key] = number
             else:
                 self._take(cell, draft)
+
+    def _take_rows(self, carrier: Cell, rows: PlainRows) -> None:
+        """Take many valid *rows* of a frame, which came as the value of one cell; most become drafts at once."""
+        # The first row goes the ordinary way, which accepts or refuses the stage of all.
+        self.take_all([rows.cell(0)])
+        unusual_rows = self.drafts.add_further_rows(rows, carrier.stage, carrier.origin)
+        self.take_all(unusual_rows)
 
     def _take_bundle(self, first: Cell, bundle: Bundle, draft: Draft) -> None:
         """Take the *bundle* of the cell *first* whole, or cell by cell if it may repeat what *draft* has."""
@@ -369,8 +393,7 @@ class _Builder:
         key = cell.measure
         value = cell.value
         # Many units give the same value, which is parsed only once if it needs no warning.
-        is_cacheable = type(value) in _PARSED_ONCE
-        cached = self.parsed.get((key, value)) if is_cacheable else None
+        cached = self.parsed.get((key, value)) if type(value) in _PARSED_ONCE else None
         if cached is None and not cell_text(value):
             self._take_blank(cell, draft)
             return
@@ -385,18 +408,22 @@ class _Builder:
                 diagnostic(VALUE_TOO_LONG, cell.value_span, value=value[:40] + "…")
             )
         elif may_be_thousands(value) and not cell.is_lookalike:
-            # `2.500` waits until the file shows its decimal mark. A misspelt name cannot wait:
-            # it gets here only to be refused, after the waiting cells were taken.
+            # `2.500` waits until the file shows its decimal mark. Under a misspelt name it is refused at once instead,
+            # since lookalikes come last, when nothing looks at the waiting cells any more.
             self.waiting.append((cell, draft))
         else:
-            number = self._parse(cell, draft, decimal_mark=None)
-            if number is None:  # a special row, or an error
-                return
-            measure = self.measures[key]
-            if warning := reading_warning(value, measure.quantity, measure.title.vi):
-                self.problems.append(evolve(warning, span=cell.value_span))
-            elif is_cacheable:
-                self.parsed[key, value] = number
+            self._take_new_value(cell, draft)
+
+    def _take_new_value(self, cell: Cell, draft: Draft) -> None:
+        """Parse *cell* into *draft*. Warn if its figure may be misread, and else cache that for equal cells."""
+        number = self._parse(cell, draft, decimal_mark=None)
+        if number is None:  # a special row, or an error
+            return
+        measure = self.measures[cell.measure]
+        if warning := reading_warning(cell.value, measure.quantity, measure.title.vi):
+            self.problems.append(evolve(warning, span=cell.value_span))
+        elif type(cell.value) in _PARSED_ONCE:
+            self.parsed[cell.measure, cell.value] = number
 
     def finish(self) -> None:
         """Take all that was kept back, and give each stage and bloc one spelling."""
@@ -500,16 +527,22 @@ class _Builder:
         if len(candidates) > 1:
             meanings = ", ".join(f"`{key}`" for key in candidates)
             return diagnostic(AMBIGUOUS_NAME, cell.measure_span, name=name, meanings=meanings)
+        # The covenant computes this figure from others, as a rate from two counts.
         if name.partition("@")[0] in self.vocabulary.covenant.computed:
             return diagnostic(COMPUTED_MEASURE, cell.measure_span, measure=name[:80])
         titles = {measure.title.vi for measure in self.measures.values()}
         # Suggest a title for a name of several words, and an id for any other.
         is_like_title = " " in name
         near = did_you_mean(name, titles if is_like_title else self.measures)
-        code = COMPUTED_MEASURE if name in BUILT_IN_MEASURES else UNKNOWN_MEASURE
-        problem = diagnostic(code, cell.measure_span, measure=name[:80], suggestion=near)
+        # The library computes this one, such as the days that a unit signed late.
+        if name in BUILT_IN_MEASURES:
+            return diagnostic(
+                COMPUTED_MEASURE, cell.measure_span, measure=name[:80], suggestion=near
+            )
+        problem = diagnostic(UNKNOWN_MEASURE, cell.measure_span, measure=name[:80], suggestion=near)
+        # A place in a program's values is a path such as `[3].late`, where one in a file has none.
         is_from_program = cell.measure_span.path is not None
-        if code == UNKNOWN_MEASURE and is_from_program and self.measures:
+        if is_from_program and self.measures:
             return with_help(problem, self._help_for_program(name))
         return problem
 

@@ -44,30 +44,14 @@ def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Di
 def _explain(
     check: ValueCheck, value: Fraction, evidence: UnitEvidence, locate: Locate
 ) -> Iterator[Diagnostic]:
-    """Yield the diagnostic for a computed *value* that has failed its *check*, unless it does not matter here.
-
-    A value beyond a line's limits or steps is an error only if the unit has reported all figures behind it.
-    """
+    """Yield the diagnostic for a computed *value* that has failed its *check*, unless it does not matter here."""
     if check.pair is not None:  # a part exceeds its whole, which has its own wording
         yield from explain_excess(check.pair, check.period, evidence, locate)
         return
-    # Find the measures behind the value, and whether this unit has reported them all itself.
-    variables = [split_variable_name(symbol.name) for symbol in symbols(check.node)]
-    # A measure has no role, and its name ends any key: `bloc:mean:late` is about `late` too.
-    measures = [key[-1] for _, key in variables]
-    is_all_reported = all(
-        role is None and key[0] in evidence.report.values for role, key in variables
-    )
-    code = check.code
-    if code in (OFF_STEP, LINE_OUT_OF_RANGE) and not is_all_reported:
-        # These two are errors, but the value does not follow from this report alone.
-        if check.quantity.range.contains(value) or code == OFF_STEP:
-            return  # a mean of marks need not keep their steps
-        code = OUT_OF_RANGE  # a warning
-    # The other checks matter only if the figures count for this unit.
-    do_figures_count = any(map(evidence.counts_in_aggregates, measures))
-    if not do_figures_count and code not in (OFF_STEP, LINE_OUT_OF_RANGE):
+    code = _code_to_report(check, value, evidence)
+    if code is None:
         return
+    measures = _measures_behind(check)
     if code == NO_JUROR:  # point at a row that excuses a juror, in this period or in all
         marks = (*measures, *(measure.partition("@")[0] for measure in measures))
         keys = [f"{NOT_APPLICABLE}:{mark}" for mark in marks]
@@ -76,6 +60,32 @@ def _explain(
     values = _message_values(code, check, value, evidence.registration.unit)
     at = locate_any(evidence, keys, locate)
     yield diagnostic(code, at, related=(), suggestion=None, **values)
+
+
+def _code_to_report(check: ValueCheck, value: Fraction, evidence: UnitEvidence) -> str | None:
+    """Return the code of the diagnostic for a *value* that has failed its *check*; None if it needs none."""
+    do_figures_count = any(map(evidence.counts_in_aggregates, _measures_behind(check)))
+    if check.code not in (OFF_STEP, LINE_OUT_OF_RANGE):
+        return check.code if do_figures_count else None
+    # A value beyond a line's limits or steps is an error only if it follows from this report alone.
+    if _has_reported_all(check, evidence):
+        return check.code
+    if check.code == OFF_STEP or check.quantity.range.contains(value):
+        return None  # it is only between two steps, as a mean of marks may be
+    return OUT_OF_RANGE if do_figures_count else None  # a warning
+
+
+def _measures_behind(check: ValueCheck) -> list[str]:
+    """Return the measure that each variable of *check* is about: `late` for both `late` and `bloc:mean:late`."""
+    variables = (split_variable_name(symbol.name) for symbol in symbols(check.node))
+    return [key[-1] for _role, key in variables]
+
+
+def _has_reported_all(check: ValueCheck, evidence: UnitEvidence) -> bool:
+    """Say whether each variable of *check* is a figure in the unit's own report."""
+    variables = (split_variable_name(symbol.name) for symbol in symbols(check.node))
+    # A measure has no role, and its key is just its name.
+    return all(role is None and key[0] in evidence.report.values for role, key in variables)
 
 
 def _message_values(code: str, check: ValueCheck, value: Fraction, unit: str) -> dict[str, object]:

@@ -110,7 +110,8 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
     Also warn of points for something from which the unit is exempt, and of points that escape the rounding.
     """
     report = evidence.report
-    if evidence.uncounted_period_suffixes and not evidence.participation.counted_periods:
+    has_uncounted_periods = bool(evidence.uncounted_period_suffixes)
+    if has_uncounted_periods and not evidence.participation.counted_periods:
         return  # no period counts, so every range is 0..0; `_check_idle_periods` names the points
     exempt = evidence.participation.exempt
     for name, points in report.stated.items():  # a name is like `1.2`, or `1.2@h1` for one period
@@ -152,9 +153,8 @@ def _escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
 
 def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Warn once if a unit reports something for periods that do not count for it, such as a month of leave."""
-    idle_endings = (
-        evidence.uncounted_period_suffixes
-    )  # how the keys of those periods end, such as `@t3`
+    # The keys of those periods have these endings, such as `@t3`.
+    idle_endings = evidence.uncounted_period_suffixes
     if not idle_endings:
         return
     report = evidence.report

@@ -88,25 +88,32 @@ def _changed_waivers(draft: Draft, original: Draft) -> list[str]:
 
 def _inherit(draft: Draft, original: Draft) -> list[str]:
     """Copy into *draft* all of *original* that it does not replace; return the keys of the copied special rows."""
-    replaced = set(draft.cells)
-    # A new figure also ends a rejection, which was about the earlier one.
-    replaced.update(f"{INVALID}:{measure}" for measure in draft.values)
-    # Stated and agreed points replace each other.
-    for key in draft.cells:
-        mark, _, node = key.partition(":")
-        if mark in (STATED, AGREED):
-            replaced.update((f"{STATED}:{node}", f"{AGREED}:{node}"))
+    replaced = _replaced_keys(draft)
     draft.bloc = draft.bloc or original.bloc
     for key, cell in original.cells.items():
-        mark, _, name = key.rpartition(":")
-        if key in replaced or mark not in _ATTRIBUTES_BY_MARK:  # a self-score is not inherited
+        mark, _, name = key.rpartition(":")  # the mark of a measure is ""
+        # The points that a unit gave itself (`self_score:1.2`) are not in that table, and so are not inherited.
+        if key in replaced or mark not in _ATTRIBUTES_BY_MARK:
             continue
         draft.cells[key] = cell
         if key in original.notes:
             draft.notes.setdefault(key, original.notes[key])
         # The value lies in the dict for its kind of row: that of `waiver:1.2/1` is `waivers["1.2/1"]`.
         for attribute in _ATTRIBUTES_BY_MARK[mark]:
-            values = getattr(original, attribute)
-            if name in values:
-                getattr(draft, attribute)[name] = values[name]
+            original_values = getattr(original, attribute)
+            if name in original_values:
+                getattr(draft, attribute)[name] = original_values[name]
     return [key for key in special_keys(original) if key not in replaced]
+
+
+def _replaced_keys(correction: Draft) -> set[str]:
+    """Return the keys of an earlier stage that a *correction* replaces."""
+    replaced = set(correction.cells)
+    # A new figure also ends a rejection, which was about the earlier one.
+    replaced.update(f"{INVALID}:{measure}" for measure in correction.values)
+    # Stated and agreed points replace each other.
+    for key in correction.cells:
+        mark, _, node = key.partition(":")
+        if mark in (STATED, AGREED):
+            replaced.update((f"{STATED}:{node}", f"{AGREED}:{node}"))
+    return replaced

@@ -58,6 +58,11 @@ class _Rows(NamedTuple):
     origin: Origin
     locator: Locator
 
+    def written_figures(self, index: int) -> Iterator[object]:
+        """Yield the figures of one row as the frame has them, before they were parsed."""
+        row = cast("Grid", self.origin.grid).values[self.plain.rows[index]]
+        return (row[column - 1] for column in self.plain.columns.values())
+
 
 @define(eq=False)
 class Draft:
@@ -151,11 +156,9 @@ class Draft:
     @property
     def may_hold_text(self) -> bool:
         """Whether a figure may have been given as text; a plain row of a frame often has only numbers."""
-        if self._rows is None:
+        if self._rows is None:  # it is not frozen, so its cells may be of any kind
             return True
-        plain = self._rows.plain
-        cells = cast("Grid", self._rows.origin.grid).values[plain.rows[self._index]]
-        return any(type(cells[column - 1]) is str for column in plain.columns.values())
+        return str in map(type, self._rows.written_figures(self._index))
 
     def has_any(self, keys: KeysView[str]) -> bool:
         """Say whether one of *keys* was reported already."""
@@ -271,26 +274,25 @@ class Drafts:
             self._bloc_spellings.add(clean_name(cell.bloc))
         return draft
 
-    def begin_rows(self, cell: Cell, plain: PlainRows) -> Iterator[Cell]:
-        """Begin a draft for each of many valid rows of a frame at once, which is faster than taking them one by one.
+    def add_further_rows(self, plain: PlainRows, stage: str, origin: Origin) -> Iterator[Cell]:
+        """Begin a frozen draft for each of the *plain* rows but the first, which the caller has taken already.
 
-        Rows that need the ordinary way are yielded instead: the first, by which the caller registers the stage, and
-        those whose unit is unknown or has a draft already.
+        Rows that need the ordinary way are yielded instead: those whose unit is unknown or has a draft already.
         """
-        yield plain.cell(0)
-        rows = _Rows(plain, cell.origin, _without_values(cell.origin.grid))
-        stage = stage_key(cell.stage)
+        # Reports keep the locator of their cells, which must not keep the whole frame alive.
+        rows = _Rows(plain, origin, locator=_without_values(origin.grid))
+        key = stage_key(stage)
         spellings = self._stage_spellings
-        # The stage is not open if the first row was refused, or if there are too many stages.
-        is_stage_open = cell.stage in spellings.get(stage, ()) and len(spellings) <= MAX_STAGES
+        # The stage is not accepted if the first row was refused, or if there are too many stages.
+        is_stage_accepted = stage in spellings.get(key, ()) and len(spellings) <= MAX_STAGES
         for index in range(1, len(plain.rows)):
-            unit = self._unit_named(plain.units[index]) if is_stage_open else None
-            if unit is None or (unit, stage) in self._by_key:
+            unit = self._unit_named(plain.units[index]) if is_stage_accepted else None
+            if unit is None or (unit, key) in self._by_key:
                 yield plain.cell(index)
             else:
-                self._by_key[unit, stage] = Draft.of_row(unit, cell.stage, rows, index)
+                self._by_key[unit, key] = Draft.of_row(unit, stage, rows, index)
 
-    def beside(self, cell: Cell) -> list[Draft]:
+    def of_same_unit(self, cell: Cell) -> list[Draft]:
         """Return the draft that *cell* would join, or else those of its unit at other stages. None is begun."""
         unit = self._new_units.get(name_key(cell.unit)) or self.vocabulary.unit(cell.unit) or ""
         if draft := self._by_key.get((unit, stage_key(cell.stage))):
@@ -307,14 +309,16 @@ class Drafts:
         )
 
     def settle_names(self) -> None:
-        """Give all drafts one spelling of each stage and bloc, whichever of them the files had first.
+        """Give all drafts one spelling of each stage and bloc, regardless of the order of the files.
 
         It is the first in alphabetical order, or the id of a usual stage that is spelt in several ways.
         """
-        # The last entry under a key stays, hence the reversed order.
-        blocs = {name_key(name): name for name in sorted(self._bloc_spellings, reverse=True)}
-        for (_, key), draft in self._by_key.items():
-            draft.bloc = draft.bloc and blocs[name_key(draft.bloc)]
+        blocs: dict[str, str] = {}
+        for name in sorted(self._bloc_spellings):
+            blocs.setdefault(name_key(name), name)
+        for (_unit, key), draft in self._by_key.items():
+            if draft.bloc:
+                draft.bloc = blocs[name_key(draft.bloc)]
             spellings = self._stage_spellings[key]
             if len(spellings) > 1:
                 draft.stage = usual_stage(draft.stage) or min(spellings)

@@ -38,16 +38,16 @@ class Comparison:
 
     Attributes:
         result: the figure that is compared with the target.
-        number: the value of the target.
-        is_far: the condition that they are far apart; it is 1 if they are.
+        target_value: the number that it should reach.
+        far_condition: 1 if they are far apart, else 0.
     """
 
     criterion: str
     target: Target
     period: str | None
     result: Node
-    number: Node
-    is_far: Node
+    target_value: Node
+    far_condition: Node
 
 
 def own_targets(covenant: Covenant) -> Iterator[tuple[Criterion, Target]]:
@@ -66,7 +66,7 @@ def _targets_in(criterion: Criterion) -> Iterator[Target]:
 
 @once_per_value
 def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
-    """Return the comparisons that some figures could fail; equal ones of several lines count once."""
+    """Return a comparison for each result that could be far off its target, in each period."""
     periods = covenant.period_ids
     comparisons = {}
     for criterion in covenant.criteria:
@@ -74,7 +74,8 @@ def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
         if periods not in cache:
             cache[periods] = tuple(_comparisons_in(criterion, covenant))
         for comparison in cache[periods]:
-            comparisons[comparison.is_far, comparison.period] = comparison
+            # Several lines may compare the same figure with the same target, which needs only one warning.
+            comparisons[comparison.far_condition, comparison.period] = comparison
     return tuple(comparisons.values())
 
 
@@ -87,9 +88,9 @@ def _cached_comparisons(_criterion: Criterion) -> dict[Hashable, tuple[Compariso
 def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Comparison]:
     """Yield a comparison for each target of *criterion* and each period, where the figures decide its outcome."""
     for target in _targets_in(criterion):
-        is_far = TargetChecker(target, covenant).far_result()
+        far_condition = TargetChecker(target, covenant).far_result()
         # Nothing is left to check if the outcome is the same for any figures, or no figure is compared.
-        is_constant = range_of(is_far).exact is not None
+        is_constant = range_of(far_condition).exact is not None
         if is_constant or target.figure is None:
             continue
         for period in covenant.period_ids:
@@ -98,8 +99,8 @@ def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Compar
                 target,
                 period,
                 result=formula_in_period(target.figure, period),
-                number=formula_in_period(target.node, period),
-                is_far=formula_in_period(is_far, period),
+                target_value=formula_in_period(target.node, period),
+                far_condition=formula_in_period(far_condition, period),
             )
 
 
@@ -108,8 +109,16 @@ def _formulas(covenant: Covenant) -> Formulas:
     """Return three formulas for each comparison in turn: its condition, its result and its target."""
     nodes: list[Node] = []
     for comparison in comparisons_of(covenant):
-        nodes += [comparison.is_far, comparison.result, comparison.number]
+        nodes += [comparison.far_condition, comparison.result, comparison.target_value]
     return Formulas(nodes)
+
+
+def _values_of_comparisons(evidence: UnitEvidence) -> list[list[rationals.Pair | None]]:
+    """Return for each comparison a unit's values of its three `_formulas`; each is None where a figure is missing."""
+    formulas = _formulas(evidence.shared_covenant)
+    numbers, _ = formulas.compute(evidence)
+    values = [numbers[place] for place in formulas.calculation.results]
+    return [values[start : start + 3] for start in range(0, len(values), 3)]
 
 
 def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
@@ -118,23 +127,18 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
     comparisons = comparisons_of(covenant)
     if not comparisons:
         return
-    formulas = _formulas(covenant)
-    numbers, _ = formulas.compute(evidence)
-    values = [numbers[place] for place in formulas.calculation.results]
-    # Each comparison has three values in turn. They are None where a figure is missing.
-    rows = zip(comparisons, values[::3], values[1::3], values[2::3], strict=True)
-    for comparison, is_far, result, number in rows:
-        if is_far != rationals.ONE or result is None or number is None:
+    values = _values_of_comparisons(evidence)
+    for comparison, (is_far, result, target) in zip(comparisons, values, strict=True):
+        if is_far != rationals.ONE or result is None or target is None:
             continue
         measures = measures_in(comparison.result)
-        if any(
-            map(evidence.counts_in_aggregates, measures)
-        ):  # else these figures do not count for the unit
+        do_figures_count = any(map(evidence.counts_in_aggregates, measures))
+        if do_figures_count:
             yield diagnostic(
                 FAR_RESULT,
                 locate_any(evidence, measures, locate),
                 target=target_name(comparison.criterion, evidence.registration.unit),
-                value=grouped_amount_text(Fraction(*number)),
+                value=grouped_amount_text(Fraction(*target)),
                 result=grouped_amount_text(Fraction(*result)),
                 meaning=TargetChecker(comparison.target, covenant).meaning,
             )

@@ -741,16 +741,18 @@ class _UnitForm:
 
 
 def _linked(bloc: Bloc, unit: str, stage: str) -> dict[str, LinkedValue]:
-    """Return the figures that links give a unit at *stage*, so that its form does not ask for them.
-
-    A unit that has just taken up an indicator has no figure in last year's results, so that one is left out.
-    """
+    """Return the figures that links give a unit at *stage*, so that its form does not ask for them."""
     figures = bloc.links.figures_of(unit, stage)
-    return {
-        key: figure
-        for key, figure in figures.items()
-        if figure.value.exact is not None or not figure.stages
-    }
+    return {key: figure for key, figure in figures.items() if not _is_lacking_baseline(figure)}
+
+
+def _is_lacking_baseline(figure: LinkedValue) -> bool:
+    """Say whether *figure* is one of last year that the unit never had, and so must report instead of waiting for it.
+
+    That is so if the unit has just taken up an indicator. A link to last year's figure is recognised by being limited
+    to some stages, as `next-year` writes it.
+    """
+    return figure.value.exact is None and bool(figure.stages)
 
 
 def _needs_unit(quantity: Quantity, title: str) -> bool:

@@ -8,7 +8,7 @@ at one stage with all that follows from it.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant, Line
@@ -95,25 +95,31 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
         for unit in successors.get(report.unit, ()):
             successor_values = evidence_of(bloc, report.stage).of(unit).report.values
             for key in keys_of(report):
-                measure = bloc.covenant.measures.get(key.partition("@")[0])
-                if measure is None or (measure.merge and key in successor_values):
-                    # A special row is never taken over, and the successor's own figure comes first.
-                    code = NOT_TAKEN_OVER
-                    name = key
-                elif not measure.merge and key not in successor_values:
-                    # Nothing says how to merge the figure, so the successor lacks it.
-                    may_declare = _may_declare_merge(measure.id, bloc.covenant)
-                    code = NO_MERGE_RULE if may_declare else CANNOT_BE_MERGED
-                    name = measure.id
-                else:
+                warning = _why_not_taken_over(key, successor_values, bloc.covenant)
+                if warning is None or key in warned:
                     continue
-                if key not in warned:
-                    warned.add(key)
-                    at = locate(report.unit, report.stage, key)
-                    stage = stage_name(report.stage)
-                    yield diagnostic(
-                        code, at, measure=name, unit=unit, part=report.unit, stage=stage
-                    )
+                warned.add(key)
+                code, name = warning
+                at = locate(report.unit, report.stage, key)
+                stage = stage_name(report.stage)
+                yield diagnostic(code, at, measure=name, unit=unit, part=report.unit, stage=stage)
+
+
+def _why_not_taken_over(
+    key: str, successor_keys: Container[str], covenant: Covenant
+) -> tuple[str, str] | None:
+    """Return the code of the warning for a predecessor's *key*, and the name that it shows; None if it needs none."""
+    measure = covenant.measures.get(key.partition("@")[0])
+    if measure is None:  # a special row is never taken over
+        return NOT_TAKEN_OVER, key
+    if key in successor_keys:
+        # The successor's own figure comes first. That is a surprise only if the measure says how to merge.
+        return (NOT_TAKEN_OVER, key) if measure.merge else None
+    if measure.merge:
+        return None
+    # Nothing says how to merge the figure, so the successor lacks it.
+    code = NO_MERGE_RULE if _may_declare_merge(measure.id, covenant) else CANNOT_BE_MERGED
+    return code, measure.id
 
 
 def _may_declare_merge(measure: str, covenant: Covenant) -> bool:

@@ -76,14 +76,15 @@ def _misscaled(
     suspects = []
     others = []
     for report in reports:
-        # Integers compare faster than fractions. Figures below 1, and missing ones, are ignored.
+        # Integers compare faster than fractions.
         numerator, denominator = report.values.get(name, 0).as_integer_ratio()
         if numerator >= denominator * usual_size:
             others.append(numerator // denominator)
-        elif numerator == denominator or (numerator > denominator and not is_percent):
+        elif numerator >= denominator:  # figures below 1, and missing ones, are ignored
+            is_exactly_one = numerator == denominator
+            if is_percent and not is_exactly_one:
+                return []  # some unit has a low percentage, so 1 % may be true as well
             suspects.append(report)
-        elif numerator > denominator:
-            return []  # some unit has a low percentage, so 1 % may be true as well
     # The figures of the usual size must be several, and no fewer than the small ones, to count as the norm.
     if len(others) < max(FEWEST_OTHERS, len(suspects)):
         return []

@@ -17,7 +17,13 @@ from functools import partial
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc, all_targets, registration_facts, shared_slots
+from covenant_rules.compiled.bloc import (
+    Bloc,
+    Registration,
+    all_targets,
+    registration_facts,
+    shared_slots,
+)
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, split_variable_name
@@ -51,7 +57,7 @@ class _Compiled:
     function: Function
     targets: Sequence[tuple[str, ...]]
     status: Status
-    applies: Mapping[str, bool]
+    applies_by_content: Mapping[str, bool]
 
 
 @frozen(eq=False)
@@ -68,7 +74,10 @@ class Shortcuts:
     def card(
         self, figures: Mapping[str, object], score: Callable[[], Scorecard]
     ) -> Scorecard | None:
-        """Return the card of *figures*, or None where they must go the ordinary way, which *score* takes."""
+        """Return the card of *figures*, or None where the caller must check and score them in the ordinary way.
+
+        The card has only the total and the contents at first. It calls *score* when any other detail is read.
+        """
         compiled = self._compiled.get(tuple(figures))
         if compiled is None:
             return None
@@ -77,7 +86,7 @@ class Shortcuts:
         # The last result is 1 if some check fails.
         if results is None or results[-1] != rationals.ZERO:
             return None
-        return computed_card(results[:-1], compiled.status, compiled.applies, score)
+        return computed_card(results[:-1], compiled.status, compiled.applies_by_content, score)
 
     def count(
         self, names: tuple[str, ...], keys: Sequence[str], evidence: UnitEvidence, status: Status
@@ -108,24 +117,26 @@ def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
     }
     if unit in bloc.links.figures or unit in bloc.covenant.jurors.values():
         return Shortcuts(targets)  # with linked figures, or as a juror, it is like no other unit
-    # All that decides its points besides the values of its targets. Units of one kind share their functions.
-    title = word("standings.unit")
-    nameless = evolve(
-        registration, unit="", title=title, bloc=None, signed=None, slots={}, targets={}
+    shared = _shared_shortcuts(bloc.covenant, _kind_of_unit(registration, bloc.covenant), stage)
+    return evolve(shared, targets=targets)
+
+
+def _kind_of_unit(registration: Registration, covenant: Covenant) -> Hashable:
+    """Return a key that is equal for units which would score alike with the same figures and values of targets."""
+    any_title = word("standings.unit")
+    # What differs from unit to unit is blanked. As far as it decides points, it is added again below.
+    anonymous = evolve(
+        registration, unit="", title=any_title, bloc=None, signed=None, slots={}, targets={}
     )
-    kind = (
-        nameless,
-        shared_slots(registration),
-        frozenset(targets),
-        # A late day of signing and a target below its floor count through these.
-        tuple(registration_facts(bloc.covenant, registration).items()),
-        stage,
-    )
-    return evolve(_shared_shortcuts(bloc.covenant, kind), targets=targets)
+    chosen_indicators = shared_slots(registration)
+    target_keys = frozenset(all_targets(registration))
+    # These are figures such as the days that it signed late, and the number of its targets below their floors.
+    built_in_figures = tuple(registration_facts(covenant, registration).items())
+    return anonymous, chosen_indicators, target_keys, built_in_figures
 
 
 @once_per_value
-def _shared_shortcuts(_covenant: Covenant, _kind_of_unit: Hashable) -> Shortcuts:
+def _shared_shortcuts(_covenant: Covenant, _kind: Hashable, _stage: str) -> Shortcuts:
     return Shortcuts({})
 
 
@@ -139,10 +150,7 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
         return None
 
-    # The formulas of the total, the unrounded total and the contents, and then those of the checks.
-    compiled = compile_covenant(example.shared_covenant, frozenset())
-    contents = compiled.points.roots[compiled.sections["contents"]]
-    card_formulas = [compiled.formula.total, compiled.formula.overall.points, *contents]
+    card_formulas = _card_formulas(example.shared_covenant)
     conditions = failure_conditions(example.shared_covenant).values()
     # Whatever is the same in each call, such as a fact about the unit, becomes a constant.
     roots = _of_arguments_alone([*card_formulas, *conditions], example)
@@ -153,7 +161,7 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
 
     # What varies is passed in: the figures, and the targets that the unit has registered.
     figures = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
-    targets = [symbol for symbol in tree.symbols(*roots) if _is_signed(symbol, example)]
+    targets = [symbol for symbol in tree.symbols(*roots) if _is_registered_target(symbol, example)]
     arguments = [*figures, *targets]
     argument_names = _names(arguments)
     # A check that needs a missing figure is never made, and one without an argument passes as in the example.
@@ -167,12 +175,19 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     # Keep with the function which targets to pass to it, and which contents apply to such a unit.
     target_keys = [key for _, key in (split_variable_name(target.name) for target in targets)]
     exempt = example.participation.exempt_throughout
-    applies = {content: content not in exempt for content in compiled.node_ids["contents"]}
+    applies = {content.id: content.id not in exempt for content in example.shared_covenant.contents}
     return _Compiled(function, target_keys, status, applies)
 
 
-def _is_signed(symbol: Symbol, example: UnitEvidence) -> bool:
-    """Say whether *symbol* is a target that the unit has registered."""
+def _card_formulas(covenant: Covenant) -> list[Node]:
+    """Return the formulas of the total, of the unrounded total, and of each content's points, bonus and penalty."""
+    no_stated_points: frozenset[str] = frozenset()
+    compiled = compile_covenant(covenant, no_stated_points)
+    of_contents = compiled.points.roots[compiled.sections["contents"]]
+    return [compiled.formula.total, compiled.formula.overall.points, *of_contents]
+
+
+def _is_registered_target(symbol: Symbol, example: UnitEvidence) -> bool:
     role, key = split_variable_name(symbol.name)
     return role is Role.TARGET and example.symbol_value(role, key) is not None
 
@@ -189,10 +204,10 @@ def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[No
             role, key = split_variable_name(node.name)
             if role is Role.BLOC:
                 return None
-            # A missing figure has its whole range, and stays a variable.
-            value = example.symbol_value(role, key) or node.quantity.range
-            if value.exact is not None and not _is_signed(node, example):
-                constants[node.name] = value.exact
+            # What the example lacks may have any value of its quantity, and so usually stays a variable.
+            possible = example.symbol_value(role, key) or node.quantity.range
+            if possible.exact is not None and not _is_registered_target(node, example):
+                constants[node.name] = possible.exact
     # `put_in` fills this with the new form of each node.
     rewritten: dict[Node, Node] = {}
     try:
@@ -239,43 +254,54 @@ def _function(
 ) -> Function:
     """Return the function that computes *points* from the arguments *inputs*, and last whether a check fails.
 
-    It is generated code if possible. Where a figure is missing, or a formula takes a mathematical root,
-    it walks the formulas instead. *readers* parse the figures as the program gives them.
+    It is generated code if possible. *readers* parse the figures as the program gives them.
     """
     from covenant_rules.formula.program import UnsupportedFormulaError  # noqa: PLC0415  (a few calls never need these)
     from covenant_rules.formula.straight_line import compile_formulas  # noqa: PLC0415
 
-    positions = {symbol.name: position for position, symbol in enumerate(inputs)}
-    # The fast way: every variable is an argument, so the formulas can become Python code.
-    if _names([*points, *failures]) <= positions.keys():
-        with suppress(UnsupportedFormulaError):
-            return compile_formulas([*points, tree.any_of(*failures)], inputs, {}, readers)
+    is_every_variable_given = _names([*points, *failures]) <= _names(inputs)
+    if is_every_variable_given:
+        with suppress(UnsupportedFormulaError):  # as for a square root
+            any_failure = tree.any_of(*failures)
+            return compile_formulas([*points, any_failure], inputs, constants={}, readers=readers)
+    # With the inputs themselves as its formulas, the generated code only parses them.
+    parse_inputs = compile_formulas(inputs, inputs, constants={}, readers=readers)
+    return _stepwise_function(points, failures, inputs, parse_inputs)
 
-    # The slower way: put the arguments into a calculation, and run it step by step.
+
+def _stepwise_function(
+    points: Sequence[Node],
+    failures: Sequence[Node],
+    inputs: Sequence[Symbol],
+    parse_inputs: Function,
+) -> Function:
+    """Return a slower `_function`, which runs a calculation step by step and so copes with missing figures.
+
+    That function gives None if an input is invalid, the total is open or a check fails. The figures then go the
+    ordinary way, which gives a range or a diagnostic.
+    """
+    positions = {symbol.name: position for position, symbol in enumerate(inputs)}
     calculation = Calculation.of([*points, *failures])
     # For each argument, its place among the calculation's numbers and its position among the inputs.
     argument_places = [
         (place, positions[name]) for place, name in calculation.symbols if name in positions
     ]
     has_gaps = len(argument_places) < len(calculation.symbols)
-    read = compile_formulas(inputs, inputs, {}, readers)  # it only parses the arguments
 
     def walk(targets: Iterable[Pair], cells: Iterable[object]) -> list[Pair | None] | None:
-        pairs = read(targets, cells)
+        pairs = parse_inputs(targets, cells)
         if pairs is None:
             return None
-        numbers = list(calculation.start)
+        numbers = list(calculation.start)  # its constants, and room for all other values
         for place, position in argument_places:
             numbers[place] = pairs[position]
         calculation.run(numbers, has_gaps=has_gaps)
         results = [numbers[place] for place in calculation.results]
         is_total_open = None in results[:2]  # the total and the unrounded total
         has_failure = rationals.ONE in results[len(points) :]
-        # None sends the figures the ordinary way, which gives a range or a diagnostic. A last 0 says that no check
-        # fails.
         if is_total_open or has_failure:
             return None
-        return [*results[: len(points)], rationals.ZERO]
+        return [*results[: len(points)], rationals.ZERO]  # the 0 says that no check fails
 
     return walk
 

@@ -14,7 +14,7 @@ def check_reserved_names(bloc: Bloc, problems: Problems) -> None:
     for name in (UNIT, *OPTIONAL_COLUMNS):
         if name not in bloc.covenant.measures or _is_reported(name, bloc):
             continue
-        # A graded criterion has no entry under `measures`.
+        # Point at its entry under `measures`. A graded criterion has none, since its own id names its measure.
         path = problems.places.nodes.get(name, ("measures", name))
         problems.add(RESERVED_NAME, path, measure=name)
 

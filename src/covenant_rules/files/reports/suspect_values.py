@@ -6,7 +6,7 @@ slots for each. A `Pair` is a numerator and a denominator.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from covenant_rules.compiled.bloc import covenant_with_empty_slots, filled_slots
 from covenant_rules.compiled.covenant import Covenant, Criterion
@@ -40,7 +40,8 @@ class _Look:
         self._checks = checks
         nodes = [check.node for check in checks]
         for criterion in criteria:
-            nodes += _results_and_targets(criterion, covenant)
+            for result, target in _results_and_targets(criterion, covenant):
+                nodes += [result, target]
         self._formulas = Formulas(nodes)
 
     def finds_fault(self, evidence: UnitEvidence) -> bool:
@@ -68,18 +69,18 @@ def _look_at_slots(covenant: Covenant) -> _Look:
     return _Look(checks_in(slots, covenant.period_ids), slots, covenant)
 
 
-def _results_and_targets(criterion: Criterion, covenant: Covenant) -> list[Node]:
-    """Return in turn each figure that may be far off a target, and that target."""
-    nodes = []
+def _results_and_targets(criterion: Criterion, covenant: Covenant) -> Iterator[tuple[Node, Node]]:
+    """Yield the formulas of each result that should be near a target, and of that target, for each period."""
     for line in criterion.lines:
         for target in targets_of(line):
-            figure = TargetChecker(target, covenant).promised_figure
-            # A figure of the whole bloc is no promise of one unit, and is slow to compute.
-            if figure is None or _is_of_bloc(figure) or _is_of_bloc(target.node):
+            result = TargetChecker(target, covenant).promised_figure
+            if result is None:  # no figure is expected near this target
+                continue
+            # A number of the whole bloc, such as its mean, is not this unit's to reach, and is slow to compute.
+            if _is_of_bloc(result) or _is_of_bloc(target.node):
                 continue
             for period in covenant.period_ids:
-                nodes += [formula_in_period(figure, period), formula_in_period(target.node, period)]
-    return nodes
+                yield formula_in_period(result, period), formula_in_period(target.node, period)
 
 
 def _is_of_bloc(node: Node) -> bool:

@@ -28,9 +28,12 @@ def explain_excess(
         is_known = name in covenant.measures or name in covenant.computed
         if is_known and value_of(id_at_period(name, period), evidence).exact is not None:
             return  # a nearer pair, with this measure, has the diagnostic
-    if part.endswith(evidence.uncounted_period_suffixes):
-        return  # figures of a period that does not count have their own warning
-    figures = measures_in(excess_over_whole(pair, covenant, period))
+    is_period_uncounted = part.endswith(evidence.uncounted_period_suffixes)  # such as `@t3`
+    if is_period_uncounted:
+        return  # figures of such a period have their own warning
+    # Part and whole may be computed, so look for the measures in the formula of their difference.
+    difference = excess_over_whole(pair, covenant, period)
+    figures = measures_in(difference)
     # What comes from predecessors or from another year cannot be corrected in this report, so it is no error.
     is_reported = all(name in evidence.report.values for name in figures)
     yield diagnostic(
