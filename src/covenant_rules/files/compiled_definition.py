@@ -32,7 +32,7 @@ from covenant_rules.compiler.target_check import check_targets
 from covenant_rules.files import office_input
 from covenant_rules.files.changed_files import file_fingerprint
 from covenant_rules.files.definition_cache import DefinitionCache
-from covenant_rules.files.moved_numbers import check_file_beside
+from covenant_rules.files.moved_numbers import check_moved_in_file
 from covenant_rules.files.old_questions import take_old_questions
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, Files
 from covenant_rules.files.year_parts import open_workbook, read_document
@@ -62,7 +62,7 @@ class CompiledDefinition:
 
     covenant: Covenant
     registrations: tuple[Registration, ...]
-    awards: EarlyAwards
+    awards: ParsedAwards
     has_awards: bool
     places: Places
     used: frozenset[str]
@@ -76,7 +76,7 @@ class CompiledDefinition:
 
 
 @frozen
-class EarlyAwards:
+class ParsedAwards:
     """An `awards.yaml` that is read before the reports, since its ready conditions ask units for figures.
 
     Its *problems* and *texts* count only where awards are concluded.
@@ -90,7 +90,7 @@ class EarlyAwards:
     @classmethod
     def of(
         cls, part: Path | Given | Document | None, scope: LineScope, diagnostics: list[Diagnostic]
-    ) -> EarlyAwards:
+    ) -> ParsedAwards:
         """Parse the awards, and declare in *scope* the measures that their ready conditions need."""
         problems: list[Diagnostic] = []
         texts: dict[str, str] = {}
@@ -182,11 +182,12 @@ def _key_of_definition(files: Files) -> Hashable | None:
 def _compile_definition(
     files: Files, registry: Registry, diagnostics: list[Diagnostic]
 ) -> CompiledDefinition | None:
-    """Compile the covenant and the registrations, and read the awards; None if there is no covenant."""
+    """Compile the covenant and the registrations, and parse the awards; None if there is no covenant."""
     count_before = len(diagnostics)
     texts: dict[str, str] = {}
-    # A workbook is split into its parts. Its warnings of outdated questions are put aside until the reports are read.
     parts = open_workbook(files, diagnostics)
+    # A workbook warns of a retitled criterion that still asks units its old question. That matters only if no report
+    # answers the question, so these warnings are put aside until the reports are read.
     old_questions = take_old_questions(diagnostics)
     document = read_document(COVENANT, parts.covenant, diagnostics, texts)
     places = document.places if document else Places(str(parts.covenant), ())
@@ -200,11 +201,12 @@ def _compile_definition(
         return None
 
     covenant, scope = covenant_and_scope
-    # The awards are read now, since their conditions may declare further measures.
-    awards = EarlyAwards.of(None if errors_among(diagnostics) else parts.awards, scope, diagnostics)
+    # The awards are compiled later, but parsed now, since their conditions may declare further measures.
+    awards_part = None if errors_among(diagnostics) else parts.awards
+    awards = ParsedAwards.of(awards_part, scope, diagnostics)
     # These files may still name criteria by numbers that have since changed in the workbook.
     for other_document in (units_document, awards.document):
-        diagnostics += check_file_beside(other_document, document.places)
+        diagnostics += check_moved_in_file(other_document, document.places)
     # The registrations may add measures to the covenant, so its hash covers both texts.
     hashed_texts = [document.text]
     if units_document is not None:
@@ -214,9 +216,10 @@ def _compile_definition(
     check_standard_points(covenant, problems)
     # The remaining checks need a covenant without errors.
     if not errors_among(diagnostics):
+        # A sector may have changed a definition in use, or the whole covenant if it ships that as a scorecard.
         check_plugins(scope, files.scorecard)
         diagnostics += check_targets(covenant, units, document, units_document)
-        covenant = _with_review(covenant, document, problems)
+        covenant = _compare_rules_with_wording(covenant, document, problems)
 
     declares_measures = units_document is not None and ("measures",) in units_document.places.values
     return CompiledDefinition(
@@ -278,7 +281,9 @@ def _read_registrations(
     return compile_registrations(shape, covenant, scope), document
 
 
-def _with_review(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
+def _compare_rules_with_wording(
+    covenant: Covenant, document: Document, problems: Problems
+) -> Covenant:
     """Return *covenant* after comparing its rules with the office's own words for them, if it has any."""
     places = problems.places
     # The review needs the office tools, which are slow to import, so look first whether any criterion has such words.

@@ -1,7 +1,7 @@
 """A cache of compiled covenants with their registrations (*definitions*), since programs load them again and again.
 
 A definition holds only for a registry whose plugins supply the same rules as when it was compiled.
-A *newcomer* is an entry that has been asked for only once; one that was asked for again *recurs*.
+A *newcomer* is an entry that has been asked for only once.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ Definition = TypeVar("Definition")
 
 @define
 class _Entry(Generic[Definition]):
-    """A cached definition. It is None for a dropped newcomer, whose key stays to show whether it recurs."""
+    """A cached definition. It is None for a dropped newcomer, whose key stays so that a second use is noticed."""
 
     definition: Definition | None
     registry: Registry
     characters: int
-    recurs: bool
+    is_reused: bool
 
     def holds_for(self, registry: Registry) -> bool:
         """Say whether compiling with *registry* would give this same definition."""
@@ -48,9 +48,9 @@ class _Entry(Generic[Definition]):
 class DefinitionCache(Generic[Definition]):
     """Definitions by a key of their texts, each valid for the sectors that it was compiled with.
 
-    The one that has been unused for the longest time goes first. A program that overflows the cache mostly loads
-    each covenant once, and the garbage collector would visit them all in vain. So from then on, one that was
-    asked for only once soon leaves just its key, and stays if it is compiled a second time.
+    The entries stand in the order of their last use, and the oldest is evicted first. A program that overflows the
+    cache mostly loads each covenant once, and the garbage collector would visit them all in vain. So a full cache
+    also drops the definitions of most newcomers, and keeps only their keys.
     """
 
     _entries: dict[Hashable, _Entry[Definition]] = field(factory=dict)
@@ -67,7 +67,7 @@ class DefinitionCache(Generic[Definition]):
             entry = self._entries.pop((key, registry), None)
             if entry is None:
                 return None
-            entry.recurs = True
+            entry.is_reused = True
             self._entries[key, registry] = entry  # now last in the dict, as the most recently used
         return entry.definition if entry.holds_for(registry) else None
 
@@ -91,9 +91,9 @@ class DefinitionCache(Generic[Definition]):
             return
         with self._lock:
             entries = self._entries
-            # A key that is still there was compiled before, so this covenant is in repeated use.
-            recurs = (key, registry) in entries
-            entries[key, registry] = _Entry(definition, registry, characters, recurs)
+            # If the key is still there, this is its second use. The caller's `get` has then moved it to the end.
+            is_reused = (key, registry) in entries
+            entries[key, registry] = _Entry(definition, registry, characters, is_reused)
             if len(entries) > MAX_DEFINITIONS:
                 self._drop_newcomers()
             # Then drop whole entries, the longest unused first, until both limits are kept.
@@ -109,7 +109,7 @@ class DefinitionCache(Generic[Definition]):
 
     def _drop_newcomers(self) -> None:
         """Drop the definitions of all newcomers but the latest few; the caller holds the lock."""
-        newcomers = [entry for entry in self._entries.values() if not entry.recurs]
+        newcomers = [entry for entry in self._entries.values() if not entry.is_reused]
         for entry in newcomers[:-MAX_NEWCOMERS]:
             entry.definition = None
 

@@ -63,18 +63,17 @@ def folders_under(root: Path) -> list[Folder]:
     """Return the folders of bloc-years in *root*, by path, and the places where one may have been missed.
 
     These are links, archives, unreadable folders, folders with reports or units but without a covenant,
-    and the root's own folders that gave nothing. If there is no folder to load, the root is returned
-    too, so that loading it names the missing covenant.
+    and the root's own folders that gave nothing. If the search finds neither a folder to load nor an error,
+    the root is returned too, so that loading it names the missing covenant.
     """
-    obstacles = _search(root) if root.is_dir() else {}
-    has_only_warnings = all(
-        obstacle and obstacle.severity is Severity.WARNING for obstacle in obstacles.values()
-    )
-    if has_only_warnings:
-        obstacles[root] = None
-    names = {path: path_text(path.relative_to(root)) for path in obstacles}
-    ordered = sorted(obstacles, key=lambda path: [_alphabetical(part) for part in path.parts])
-    return [Folder(path, names[path], obstacles[path]) for path in ordered]
+    places = _search(root) if root.is_dir() else {}
+    obstacles = [obstacle for obstacle in places.values() if obstacle is not None]
+    has_folder_to_load = len(obstacles) < len(places)
+    has_error = any(obstacle.severity is not Severity.WARNING for obstacle in obstacles)
+    if not has_folder_to_load and not has_error:
+        places[root] = None  # no obstacle, so it is loaded
+    ordered = sorted(places, key=lambda path: [_alphabetical(part) for part in path.parts])
+    return [Folder(path, path_text(path.relative_to(root)), places[path]) for path in ordered]
 
 
 def covenant_beside(file: Path) -> Path:
@@ -106,13 +105,14 @@ def _search(root: Path) -> dict[Path, Diagnostic | None]:
             top_folders = [root / child for child in children if not child.startswith(".")]
         missed.update(_missed_in(place, children, files))
 
-    obstacles = _with_missed_places(years, missed)
-    if obstacles and root not in obstacles:
-        # The root is a folder of folders, so each of its own folders should have given something.
-        with_finds = {place for path in obstacles for place in (path, *path.parents)}
+    places: dict[Path, Diagnostic | None] = dict.fromkeys(years)  # a year has no obstacle
+    places.update(_missed_apart_from_years(missed, years))
+    is_folder_of_folders = bool(places) and root not in places
+    if is_folder_of_folders:  # then each of its own folders should have given something
+        with_finds = {folder for path in places for folder in (path, *path.parents)}
         for folder in set(top_folders) - with_finds:
-            obstacles[folder] = diagnostic(NOTHING_FOUND, folder=folder)
-    return obstacles
+            places[folder] = diagnostic(NOTHING_FOUND, folder=folder)
+    return places
 
 
 def _missed_in(place: Path, children: list[str], files: list[str]) -> dict[Path, Diagnostic | None]:
@@ -134,17 +134,18 @@ def _missed_in(place: Path, children: list[str], files: list[str]) -> dict[Path,
     return missed
 
 
-def _with_missed_places(
-    years: set[Path], missed: dict[Path, Diagnostic | None]
+def _missed_apart_from_years(
+    missed: dict[Path, Diagnostic | None], years: set[Path]
 ) -> dict[Path, Diagnostic | None]:
-    """Return the *years*, and those *missed* places that lie neither in a year nor around one."""
+    """Return the *missed* places that lie neither in a year nor around one; of nested ones, only the outermost."""
     around_years = {parent for year in years for parent in year.parents}
-    obstacles: dict[Path, Diagnostic | None] = dict.fromkeys(years)
-    for path in sorted(missed):
-        # What lies inside a year, such as its folder of reports, is that year's own affair.
-        if path not in around_years and obstacles.keys().isdisjoint(path.parents):
-            obstacles[path] = missed[path]
-    return obstacles
+    kept: dict[Path, Diagnostic | None] = {}
+    for path in sorted(missed):  # a folder comes before what it holds
+        is_in_year = not years.isdisjoint(path.parents)  # as a year's folder of reports is
+        is_in_missed_place = not kept.keys().isdisjoint(path.parents)
+        if not (is_in_year or is_in_missed_place or path in around_years):
+            kept[path] = missed[path]
+    return kept
 
 
 def _unopened_archives(place: Path, folders: list[str], files: list[str]) -> Iterator[Path]:

@@ -203,9 +203,7 @@ class Writer:
     def _shape_schema(self, shape: type, name: str) -> Schema:
         """Return the definition *name* of a *shape*: each key with its type, description and default."""
         attrs.resolve_types(shape)
-        # The catalogue describes a key as `SHAPE_KEY`, or as `any_KEY` for all shapes that have it.
-        limits = {f"limits_{cap}": text for cap, text in words("caps").items()}
-        descriptions = {**words("caps"), **limits, **words("keys")}
+        descriptions = _key_descriptions()
         fields = fields_by_key(shape)
         properties = {}
         for key, field in fields.items():
@@ -218,6 +216,14 @@ class Writer:
             properties[key] = schema
         required = [key for key, field in fields.items() if field.default is attrs.NOTHING]
         return one_object(properties, required) | _EXTRA_FOR_SHAPE.get(shape, {})
+
+
+def _key_descriptions() -> dict[str, Text]:
+    """Return the description of each key under `SHAPE_KEY`, or under `any_KEY` for all shapes that have it."""
+    # The names of the caps describe the keys of two shapes. Those of `net` have their prefix already, as in `net_low`.
+    of_net = words("caps")
+    of_limits = {f"limits_{cap}": name for cap, name in words("caps").items()}
+    return {**of_net, **of_limits, **words("keys")}
 
 
 def one_of(*names: str) -> Schema:

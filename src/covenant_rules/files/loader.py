@@ -28,7 +28,6 @@ from covenant_rules.files.loading_steps import (
     Loading,
     add_reports,
     compile_awards,
-    ending_with_reports,
     link_decisions,
     link_other_years,
     lint_ballots,
@@ -36,11 +35,15 @@ from covenant_rules.files.loading_steps import (
     lint_links,
     lint_measures,
     read_units_from_reports,
+    warnings_tied_to_reports,
 )
 from covenant_rules.files.old_questions import without_answered_questions
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
 from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.files.reports.exempt_targets import needless_targets, without_needless_targets
+from covenant_rules.files.reports.exempt_targets import (
+    hidden_target_warnings,
+    without_needless_targets,
+)
 from covenant_rules.files.reports.far_results import without_advice_to_round
 from covenant_rules.files.reports.readers import frame_cells, read_reports
 from covenant_rules.files.year_files import REPORTS, Files, check_file_names, is_workbook
@@ -95,7 +98,7 @@ class Loaded:
     bloc: Bloc | None
     diagnostics: tuple[Diagnostic, ...]
     places: Places | None = None
-    awards: Places | None = None
+    award_places: Places | None = None
 
     @property
     def errors(self) -> tuple[Diagnostic, ...]:
@@ -193,7 +196,7 @@ def inspect_files(
     """
     require_type(registry, Registry, "registry")
     try:
-        loaded = _run_steps(files, registry, Findings(), concludes=concludes, doubts=doubts)
+        loaded = _run_steps(files, registry, Findings(), concludes=concludes, wants_advice=doubts)
     except TooManyError as error:  # `Findings` is a list that stops the load when it has too many
         return Loaded(None, error.diagnostics)
     if loaded.bloc is not None and not loaded.errors and _follows_from_texts(files, loaded.bloc):
@@ -207,11 +210,11 @@ def _run_steps(
     diagnostics: list[Diagnostic],
     *,
     concludes: bool,
-    doubts: bool,
+    wants_advice: bool,
 ) -> Loaded:
     """Compile the covenant and registrations, and take the bloc through the steps of loading until one finds an error.
 
-    *concludes* asks for the awards, and *doubts* for advice on the covenant.
+    A caller that *concludes* classes and awards needs those loaded too.
     """
     check_file_names(files, diagnostics)
     definition = recent_definition(files, registry, diagnostics)
@@ -223,17 +226,16 @@ def _run_steps(
     if files.links is None:  # a workbook may hold the links
         files = evolve(files, links=definition.links, links_folder=definition.links_folder)
 
-    texts = dict(definition.texts)
     loading = Loading(
         files,
         definition,
         registry,
         diagnostics,
-        texts,
+        texts=dict(definition.texts),
         source_finder=partial(source_finder, files, registry),
         # Awards that bring in a sector's measures are read even where only ranks are needed.
         concludes=concludes or definition.awards.takes_from_sectors,
-        wants_advice=doubts,
+        wants_advice=wants_advice,
         has_registrations=bool(definition.registrations),
     )
     bloc = Bloc(definition.covenant, definition.registrations)
@@ -245,13 +247,21 @@ def _run_steps(
     # Drop the warnings about targets that the reports have since made needless or misleading.
     ordered = in_file_order(without_advice_to_round(without_needless_targets(diagnostics, bloc)))
     warnings = tuple(problem for problem in ordered if problem.severity is Severity.WARNING)
-    # The frozen bloc is completed in place, with the stand-in that its cached results refer to. Nobody else has
-    # it yet, and a copy would lose the links that were settled to check it.
+    _set_warnings_and_texts(bloc, warnings, loading)
+    return Loaded(bloc, ordered, definition.places, loading.award_places)
+
+
+def _set_warnings_and_texts(bloc: Bloc, warnings: tuple[Diagnostic, ...], loading: Loading) -> None:
+    """Complete the frozen *bloc* in place, which is safe since nobody else has it yet.
+
+    `evolve` would lose its cache, where the checks have left results such as the figures that units take from
+    each other.
+    """
+    # Those cached results refer to a twin of the bloc, its stand-in, which must have the same values.
     for instance in (bloc, stand_in(bloc)):
         object.__setattr__(instance, "warnings", warnings)
         object.__setattr__(instance, "_report_warnings", loading.report_warnings)
-        object.__setattr__(instance, "texts", FrozenDict(texts))
-    return Loaded(bloc, ordered, definition.places, loading.award_places)
+        object.__setattr__(instance, "texts", FrozenDict(loading.texts))
 
 
 def all_diagnostics(loaded: Loaded) -> tuple[Diagnostic, ...]:
@@ -259,10 +269,11 @@ def all_diagnostics(loaded: Loaded) -> tuple[Diagnostic, ...]:
     if loaded.bloc is None or loaded.places is None or loaded.errors:
         return loaded.diagnostics
     diagnostics = [*loaded.diagnostics, *lints.check_results(loaded.bloc, loaded.places)]
-    if loaded.awards is not None:
+    if loaded.award_places is not None:
         from covenant_rules.compiler.policy.builder import lint_limits  # noqa: PLC0415
 
-        lint_limits(loaded.bloc, Problems(loaded.awards, diagnostics))
+        award_problems = Problems(loaded.award_places, diagnostics)  # it appends to that list
+        lint_limits(loaded.bloc, award_problems)
     return in_file_order(diagnostics)
 
 
@@ -274,7 +285,9 @@ def source_finder(files: Files, registry: Registry) -> SourceFinder:
     visited = {} if files.visited is None else files.visited
 
     def load_folder(path: Path, concludes: bool) -> Bloc:  # noqa: FBT001
+        """Load a linked year, with its awards only if the caller *concludes* them."""
         source = evolve(Files.of(path), visited=visited)
+        # Only its results are taken, so no advice on its covenant (`doubts`) is worked out.
         return inspect_files(source, registry, concludes=concludes, doubts=False).require_bloc()
 
     folder = files.links.parent if isinstance(files.links, Path) else files.links_folder
@@ -369,17 +382,26 @@ def with_cells(
         has_bad_header = any(error.code in HEADER_ERRORS for error in errors)
         raise ReportError(errors) if has_bad_header else SpecError(errors)
 
-    # Some warnings depend on the reports: that there are no units, that a missing figure may mean 0, that a
-    # target is missing, or that a question is outdated. They are dropped, or judged anew.
-    kept = [
+    kept = _warnings_under_new_reports(bloc, reported, outdated)
+    # The warnings are as before, so the bloc need not be copied.
+    if not diagnostics and kept == list(bloc.warnings):
+        return reported
+    # A new result may show that a target is in the wrong scale; the advice to round that target would then mislead.
+    warnings = tuple(without_advice_to_round([*kept, *diagnostics]))
+    report_warnings = warnings_tied_to_reports(diagnostics)
+    return evolve(reported, warnings=warnings, _report_warnings=report_warnings)
+
+
+def _warnings_under_new_reports(
+    bloc: Bloc, reported: Bloc, outdated: Container[Diagnostic]
+) -> list[Diagnostic]:
+    """Return those warnings of *bloc* that hold for *reported*, which is the same bloc with other reports."""
+    # That there are no units, or that a missing figure may mean 0, was said of the old reports.
+    warnings = [
         warning
         for warning in bloc.warnings
         if warning.code not in (NO_UNITS, ABSENT_ZERO) and warning not in outdated
     ]
-    kept = without_needless_targets([*kept, *needless_targets(bloc)], reported)
-    kept = without_answered_questions(kept, reported)
-    # The warnings are as before, so the bloc need not be copied.
-    if not diagnostics and kept == list(bloc.warnings):
-        return reported
-    warnings = tuple(without_advice_to_round([*kept, *diagnostics]))
-    return evolve(reported, warnings=warnings, _report_warnings=ending_with_reports(diagnostics))
+    # A unit needs no target where it is exempt. The old exemptions end, so what they hid is judged by the new ones.
+    warnings += hidden_target_warnings(bloc)
+    return without_answered_questions(without_needless_targets(warnings, reported), reported)

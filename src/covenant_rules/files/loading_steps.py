@@ -15,7 +15,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.covenant import lints
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.compiled_definition import CompiledDefinition
-from covenant_rules.files.moved_numbers import check_own_links, checked_cells
+from covenant_rules.files.moved_numbers import check_moved_in_cells, check_moved_in_links
 from covenant_rules.files.old_questions import without_answered_questions
 from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.likely_slips import SIMILAR_UNITS
@@ -66,7 +66,11 @@ class Loading:
 
 
 def link_other_years(bloc: Bloc, loading: Loading) -> Bloc:
-    """Add the units and figures that the links take from other years."""
+    """Add the units and figures that the links take from other years.
+
+    It notes in *loading*, for later steps, the parsed links, whether they need the awards, and whether there are
+    units by now.
+    """
     document = read_document(LINKS, loading.files.links, loading.diagnostics, loading.texts)
     if document is None:
         return bloc
@@ -78,10 +82,13 @@ def link_other_years(bloc: Bloc, loading: Loading) -> Bloc:
         return bloc
     loading.links = (links, problems)
     # The links may still name criteria by numbers that have since changed in the workbook.
-    loading.diagnostics += check_own_links(links, document.places, loading.definition.places.moved)
-    if builder.takes_own_decisions(links):  # then even the points need the awards
+    moved_numbers = loading.definition.places.moved
+    loading.diagnostics += check_moved_in_links(links, document.places, moved_numbers)
+    if builder.takes_own_decisions(links):
+        # A figure follows from this year's classes or awards, so even a caller that only ranks needs them.
         loading.concludes = True
-    if not loading.concludes:  # the bloc keeps the text of only those links that were applied
+    elif not loading.concludes:
+        # The links that serve awards are skipped, and the bloc keeps the text of only those that were applied.
         loading.texts[LINKS] = builder.text_without_awards(document)
     finder = loading.source_finder()
     bloc = builder.apply_links(bloc, links, finder, problems, concludes=loading.concludes)
@@ -157,15 +164,18 @@ def lint_links(bloc: Bloc, loading: Loading) -> Bloc:
 
 
 def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
-    """Warn of a bloc without units, of reserved names, of outdated questions, and of likely mistakes in the rules."""
+    """Warn of a bloc without units, of reserved names, of retitled criteria, and of likely mistakes in the rules."""
     if not bloc.registrations:
         loading.covenant_problems.add(NO_UNITS, ("covenant",))
     check_reserved_names(bloc, loading.covenant_problems)
     definition = loading.definition
+    # A criterion that was retitled in the workbook may still ask units its old question. Once a report answers that
+    # question it cannot be changed, so the warning is dropped.
     loading.diagnostics += without_answered_questions(definition.old_questions, bloc, loading.files)
 
-    # The definition caches the other lints, with and without advice, unless a step has changed the covenant.
+    # Advice changes no result, so a caller that needs only ranks is spared it too.
     with_advice = loading.concludes and loading.wants_advice
+    # The definition caches the lints of its own covenant, which a step may have replaced.
     cache = definition.lints if bloc.covenant is definition.covenant else {}
     if with_advice not in cache:
         problems = Problems(definition.places)
@@ -178,19 +188,19 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
 
 
 def _with_reports(bloc: Bloc, loading: Loading) -> Bloc:
-    """Return *bloc* with the reports in its files, and note in *loading* which warnings came with them."""
+    """Return *bloc* with the reports in its files, and note in *loading* which warnings hold only for these reports."""
     if loading.files.reports is None:
         return bloc
     count_before = len(loading.diagnostics)
     cells = read_reports(loading.files.reports, bloc, loading.diagnostics, loading.texts)
     if loading.definition.places.moved:  # criteria were renumbered in the workbook
-        cells = checked_cells(cells, loading.definition.places, loading.diagnostics)
+        cells = check_moved_in_cells(cells, loading.definition.places, loading.diagnostics)
     bloc = attach_reports(bloc, cells, loading.diagnostics)
-    loading.report_warnings = ending_with_reports(loading.diagnostics[count_before:])
+    loading.report_warnings = warnings_tied_to_reports(loading.diagnostics[count_before:])
     return bloc
 
 
-def ending_with_reports(problems: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
+def warnings_tied_to_reports(problems: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
     """Return those *problems* of some reports that no longer hold once other reports replace them.
 
     That is all but the warning of units with similar names, since the units stay.

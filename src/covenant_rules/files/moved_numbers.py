@@ -58,7 +58,7 @@ def check_moved_numbers(
             yield from warn_if_moved(name, moved, locate(path))
 
 
-def check_file_beside(document: Document | None, places: Places) -> Iterator[Diagnostic]:
+def check_moved_in_file(document: Document | None, places: Places) -> Iterator[Diagnostic]:
     """Warn of moved numbers in a YAML *document* beside the workbook that has these *places*."""
     # A document with cells is itself a part of a workbook.
     if places.moved and document is not None and not document.places.cells:
@@ -67,7 +67,7 @@ def check_file_beside(document: Document | None, places: Places) -> Iterator[Dia
         )
 
 
-def check_own_links(links: Links, places: Places, moved: MovedNumbers) -> Iterator[Diagnostic]:
+def check_moved_in_links(links: Links, places: Places, moved: MovedNumbers) -> Iterator[Diagnostic]:
     """Warn of moved numbers in links that take points of this very year; another year has numbers of its own."""
     from covenant_rules.files.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
 
@@ -99,47 +99,55 @@ def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
         yield str(value), path
 
 
-def checked_cells(
+def check_moved_in_cells(
     cells: Iterable[Cell], places: Places, diagnostics: list[Diagnostic]
 ) -> Iterator[Cell]:
     """Yield the cells of reports, and warn once of each label that has a moved number of the workbook at *places*."""
     warned_labels = set()
     for cell in expand_bundles(cells):
-        number = _number_behind(cell.measure, places)
-        # This is the place of the label, which all cells of a column or row share.
-        if (
-            number in places.moved
-            and _is_named_by_id(cell)
-            and cell.measure_span not in warned_labels
-        ):
+        number = _moved_number_in(cell.measure, places)
+        # `measure_span` is the place of the label, which all cells of a column or row share.
+        if number is not None and _is_named_by_id(cell) and cell.measure_span not in warned_labels:
             warned_labels.add(cell.measure_span)
             diagnostics.append(_warning(cell.measure, places.moved[number], cell.measure_span))
         yield cell
 
 
-def _number_behind(key: str, places: Places) -> str:
-    """Return the number of the criterion that the key of a report depends on; "" if it depends on none.
+def _moved_number_in(key: str, places: Places) -> str | None:
+    """Return the moved number that the key of a report depends on, if any.
 
-    It is `1.2` for the special row `points:1.2`, and for a measure that the workbook names `1.2` or `1.2-2`.
+    If `1.2` has moved, that is so for the special row `points:1.2`, and for the measures `1.2` and `1.2-2`.
     """
-    special_row, _, name = key.partition("@")[0].rpartition(":")
+    special_row, name = _split_key(key)
     if special_row not in ("", INVALID):  # all but a rejection name a criterion or its line
-        return name.partition("/")[0]
-    if ("measures", name) in places.cells:
-        return ""  # a row of the worksheet Measures keeps its id
-    # Any other measure is named after its criterion at every load.
-    return name if name in places.moved else name.rpartition("-")[0]
+        number = name.partition("/")[0]
+    elif ("measures", name) in places.cells:
+        return None  # a row of the worksheet Measures keeps its id
+    elif name in places.moved:  # any other measure is named after its criterion at every load
+        number = name
+    else:  # a criterion's further measures have a suffix
+        number = name.rpartition("-")[0]
+    return number if number in places.moved else None
+
+
+def _split_key(key: str) -> tuple[str, str]:
+    """Return the kind of special row ("" for a figure) and the id: `points` and `1.2` for `points:1.2@h1`."""
+    without_period = key.partition("@")[0]
+    special_row, _, name = without_period.rpartition(":")
+    return special_row, name
 
 
 def _is_named_by_id(cell: Cell) -> bool:
-    """Say whether only an id tells what a cell is for. The titles on forms and scoring tables are checked."""
+    """Say whether the label of a cell gives its id, and not a title, which would stay right when numbers move."""
     origin = cell.origin
     if origin.measure_column is not None:  # each row names its measure
         position = (cell.row, origin.measure_column)
     elif origin.header_row is not None:  # each measure has a column
         position = (origin.header_row, cell.column)
-    else:
+    else:  # a form or a scoring table, whose own reader checks the titles
         return False
     label = origin.grid.merged_text(*position) if isinstance(origin.grid, Grid) else ""
-    bare_id = cell.measure.partition("@")[0].rpartition(":")[2]  # `1.2` of `points:1.2@h1`
-    return not label or bare_id in re.findall(r"[\w./-]+", label)
+    if not label:  # no title stands there, so only the key tells what the cell is for
+        return True
+    _, bare_id = _split_key(cell.measure)
+    return bare_id in re.findall(r"[\w./-]+", label)

@@ -147,7 +147,8 @@ def _stage_to_name(bloc: Bloc) -> str | None:
     It is needed only if the old year has no stage `final`, and an appraisal decided it among several stages.
     """
     if find_stage(FINAL, bloc.stages):
-        # Not even a later correction is named: a program that gives the record of `final` would then be refused.
+        # A link takes `final` by itself. A later stage may correct it, but is not named either: a source must be of
+        # the stage that is named, so a program that gives last year's record of `final` would get an error.
         return None
     stage = bloc.deciding_stage
     if stage is None or len(bloc.stages) == 1 or stage_key(stage) == SELF:
@@ -167,18 +168,29 @@ def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:
         old = {} if name == LAST_YEAR else links["sources"][name]
         source = carried_over(old, Source)
         sources[name] = source
+        is_own_year = old.get("path") in THIS_YEAR  # such as "."
         if "match" in source:
-            match = source["match"]
-            remaining = _without_ended(match, ended, unit_names)
-            source["match"] = {unit: match[unit] for unit in remaining}
-        if name in running and "path" in old:  # the same movement goes on
+            source["match"] = _next_match(
+                source["match"], ended, unit_names, is_own_year=is_own_year
+            )
+        # Only the year itself, and a movement that goes on, are found at the same path next year.
+        if "path" in old and (is_own_year or name in running):
             source["path"] = old["path"]
-        if old.get("path") in THIS_YEAR:
-            # The year takes results from itself, so the units that `match` lists may have ended too.
-            source["path"] = old["path"]
-            for unit, staff in source.get("match", {}).items():
-                source["match"][unit] = _without_ended(to_names(staff), ended, unit_names)
     return sources
+
+
+def _next_match(
+    match: Values, ended: set[str], unit_names: UnitNames, *, is_own_year: bool
+) -> Values:
+    """Return a source's `match` without the *ended* units.
+
+    It lists for a unit those of the source whose results that one takes, as in `{"head": ["an", "binh"]}`.
+    """
+    remaining = _without_ended(match, ended, unit_names)
+    if not is_own_year:
+        return {unit: match[unit] for unit in remaining}
+    # The source is the year itself, so the listed units may have ended too.
+    return {unit: _without_ended(to_names(match[unit]), ended, unit_names) for unit in remaining}
 
 
 def _sources_in_use(links: Values) -> list[str]:

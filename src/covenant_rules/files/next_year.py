@@ -49,12 +49,14 @@ def next_year(
     Dates move by a year, and so does the year in the title of an award, a ballot or a report.
     Targets, those in slots too, ballots, violations and units that have ended are left behind.
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
-    The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
-    its figure `x`, at every stage but the mid-year review.
-    If a stage corrects `final`, give its standings or record as that source; the bloc gives `final`, with a warning.
-    A themed movement that is still running stays linked. One that has ended is dropped, so its figures are open.
-    Other sources lose their paths, since those are of the old year.
-    A movement of several years has no following year: *warnings* is told that the new dates would prolong it.
+
+    The part `links` calls the old year `last-year`. From that source it takes the awards, and for each measure
+    `x_before` the figure `x`, at every stage but the mid-year review. If a later stage corrects the stage `final`,
+    give its standings or record as that source; the bloc gives `final`, with a warning.
+
+    A themed movement is a campaign with dates of its own. One that is still running stays linked. One that has ended
+    is dropped, so its figures are open. Other sources lose their paths, since those are of the old year.
+    If *bloc* is itself a movement of several years, *warnings* is told that the new dates would prolong it.
 
     Raises:
         SpecError: no *edition* is given, and the old one names no year. For the edition "1", the title may name it.
@@ -79,7 +81,9 @@ def next_year(
 
     ended = _ended_units(bloc)
     new_ids: dict[str, str] = {}
-    if parts["registrations"] is None and bloc.registrations and not bloc.links.member_blocs:
+    has_unregistered_units = parts["registrations"] is None and bool(bloc.registrations)
+    takes_units_from_sources = bool(bloc.links.member_blocs)  # as a province does from its blocs
+    if has_unregistered_units and not takes_units_from_sources:
         # Only the reports named the units, but only registered ones can be linked.
         parts["registrations"], new_ids = _register_reported_units(bloc)
     links = next_links(parts, bloc, ended)

@@ -23,8 +23,8 @@ def without_needless_targets(problems: Sequence[Diagnostic], bloc: Bloc) -> list
 
 
 @once_per_value  # a service asks with each request, and its bloc may have thousands of units
-def needless_targets(bloc: Bloc) -> Sequence[Diagnostic]:
-    """Return the warnings that were dropped from *bloc*; under other reports they may hold again."""
+def hidden_target_warnings(bloc: Bloc) -> Sequence[Diagnostic]:
+    """Return the warnings of missing targets that the exemptions in *bloc* hide; other reports may bring them back."""
     exemptions = _exemptions(bloc)
     units = [unit for unit in bloc.registrations if exemptions.get(unit.unit)]
     warnings = (warning for unit in units for warning in missing_targets(bloc.covenant, unit))
