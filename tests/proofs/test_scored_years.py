@@ -62,7 +62,7 @@ def with_comparison(year, kind, tape):
             if period is not None and not is_present(year, unit, period):
                 continue
             rows.append(report_row(unit["unit"], name, str(tape.below(21) if kind.startswith("rank") or unit["unit"] == "unit-1" else tape.below(2))))
-            if treatments["when_invalid"] == "zero" and tape.chance(4):
+            if treatments["when_invalid"] == "zero" and tape.one_in(4):
                 rows.append(report_row(unit["unit"], f"invalid:{name}", "yes", "no evidence"))
     return evolve(year, covenant=covenant, rows=rows, awards=None)
 

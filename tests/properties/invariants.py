@@ -222,7 +222,7 @@ def with_bystander(run, tape):
         bystander["active"] = {"to": "2025-12-31"}
     year = with_rows(year, *(report_row("bystander", f"not_applicable:{name}", "yes", "nghỉ") for name in exempt))
     awards = deepcopy(year.awards)
-    if awards and tape.chance(2):
+    if awards and tape.one_in(2):
         awards["facts"]["groups"]["north"].append("bystander")
         awards["facts"]["violations"].append({"unit": "bystander", "kind": "ky-luat"})
     registrations = year.registrations | {"units": [bystander, *run.units]}
@@ -264,7 +264,7 @@ def in_another_order(year, dice):
 def order_changes_nothing(run, tape):
     """The order of rows, files and lists changes nothing, unless a file says `listed`."""
     year = run.year
-    if year.awards and tape.chance(2):
+    if year.awards and tape.one_in(2):
         awards = deepcopy(year.awards)
         awards["facts"]["groups"]["overlap"] = [run.units[0]["unit"]]
         quota = {"at_most": 1, "within": "group", "order": "points", "ties": "none", "unused": "lost"}
@@ -286,7 +286,7 @@ def order_changes_nothing(run, tape):
 def routes_agree(run, tape, route=None):
     """Dicts, folder, workbook, form, `evaluate`, frame and `batch` give the same results."""
     route = route or tape.of(list(ROUTES))
-    if tape.chance(3):
+    if tape.one_in(3):
         run = Run(withhold(tape, run.year))
     if run.year.reports or (run.year.links and route in ("folder", "workbook")):
         with TemporaryDirectory() as name:
@@ -327,7 +327,7 @@ def corrections_equal_one_stage(run, tape):
         figures = {name: link | {"stages": ["final", "council"]} if "stages" in link else link for name, link in year.links["figures"].items()}
         year = evolve(year, links=year.links | {"figures": figures})
     decisions = [row for row in year.rows if ":" in row["measure"] and not row["measure"].startswith("self_score:")]
-    withdrawn = [row for row in decisions if tape.chance(2)]
+    withdrawn = [row for row in decisions if tape.one_in(2)]
     expected = run_if_valid(evolve(year, rows=[row for row in year.rows if row not in withdrawn]))
     if expected is None:  # stated points may have needed the waiver beside them
         expected, withdrawn = run, []
@@ -364,7 +364,7 @@ def other_figures(run, tape):
     figures = [row for row in run.year.rows if ":" not in row["measure"] and row["value"] != ""]
     rejected = {(row["unit"], row["measure"].removeprefix("invalid:")) for row in run.year.rows if row["measure"].startswith("invalid:")}
     last = {row["measure"]: row["value"] for row in figures}
-    return [row | {"value": last[row["measure"]]} for row in figures if (row["unit"], row["measure"]) not in rejected and tape.chance(4)]
+    return [row | {"value": last[row["measure"]]} for row in figures if (row["unit"], row["measure"]) not in rejected and tape.one_in(4)]
 
 
 def agreed_by_mistake(run, tape):
@@ -372,7 +372,7 @@ def agreed_by_mistake(run, tape):
     content = tape.of(run.year.covenant["contents"])["id"]
     marked = {row["unit"] for row in run.year.rows if row["measure"].partition(":")[2].partition("@")[0] == content}
     units = [unit["unit"] for unit in assessed_units(run) if unit["unit"] not in marked and "merged_from" not in unit]
-    return [report_row(unit, f"agreed:{content}", "1", "họp khối") for unit in units if tape.chance(2)]
+    return [report_row(unit, f"agreed:{content}", "1", "họp khối") for unit in units if tape.one_in(2)]
 
 
 def by_bloc_column(run):
@@ -556,7 +556,7 @@ def filled_forms_decide_all(run, tape):
     assert_same(run.outcome, filled.outcome, "the form lacks a figure")
     if not filled.year.reports:
         return
-    if not year.links and tape.chance(2):
+    if not year.links and tape.one_in(2):
         known = (*year.covenant["measures"], *(node["id"] for node in nodes_of(year.covenant)))
         rows = [row for row in rows if row["measure"].partition("@")[0] in known]
         # Without registrations no order of units is known, and no unit is known to be a juror.

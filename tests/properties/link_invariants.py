@@ -69,7 +69,7 @@ def multipliers_change_nothing(run, tape):
     """The same money in another multiplier at the source changes no result, or gets a warning if the source does not name it."""
     in_millions = Run(with_revenue(run.year, "Thu (triệu đồng)", 10**6))
     unit = tape.of(list(MULTIPLIERS))
-    if tape.chance(4):
+    if tape.one_in(4):
         assert is_diagnosed(in_millions, with_revenue(run.year, "Thu", MULTIPLIERS[unit])), "multiplier unsaid"
         return
     other = Run(with_revenue(run.year, f"Thu ({unit})", MULTIPLIERS[unit]))

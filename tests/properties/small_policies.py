@@ -2,7 +2,7 @@
 
 from tests.properties.small_years import COVENANT
 
-from covenant_rules.testing.years.facts import LABEL
+from covenant_rules.testing.years.facts import OVERLAPPING_GROUP
 from covenant_rules.testing.years.policy import TIES, PolicyWriter
 
 DECISION = {"authority": "The meeting", "because": "By a vote"}
@@ -66,10 +66,10 @@ def quotas(drawing, names):
     """Return three awards with quotas; each leaves its unused places to the next, and the meeting settles some ties."""
     tape = drawing.tape
     writer = PolicyWriter(drawing, COVENANT, names)
-    division = tape.of(({}, {"within": "all"}, {"within": "group", "except_groups": [LABEL]}))
+    division = tape.of(({}, {"within": "all"}, {"within": "group", "except_groups": [OVERLAPPING_GROUP]}))
     higher = []
     for name, heir in (("flag", "letter"), ("letter", "praise"), ("praise", "lost")):
-        if tape.chance(4):
+        if tape.one_in(4):
             division = {"within": "all"}
         drawn = writer.quota(name, [f"award {award}" for award in higher])
         quota = {key: value for key, value in drawn.items() if key not in ("within", "except_groups")}

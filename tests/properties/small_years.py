@@ -182,10 +182,10 @@ def draw_small_year(tape, draw_awards):
         "ties": "listed" if method == "ordinal" else "shared",
         "tie_breakers": drawing.subset(TIE_BREAKERS, 6),
     }
-    blocs = ("East", "West") if tape.chance(5) else ("East",)
+    blocs = ("East", "West") if tape.one_in(5) else ("East",)
     bodies = {}
     for name in "abcdef"[: 2 + tape.below(5)]:
-        if bodies and tape.chance(3):
+        if bodies and tape.one_in(3):
             bodies[name] = tape.of(list(bodies.values()))
         else:
             bodies[name] = draw_body(tape, blocs)
@@ -194,13 +194,13 @@ def draw_small_year(tape, draw_awards):
 
 def draw_body(tape, blocs):
     figures = {measure: tape.below(high + 1) for measure, high in HIGHEST.items()}
-    figures["scandals"] = int(tape.chance(10))
+    figures["scandals"] = int(tape.one_in(10))
     return Body(
         target=tape.below(HIGHEST["result"] + 1),
         better=tape.of(("higher", "lower")),
         figures=figures,
-        is_exempt=tape.chance(6),
-        is_ranked=not tape.chance(10),
+        is_exempt=tape.one_in(6),
+        is_ranked=not tape.one_in(10),
         since=tape.of(list(MONTHS_FROM)),
         bloc=tape.of(blocs),
     )

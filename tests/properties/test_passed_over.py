@@ -52,7 +52,7 @@ def hurdles(drawing, names):
     tape = drawing.tape
 
     def some(choices):
-        return deepcopy([choice for choice in choices.values() if tape.chance(4)])
+        return deepcopy([choice for choice in choices.values() if tape.one_in(4)])
 
     def quota():
         ties = tape.of(("all", "none"))
@@ -71,7 +71,7 @@ def hurdles(drawing, names):
         "written": False,
         "quorum": {"share": "none"},
     }
-    votes = {name: tape.of((9, 6, 2)) for name in names if not tape.chance(3)}
+    votes = {name: tape.of((9, 6, 2)) for name in names if not tape.one_in(3)}
     return {
         "covenant": COVENANT["covenant"],
         "compare": "rounded",
@@ -98,16 +98,16 @@ def hurdles(drawing, names):
         ],
         "facts": {
             "violations": [
-                {"unit": name, "kind": f"Fault of {name}"} for name in names if tape.chance(3)
+                {"unit": name, "kind": f"Fault of {name}"} for name in names if tape.one_in(3)
             ],
             "withdrawn": [
                 {"unit": name, "from": tape.of(("all", "flag")), "because": "Modesty"}
                 for name in names
-                if tape.chance(5)
+                if tape.one_in(5)
             ],
             "reports": {"summary": {name: tape.of(("2026-12-15", "2026-12-16")) for name in names}},
             "ballots": {"vote": {"present": 9, "votes": votes or {names[0]: 2}}},
-            "groups": {"new": [name for name in names if tape.chance(3)]},
+            "groups": {"new": [name for name in names if tape.one_in(3)]},
             "registered": {},
         },
     }

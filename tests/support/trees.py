@@ -48,7 +48,7 @@ def formula(tape: Tape, *, open_ends: bool) -> Node:
 
 def _tree(tape: Tape, known: list[Symbol], depth: int) -> Node:
     if depth == 0 or tape.below(5) == 0:
-        return Constant(tape.number(-3, 3)) if tape.chance(4) else tape.of(known)
+        return Constant(tape.number(-3, 3)) if tape.one_in(4) else tape.of(known)
     op = tape.of(tuple(Op))
     if op is Op.TABLE:
         columns = dict(list(_COLUMNS.items())[: 1 + tape.below(2)])

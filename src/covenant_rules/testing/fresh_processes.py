@@ -40,7 +40,7 @@ _TWO_YEARS_LATER = _Surroundings("20261", "C.UTF-8", days_ahead=800)
 
 # The program that a fresh process runs. Its arguments are the sector, and the days by which to set the clock ahead.
 # `date` stays as it is, since rules may hold dates of just that type. Its `today` asks `time.time`.
-_PROBE = """
+_PROBE_PROGRAM = """
 import datetime, json, sys, time
 from covenant_rules.testing.subject import fingerprints, subject
 ahead, now, before = float(sys.argv[2]) * 86400, time.time, set(sys.modules)
@@ -87,13 +87,18 @@ def forbidden_imports(name: str) -> tuple[str, ...]:
 
 
 @cache
-def _probe(name: str, surroundings: _Surroundings, broken_folder: str = "") -> _Findings:
-    """Load the sector *name* in a fresh process. If that fails, the end of its error stands for the fingerprints."""
+def _probe(name: str, surroundings: _Surroundings, broken_plugin_folder: str = "") -> _Findings:
+    """Load the sector *name* in a fresh process, and return the fingerprints and imports that this prints as JSON.
+
+    A *broken_plugin_folder* holds a plugin that raises on import, which must not disturb the sector. The process
+    finds it as if installed. If the process fails, the end of its error stands for the fingerprints.
+    """
+    clock_shift = str(surroundings.days_ahead)
     process = subprocess.run(  # noqa: S603  (our own interpreter and code)
-        [sys.executable, "-c", _PROBE, name, str(surroundings.days_ahead)],
+        [sys.executable, "-c", _PROBE_PROGRAM, name, clock_shift],
         capture_output=True,
         text=True,
-        env=_environment(surroundings, broken_folder),
+        env=_environment(surroundings, broken_plugin_folder),
         timeout=TIMEOUT_SECONDS,
         check=False,
     )
@@ -102,13 +107,13 @@ def _probe(name: str, surroundings: _Surroundings, broken_folder: str = "") -> _
     return _Findings(**json.loads(process.stdout))
 
 
-def _environment(surroundings: _Surroundings, broken_folder: str) -> Mapping[str, str]:
+def _environment(surroundings: _Surroundings, broken_plugin_folder: str) -> Mapping[str, str]:
     """Return the variables of a process that finds the modules that this one finds, and any broken plugin."""
     environment = dict(os.environ)
     environment["PYTHONHASHSEED"] = surroundings.hash_seed
     environment["LC_ALL"] = surroundings.locale
-    environment["PYTHONPATH"] = os.pathsep.join(filter(None, [broken_folder, *sys.path]))
+    environment["PYTHONPATH"] = os.pathsep.join(filter(None, [broken_plugin_folder, *sys.path]))
     # Where only some plugins are allowed, the broken one must be among them, or it would never be loaded.
-    if broken_folder and ALLOWED_PLUGINS_VARIABLE in environment:
+    if broken_plugin_folder and ALLOWED_PLUGINS_VARIABLE in environment:
         environment[ALLOWED_PLUGINS_VARIABLE] += ",broken"
     return environment

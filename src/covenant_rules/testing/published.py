@@ -21,7 +21,7 @@ from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.published import ADVICE_OF_NEW_ID, PUBLISHED, Comparison, changed_formula
 from covenant_rules.rules.registry import Registry
-from covenant_rules.testing.ready_fingerprints import former_key, had_ready_fingerprint
+from covenant_rules.testing.ready_fingerprints import had_ready_fingerprint, key_before_0_8
 from covenant_rules.testing.subject import Subject
 
 
@@ -34,7 +34,7 @@ class Publication:
     @property
     def names(self) -> list[str]:
         """The name of every definition that was committed or is declared."""
-        return list(dict.fromkeys([*self._meanings, *self._definitions]))
+        return list(dict.fromkeys([*self._committed_meanings, *self._declared]))
 
     def faults(self, names: Iterable[str]) -> Iterator[str]:
         """Yield what the kit objects to in these definitions, each with its remedy."""
@@ -47,7 +47,7 @@ class Publication:
                 yield change
             elif change:
                 yield f"{change} (before version 1, {command} accepts the change)"
-            elif name in self._definitions and not self._is_committed(name):
+            elif name in self._declared and not self._is_committed(name):
                 # New definitions are named together, at the end.
                 uncommitted.append(f"`{name}`")
             else:
@@ -72,7 +72,7 @@ class Publication:
             is_same = had_fingerprint(self._registry[name], self._committed[name])
             if not is_same:
                 return changed_formula(name)
-        key = former_key(name)
+        key = key_before_0_8(name)
         if definition.kind == "ready" and key in self._committed:
             is_same = had_ready_fingerprint(key, self._committed[key], self.subject.sector)
             if not is_same:
@@ -84,12 +84,13 @@ class Publication:
 
         A renamed rule stands under its former ids too, which must stay.
         """
-        names = {*self._meanings, *self._definitions}
+        # A committed name that is no longer declared may still mean something, as the id of a renamed rule does.
+        names = {*self._committed_meanings, *self._declared}
         for name in self.subject.sector.editions:
-            names.update(self._former_names(name))
+            names.update(self._names_before_renaming(name))
         entries: dict[str, Any] = {}
         for name in names:
-            definition = self._comparison.definition(name)
+            definition = self._comparison.definition(name)  # as it is today
             if definition is None:  # it was committed, and is gone
                 continue
             meaning = Meaning.of(definition, self._registry)
@@ -103,8 +104,8 @@ class Publication:
         return self.subject.committed
 
     @cached_property
-    def _meanings(self) -> Mapping[str, Meaning]:
-        """The committed meanings; a file from before 0.8 has none."""
+    def _committed_meanings(self) -> Mapping[str, Meaning]:
+        """The meanings that the file holds; one from before 0.8 has none."""
         return {
             key.removeprefix(PUBLISHED): Meaning.from_json(stored)
             for key, stored in self._committed.items()
@@ -112,7 +113,7 @@ class Publication:
         }
 
     @cached_property
-    def _definitions(self) -> Mapping[str, Definition]:
+    def _declared(self) -> Mapping[str, Definition]:
         return definitions_of(self.subject.sector)
 
     @cached_property
@@ -127,28 +128,31 @@ class Publication:
     def _comparison(self) -> Comparison:
         return Comparison(self.subject.sector, self._committed, self._registry)
 
-    def _former_names(self, name: str) -> list[str]:
+    def _names_before_renaming(self, name: str) -> list[str]:
         """Return `police.old@2` for `police.new@2`, if that rule was formerly called `police.old`."""
         rule_id, _, edition = name.partition("@")
         return [f"{former}@{edition}" for former in self.subject.sector.rules[rule_id].formerly]
 
     def _is_committed(self, name: str) -> bool:
-        """Say whether the file has a declared definition: in today's form, the older one, or under a former id."""
-        if name in self._meanings or former_key(name) in self._committed:
+        """Say whether the file has the declared definition *name*, under that name or a former one."""
+        if name in self._committed_meanings or key_before_0_8(name) in self._committed:
             return True
-        if self._definitions[name].kind != "rule":
+        if self._declared[name].kind != "rule":  # only a rule can list former ids
             return False
-        former_names = (former for former in self._former_names(name) if former in self._committed)
-        return any(self.change(former) is None for former in former_names)
+        # The entry of a former id stands for the renamed rule only if the rule still means what that entry says.
+        return any(
+            former in self._committed and self.change(former) is None
+            for former in self._names_before_renaming(name)
+        )
 
     def _unpinned_rules(self, name: str) -> Iterator[str]:
         """Yield a fault for each rule that a committed definition names without an edition, though it has earlier ones.
 
         Users would get a warning for it, which only the author can end.
         """
-        if name not in self._meanings or name not in self._definitions:
+        if name not in self._committed_meanings or name not in self._declared:
             return
-        for rule_name in Meaning.of(self._definitions[name], self._registry).rules:
+        for rule_name in Meaning.of(self._declared[name], self._registry).rules:
             if may_have_meant_earlier_edition(rule_name, self._registry[rule_name]):
                 pinned = pinned_rule_name(rule_name, self._registry)
                 yield f'`{name}` names `{rule_name}` without an edition: write "{pinned}" in its place'

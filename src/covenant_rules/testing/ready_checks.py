@@ -25,7 +25,7 @@ from covenant_rules.testing.checks import Check
 from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_fingerprints import READY
 from covenant_rules.testing.subject import Subject, registry_with
-from covenant_rules.testing.told_checks import stated, told
+from covenant_rules.testing.told_checks import advice_is_true, thresholds_are_stated
 from covenant_rules.testing.worked_cases import COVENANT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text
@@ -114,4 +114,8 @@ def _policy_of_one_award(when: list[dict[str, str]], quota: Mapping[str, object]
 
 
 READY_IS_STABLE = Check("K15", unchanged)
-READY_CHECKS = (Check("K16", worked), Check("K17", told), Check("K18", stated))
+READY_CHECKS = (
+    Check("K16", worked),
+    Check("K17", advice_is_true),
+    Check("K18", thresholds_are_stated),
+)

@@ -27,7 +27,7 @@ SETTINGS = "with"
 MOST_SPELLINGS = 1024  # ten rules in one definition, each pinned or not
 
 
-def former_key(name: str) -> str:
+def key_before_0_8(name: str) -> str:
     """Return the key under which those releases committed the definition *name*."""
     return name.replace(USE, READY)
 
@@ -68,10 +68,12 @@ def _rules_named_by(ready: Ready, sector: LoadedSector) -> dict[str, Rule]:
 def _respelt_sector(
     sector: LoadedSector, rules: Mapping[str, Rule], former_names: Mapping[str, str]
 ) -> LoadedSector:
-    """Return *sector* as it was when its measures called *rules* by their *former_names*.
+    """Return *sector* with another spelling of *rules* in its computed measures.
 
-    A name without an edition then meant the edition that is pinned today.
+    *former_names* maps today's spelling to the earlier one, as in `{"police.rate@1": "police.rate"}`.
     """
+    # The hash includes the edition that a name without one means. `police.rate` may mean edition 2 by now, but it
+    # then meant the edition that is pinned today.
     unpinned = {
         former_names[name]: rule for name, rule in rules.items() if "@" not in former_names[name]
     }

@@ -31,6 +31,7 @@ from covenant_rules.text.language import exact_text
 T = TypeVar("T")
 SPREAD = 12  # how far values go where a quantity has no limit
 QUARTER = Fraction(1, 4)
+GRID_COLUMNS = 2
 _BYTE = 256
 _CHUNK = st.binary(min_size=96, max_size=96)
 
@@ -60,13 +61,13 @@ class Tape:
         """Return one of *options*; the first is the simplest."""
         return options[self.below(len(options))]
 
-    def chance(self, n: int) -> bool:
+    def one_in(self, n: int) -> bool:
         """Say yes once in *n* times."""
         return self.below(n) == n - 1
 
     def maybe(self, make: Callable[[], T], n: int = 3) -> T | None:
         """Return what *make* makes once in *n* times, else None."""
-        return make() if self.chance(n) else None
+        return make() if self.one_in(n) else None
 
     def number(self, low: int | Fraction, high: int | Fraction) -> Fraction:
         """Return a decimal number from *low* to *high*, often a whole one."""
@@ -125,7 +126,7 @@ def draw_table(
             Row(tuple(tape.of(bands) for bands in choices), draw_points())
             for _ in range(1 + tape.below(3))
         ]
-        if tape.chance(2):  # a last row that takes everything, in place of `otherwise`
+        if tape.one_in(2):  # a last row that takes everything, in place of `otherwise`
             return Table(names, (*rows, Row((EVERYTHING,) * len(names), draw_points())))
         return Table(names, tuple(rows), otherwise=draw_points())
     first, *others = columns.values()
@@ -139,7 +140,7 @@ def draw_table(
             rows += [Row((band, inner), draw_points()) for inner in partition(tape, others[0])]
         else:
             rows.append(Row((band,), draw_points()))
-    if tape.chance(2):
+    if tape.one_in(2):
         return Table(names, tuple(rows))
     rows.pop(tape.below(len(rows)))  # a gap for `otherwise` to fill
     return Table(names, tuple(rows), otherwise=draw_points())
@@ -148,8 +149,8 @@ def draw_table(
 def _draw_shape(tape: Tape, column_count: int) -> Shape:
     """Return mostly bands for one column, a grid or a decision table for two, and else a decision table."""
     if column_count == 1:
-        return Shape.DECISION if tape.chance(4) else Shape.BANDS
-    if column_count == 2 and tape.chance(2):  # noqa: PLR2004
+        return Shape.DECISION if tape.one_in(4) else Shape.BANDS
+    if column_count == GRID_COLUMNS and tape.one_in(2):
         return Shape.GRID
     return Shape.DECISION
 
@@ -163,7 +164,7 @@ def partition(tape: Tape, quantity: Quantity) -> list[Band]:
     low: Fraction | None = None
     includes_low = True
     for cut in cuts:
-        belongs_above = tape.chance(2)
+        belongs_above = tape.one_in(2)
         bands.append(Band(low, cut, includes_low, not belongs_above))
         low, includes_low = cut, belongs_above
     return [*bands, Band(low, None, includes_low)]
@@ -218,6 +219,7 @@ def quantity_of(rule: Rule, name: str) -> Quantity:
         return evolve(quantity, low=0, high=len(LEVELS) - 1, names=LEVELS)
     if quantity.unit is Unit.DATE and quantity.low is None and quantity.high is None:
         return quantity.within(*YEAR)
+    # `range` also has the limits that the unit implies, such as 0 and 1 for yes or no. They become declared ones.
     return quantity.within(quantity.range.low, quantity.range.high)
 
 

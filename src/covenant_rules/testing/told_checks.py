@@ -8,7 +8,7 @@ Both load each of the criterion's *worked cases* as a bloc of one unit, in a cov
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from fractions import Fraction
 from functools import partial
 from typing import Any, get_args
@@ -37,7 +37,7 @@ _NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")  # "1.250,5" or "2/3"
 _EXACT_NUMBER = re.compile(r"\d+(\.\d+|/[1-9]\d*)?")  # "1250.5" or "2/3", but not "1.2.3" or "2/0"
 
 
-def told(subject: Subject, ready: Ready) -> Iterator[str]:
+def advice_is_true(subject: Subject, ready: Ready) -> Iterator[str]:
     """Check that the account gives true advice in each worked case that earns less than the standard points."""
     for number, bloc in _worked_blocs(subject, ready):
         (criterion,) = bloc.covenant.criteria
@@ -47,15 +47,17 @@ def told(subject: Subject, ready: Ready) -> Iterator[str]:
         if points is None or points >= criterion.points:
             continue
         advice = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
-        # The kit of 0.4.0, which stored no last check, did not ask this. It binds from the plugin's next `--commit`.
-        if advice is None or LAST_CHECK not in subject.committed:
+        # A newer kit must not fail a released plugin. If its `fingerprints.json` names no last check, it was written
+        # by a kit that did not try the advice, so the plugin is spared until its next `plugins check --commit`.
+        is_spared = LAST_CHECK not in subject.committed
+        if advice is None or is_spared:
             continue
         load_with = partial(_load_case, subject, ready, ready.cases[number - 1])
-        if not _is_true_advice(advice, points, bloc, load_with):
+        if not _earns_as_advised(advice, points, bloc, load_with):
             yield f"case {number} does not earn more with the figures that its account asks for"
 
 
-def _is_true_advice(
+def _earns_as_advised(
     advice: Requirement,
     points_before: Fraction,
     bloc: Bloc,
@@ -81,7 +83,7 @@ def _is_true_advice(
     return earned.points.exact == advice.points and advice.points > points_before
 
 
-def stated(subject: Subject, ready: Ready) -> Iterator[str]:
+def thresholds_are_stated(subject: Subject, ready: Ready) -> Iterator[str]:
     """Check that the form of each worked case names every threshold of a rule with `terms`, in both languages."""
     for number, bloc in _worked_blocs(subject, ready):
         for language in get_args(Language):
@@ -149,14 +151,15 @@ def _unstated_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
     # `line.bound` has the rule's arguments: words that choose one of its formulas, and numbers that the covenant sets.
     choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
     settings = {name: node for name, node in line.bound.items() if isinstance(node, Constant)}
-    formula = line.rule.reading.formula(choices)
-    # A level or a day is a number only in the formula; the form has words for it.
+    rule_formula = line.rule.reading.formula(choices)  # the settings are still symbols in it
+    as_written = _compared_numbers(rule_formula)
+    worked_out = _compared_numbers(substitute(rule_formula, settings))
+    # Settings and bands must be stated too, unless they are levels or days, for which the form has words.
     is_in_words = any(source.quantity.unit in UNITS_IN_WORDS for source in line.sources.values())
-    as_written = _compared_numbers(formula, {} if is_in_words else settings)
-    worked_out = _compared_numbers(substitute(formula, settings), {})
     if not is_in_words:
-        as_written.update(_band_limits(line.formula))
-        worked_out.update(_band_limits(line.formula))
+        band_limits = _band_limits(line.formula)  # the line's formula has the covenant's tables too
+        as_written |= _compared_settings(rule_formula, settings) | band_limits
+        worked_out |= band_limits
     return min(_not_among(numbers, as_written), _not_among(numbers, worked_out), key=len)
 
 
@@ -176,15 +179,19 @@ def _band_limits(formula: Node) -> set[Fraction]:
     return {limit for row in rows for band in row.bands for limit in band.limits}
 
 
-def _compared_numbers(formula: Node, settings: Mapping[str, Constant]) -> set[Fraction]:
-    """Return every constant on either side of a comparison in *formula*, with the values of the *settings* there."""
+def _compared_numbers(formula: Node) -> set[Fraction]:
+    return {node.value for node in _nodes_in_comparisons(formula) if isinstance(node, Constant)}
+
+
+def _compared_settings(formula: Node, settings: Mapping[str, Constant]) -> set[Fraction]:
+    """Return the values of those *settings* that stand in a comparison in *formula*."""
+    names = {node.name for node in _nodes_in_comparisons(formula) if isinstance(node, Symbol)}
+    return {settings[name].value for name in names & settings.keys()}
+
+
+def _nodes_in_comparisons(formula: Node) -> Iterable[Node]:
+    """Return everything on either side of a comparison in *formula*, at any depth."""
     # `arrange` lists all the nodes under those that it is given.
-    comparisons = (
+    return arrange(
         node for node in arrange([formula]) if isinstance(node, Apply) and node.op in _COMPARISONS
     )
-    numbers = set()
-    for node in arrange(comparisons):
-        constant = settings.get(node.name) if isinstance(node, Symbol) else node
-        if isinstance(constant, Constant):
-            numbers.add(constant.value)
-    return numbers

@@ -139,26 +139,35 @@ class _Suite:
         """Fail if a better figure can score less, by proof, or by trial for the figures that stay undecided."""
         __tracebackhide__ = True
         answers = self.prover.improvements()
-        # Here the figures that links take from other years are drawn too.
+        # Without their links, units report the figures of other years themselves, so that those are varied too.
         subjects = subjects_of(self.prover, self.prover.unlinked_parties)
-        # An answer is withdrawn if its direction was only guessed from samples, and cannot stand.
-        withdrawn = self.prover.withdrawn(answers)
-        binding = [answer for answer in answers if answer not in withdrawn]
+        # A direction that was only guessed from samples must neither fail the test nor give a warning.
+        unfounded = self.prover.withdrawn(answers)
+        binding = [answer for answer in answers if answer not in unfounded]
         self._fail_if_refuted(binding, subjects)
-        # What was not proved is tried: beside the best and the worst report, and then on random ones.
+        # Every figure that stays undecided is tried, and without a solver nothing was proved.
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
-        if undecided or not self.has_solver:
-            figures = (answer.figure or "" for answer in undecided or answers)
-            measures = {figure.partition("@")[0] for figure in figures}  # without their periods
-            for trial in extreme_trials(subjects):
-                _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
-            law = partial(laws.better_never_scores_less, measures=measures)
-            self._try_drawn_reports(subjects, law)
+        if undecided:
+            self._try_better_figures(undecided, subjects)
+        elif not self.has_solver:
+            self._try_better_figures(answers, subjects)
         self._warn(binding)
-        # A table whose best points lie in the middle calls neither end better, so nothing was asked of it.
+        self._warn_of_unordered_tables()
+
+    def _try_better_figures(self, answers: Sequence[Answer], subjects: list[Subject]) -> None:
+        """Vary the measures that *answers* are about: beside the best and the worst report, then in random ones."""
+        __tracebackhide__ = True
+        figures = (answer.figure for answer in answers if answer.figure)
+        measures = {figure.partition("@")[0] for figure in figures}  # without their periods
+        for trial in extreme_trials(subjects):
+            _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
+        self._try_drawn_reports(subjects, partial(laws.better_never_scores_less, measures=measures))
+
+    def _warn_of_unordered_tables(self) -> None:
+        """Warn of each table whose best points lie in the middle: neither end is better, so nothing was asked of it."""
         for problem in self.prover.bloc.warnings:
             if problem.code == TABLE_OUT_OF_ORDER:
-                warnings.warn(problem.message("en"), stacklevel=2)
+                warnings.warn(problem.message("en"), stacklevel=3)
 
     def ranges_hold(self) -> None:
         __tracebackhide__ = True

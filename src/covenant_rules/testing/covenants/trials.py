@@ -39,14 +39,16 @@ T = TypeVar("T")
 Figures = Mapping[str, Fraction]
 OPEN_END = 1000  # how far a measure without a limit is drawn
 MOST_CHANGES = 4  # to the best or the worst report
-# Hypothesis mixes the literals of all imported local modules into its whole numbers, but none under 100.
-# Wider draws would change with whatever an earlier test has imported.
 WIDEST_DRAW = 100
 
 
 @st.composite
 def whole_numbers(draw: st.DrawFn, first: int, last: int) -> int:
-    """Draw a number from *first* to *last* in narrow draws, each of which chooses a part of the range."""
+    """Draw a number from *first* to *last* in narrow draws, each of which chooses a part of the range.
+
+    Hypothesis mixes the literals of all imported local modules into `st.integers`, but none under 100.
+    One wide draw would therefore change with whatever an earlier test has imported.
+    """
     # From 0 to 9,999, the first draw chooses one of a hundred hundreds, and the second a number in it.
     while first < last:
         width = (last - first) // WIDEST_DRAW + 1
@@ -99,9 +101,9 @@ class Subject:
         return reports
 
     @cached_property
-    def plainest(self) -> Figures:
+    def nearest_to_zero(self) -> Figures:
         """Each figure at zero, or as near to it as its measure allows."""
-        return {name: _plainest(quantity) for name, quantity in self.quantities.items()}
+        return {name: _nearest_to_zero(quantity) for name, quantity in self.quantities.items()}
 
     def values(self, name: str) -> st.SearchStrategy[Fraction]:
         """Return the strategy of one figure: any value that it may take, and often one beside a threshold."""
@@ -131,7 +133,8 @@ class Subject:
     def accepted_trial(self, figures: Figures) -> Trial:
         """Return a trial of *figures* as far as the covenant accepts them.
 
-        A figure that it refuses, such as a part above its whole, is first made plain and then left out.
+        A figure that it refuses, such as a part above its whole, is set to its allowed value nearest to zero.
+        If that is refused too, the figure is left out.
         """
         figures = dict(figures)
         while True:
@@ -145,10 +148,10 @@ class Subject:
                 if not refused:
                     raise
             for name in refused:
-                if figures[name] == self.plainest[name]:
+                if figures[name] == self.nearest_to_zero[name]:
                     del figures[name]
                 else:
-                    figures[name] = self.plainest[name]
+                    figures[name] = self.nearest_to_zero[name]
 
 
 @frozen(repr=False)
@@ -161,10 +164,10 @@ class Trial:
 
     def __repr__(self) -> str:
         """Return the unit and what sets its figures apart, which is all that a failure has to print."""
-        plainest = self.subject.plainest
-        changed = {name: value for name, value in self.figures.items() if value != plainest[name]}
+        defaults = self.subject.nearest_to_zero
+        changed = {name: value for name, value in self.figures.items() if value != defaults[name]}
         parts = [f"unit {self.subject.unit!r} reports {self.subject.as_written(changed)}"]
-        absent = [name for name in plainest if name not in self.figures]
+        absent = [name for name in defaults if name not in self.figures]
         if absent:
             parts.append(f"leaves out {absent}")
         if len(changed) < len(self.figures):
@@ -269,6 +272,6 @@ def _steps(quantity: Quantity) -> tuple[Fraction, int, int]:
     return grain, ceil(low / grain), floor(high / grain)
 
 
-def _plainest(quantity: Quantity) -> Fraction:
+def _nearest_to_zero(quantity: Quantity) -> Fraction:
     grain, first, last = _steps(quantity)
     return grain * min(max(0, first), last)

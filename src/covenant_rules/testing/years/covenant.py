@@ -3,8 +3,8 @@
 A *node* is a content or a criterion. Each parent has a way to `combine` its children's points: their sum, mean or best.
 *combines_above* lists those of a node's ancestors, the covenant's first.
 
-`tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the year goes without that
-feature; "shorthand" covers the shorter and rarer spellings. `drawing.optional` gives some of its keys.
+`drawing.uses` is false if the year goes without that feature; "shorthand" covers the shorter and rarer spellings.
+`drawing.optional` gives some of its keys, each with one of its options.
 The order of these draws decides which year a seed gives.
 """
 
@@ -54,22 +54,22 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
             "mode": tape.of(ROUNDING_MODES),
             "at": tape.of(("total", "content", "criterion", "line")),
         },
-        "when_missing": tape.of(drawing.treatments),
+        "when_missing": tape.of(drawing.when_missing_options),
         "combine": combine,
         "contents": contents,
         **_draw_limits(drawing),
     }
-    if drawing.uses("tasks", 6):
+    if drawing.uses("tasks", once_in=6):
         _add_task_list(drawing, covenant)
-    if tape.chance(4):
+    if tape.one_in(4):
         covenant["periods"] = _draw_periods(drawing)
-    if drawing.uses("shorthand", 3):
+    if drawing.uses("shorthand", once_in=3):
         covenant["scale"] = standard_points(contents, combine)
         covenant["corrects"] = {"final": "self", "council": "final"}
-        covenant |= drawing.source()
+        covenant |= drawing.optional_citation()
     # A post lists the nodes that apply to it alone, so each must say what holds for the other units.
     exemptible = [node["id"] for node in nodes_of(covenant) if "not_applicable" in node]
-    if exemptible and drawing.uses("posts", 4):
+    if exemptible and drawing.uses("posts", once_in=4):
         covenant["posts"] = {"clerk": exemptible[1:2], "head": exemptible[:1]}
     covenant["ranking"] = _draw_ranking(drawing, covenant)
     covenant["measures"] = dict(drawing.measures)
@@ -93,7 +93,7 @@ def standard_points(children: Sequence[Document], combine: str) -> Fraction:
 
 def _draw_periods(drawing: Drawing) -> list[Document]:
     """Return two half-years with weights. They mostly have dates, without which nobody can be away for one."""
-    is_dated = drawing.uses("leave") and not drawing.tape.chance(4)
+    is_dated = drawing.uses("leave") and not drawing.tape.one_in(4)
     periods = []
     for name, days in HALF_YEARS.items():
         period = {"id": name, "title": f"Kỳ {name}", "weight": drawing.tape.of((1, 2))}
@@ -129,12 +129,12 @@ def _draw_ranking(drawing: Drawing, covenant: Document) -> Document:
     breakers: list[str | Document] = drawing.subset(
         [
             {"points": node},
-            {"bonus": node} if tape.chance(2) else "bonus",
-            {"penalty": node} if tape.chance(2) else "penalty",
+            {"bonus": node} if tape.one_in(2) else "bonus",
+            {"penalty": node} if tape.one_in(2) else "penalty",
         ],
         once_in=3,
     )
-    if "periods" not in covenant and drawing.uses("computed", 5):
+    if "periods" not in covenant and drawing.uses("computed", once_in=5):
         breakers.append({tape.of(("highest", "lowest")): draw_measure(drawing, COUNT).source})
     return {
         "method": method,
@@ -147,7 +147,7 @@ def _draw_ranking(drawing: Drawing, covenant: Document) -> Document:
 def _draw_limits(drawing: Drawing) -> Document:
     """Return now and then the key `limits`: caps on bonus, penalty and their `net`, a floor, and a ceiling above it."""
     tape = drawing.tape
-    if not tape.chance(3):
+    if not tape.one_in(3):
         return {}
     floor = tape.number(-2, 3)
     limits = drawing.optional(
@@ -175,13 +175,13 @@ def _draw_node(drawing: Drawing, name: str, combines_above: Sequence[str]) -> Do
     if parent_combine == "mean":
         node["weight"] = drawing.tape.of(WEIGHTS)
     if drawing.uses("shorthand"):
-        node |= drawing.source()
+        node |= drawing.optional_citation()
     return node | drawing.optional(not_applicable=exemptions) | _draw_limits(drawing)
 
 
 def _draw_content(drawing: Drawing, name: str, covenant_combine: str, largest: int) -> Document:
     content = _draw_node(drawing, name, [covenant_combine])
-    content |= drawing.optional(when_missing=drawing.treatments)
+    content |= drawing.optional(when_missing=drawing.when_missing_options)
     return content | _draw_children(drawing, name, [covenant_combine], largest)
 
 
@@ -195,14 +195,14 @@ def _draw_children(
         name = f"{parent}.{number + 1}"
         follows_single_rule = bool(criteria) and "rule" in criteria[-1]
         # Now and then a criterion is written as `like` the one before it.
-        if follows_single_rule and drawing.tape.chance(3):
+        if follows_single_rule and drawing.tape.one_in(3):
             criteria.append(_repeat_criterion(drawing, name, criteria[-1]))
         else:
             criteria.append(_draw_criterion(drawing, name, [*combines_above, combine]))
     if combine == "sum":
         # Up to twice, the last few go under a heading; the second then holds the first.
         for letter in ("a", "b"):
-            if drawing.uses("nesting", 5):
+            if drawing.uses("nesting", once_in=5):
                 start = drawing.tape.below(len(criteria))
                 criteria[start:] = [_heading(f"{parent}.{letter}", criteria[start:])]
     return {"points": standard_points(criteria, combine), "combine": combine, "criteria": criteria}
@@ -234,7 +234,7 @@ def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) 
     variant, remainder = divmod(tape.below(20), 5)
     points = Fraction(1 + remainder)
     criterion["points"] = points
-    criterion |= drawing.optional(8, owner=["Văn phòng"])
+    criterion |= drawing.optional(once_in=8, owner=["Văn phòng"])
     # The texts for people come with the owner. They have no draw of their own, so that each seed keeps its year.
     if "owner" in criterion:
         criterion["wording"] = "- Từ 90% trở lên: 2 điểm\n- Dưới 90%: 0"
@@ -246,7 +246,7 @@ def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) 
         return criterion | draw_shared_indicator(drawing, name)
     if kind == "slot":
         return criterion | {"registered": _draw_slot(drawing)}
-    if drawing.uses("shorthand", 5):
+    if drawing.uses("shorthand", once_in=5):
         return criterion | _draw_grading(drawing, name, points)
     # Its scoring lines may all be out of force only if it says what holds where it does not apply.
     scoring = draw_scoring(drawing, name, points, dated="not_applicable" in criterion)
@@ -258,20 +258,20 @@ def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) 
 def _draw_slot(drawing: Drawing) -> Document:
     """Return the terms of a slot: what it earns unfilled, and perhaps a floor for targets, bounds or a fixed rule."""
     tape = drawing.tape
-    slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
-    if drawing.uses("shorthand", 3):
+    slot = drawing.optional(once_in=2, floors=[{"target": tape.number(0, 5)}])
+    if drawing.uses("shorthand", once_in=3):
         slot["bounded"] = True
-    elif "floors" not in slot and drawing.uses("shorthand", 2):
+    elif "floors" not in slot and drawing.uses("shorthand", once_in=2):
         slot["with"] = draw_indicator_rule(drawing)
-    return {"unfilled": tape.of(drawing.treatments), **slot}
+    return {"unfilled": tape.of(drawing.when_missing_options), **slot}
 
 
 def _draw_grading(drawing: Drawing, name: str, points: Fraction) -> Document:
     """Return the keys of a criterion that a person grades in steps, and note that units report it under its *name*."""
     step = drawing.tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))
     drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, decimals=None, step=step)
-    grading = drawing.optional(2, when_missing=["pending"])
-    return grading | {"graded": step, "when_invalid": drawing.tape.of(drawing.treatments)}
+    grading = drawing.optional(once_in=2, when_missing=["pending"])
+    return grading | {"graded": step, "when_invalid": drawing.tape.of(drawing.when_missing_options)}
 
 
 def _add_a_third(criterion: Document, scoring: Document) -> None:

@@ -1,7 +1,6 @@
 """What the parts of one bloc-year share while they are drawn.
 
-All choices come from a `Tape`, whose `chance(n)` is true once in n times, and whose `of` picks one option.
-Their order decides which year a seed gives. A `Document` is a part of a YAML file.
+All choices come from a `Tape`, and their order decides which year a seed gives. A `Document` is a part of a YAML file.
 """
 
 from __future__ import annotations
@@ -62,9 +61,9 @@ class Drawing:
 
     def uses(self, feature: Feature, once_in: int = 1) -> bool:
         """Say yes once in *once_in* times, unless this year goes without *feature*."""
-        return feature not in self.without and self.tape.chance(once_in)
+        return feature not in self.without and self.tape.one_in(once_in)
 
-    def optional(self, once_in: int = 3, /, **options: Sequence[Any]) -> Document:
+    def optional(self, *, once_in: int = 3, **options: Sequence[Any]) -> Document:
         """Return each key once in *once_in* times, with one of its options.
 
         `optional(most=[3, 4])` gives `{}`, `{"most": 3}` or `{"most": 4}`.
@@ -72,19 +71,19 @@ class Drawing:
         return {
             key: self.tape.of(values)
             for key, values in options.items()
-            if self.tape.chance(once_in)
+            if self.tape.one_in(once_in)
         }
 
-    def source(self) -> Document:
-        """Return the key `source`, now and then."""
-        return self.optional(6, source=[SOURCE])
+    def optional_citation(self) -> Document:
+        """Return now and then the key `source`, which cites a regulation."""
+        return self.optional(once_in=6, source=[SOURCE])
 
     def subset(self, items: Sequence[T], once_in: int = 2) -> list[T]:
-        """Return some of *items*, in their order."""
-        return [item for item in items if self.tape.chance(once_in)]
+        """Return each of *items* once in *once_in* times, in their order."""
+        return [item for item in items if self.tape.one_in(once_in)]
 
     @property
-    def treatments(self) -> tuple[str, ...]:
+    def when_missing_options(self) -> tuple[str, ...]:
         """What the covenant may say of a missing or rejected figure; the last two forfeit points or the class."""
         if "forfeits" in self.without:
             return ("pending",)

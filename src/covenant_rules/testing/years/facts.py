@@ -1,7 +1,6 @@
 """Random facts of a year, as they stand under `facts:` in `awards.yaml`.
 
-`tape.chance(n)` is true once in n times, and `tape.below(n)` is a number from 0 to n - 1. `drawing.subset` picks some
-items of a list, and `drawing.optional` some keys.
+`tape.below(n)` is a number from 0 to n - 1. `drawing.optional` gives some of its keys, each with one of its options.
 """
 
 from __future__ import annotations
@@ -12,14 +11,14 @@ from covenant_rules.testing.years.drawing import REASON, Drawing
 from covenant_rules.testing.years.year import Document
 
 MEMBERS = 9  # of the council that votes
-LABEL = "remote"  # a group that overlaps the others
+OVERLAPPING_GROUP = "remote"
 
 
 def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
-    """Return the registrations for the flag, violations, earlier awards, reports, groups and staff of *units*."""
+    """Return who registered for the flag, violations, earlier awards, reports, groups, staff, and who is excluded."""
     tape = drawing.tape
     north = drawing.subset(units)
-    south = [unit for unit in units if unit not in north and not tape.chance(4)]
+    south = [unit for unit in units if unit not in north and not tape.one_in(4)]
     # The summary report is due on the 15th.
     received = {unit: tape.of(("2026-12-15", "2026-12-16")) for unit in drawing.subset(units)}
     facts: Document = {
@@ -30,23 +29,27 @@ def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
                 # Discipline in two spellings, and "none".
                 "kind": tape.of(("ky-luat", "Kỉ luật", "không")),
                 **drawing.optional(note=[REASON]),
-                **drawing.source(),
+                **drawing.optional_citation(),
             }
-            for unit in drawing.subset(units, 6)
+            for unit in drawing.subset(units, once_in=6)
         ],
         "earlier": [
-            {"unit": unit, "award": "flag", "year": year, **drawing.source()}
+            {"unit": unit, "award": "flag", "year": year, **drawing.optional_citation()}
             for year in (2024, 2025)
-            for unit in drawing.subset(units, 4)
+            for unit in drawing.subset(units, once_in=4)
         ],
         "reports": {"summary": received},
-        "groups": {"north": north, "south": south, LABEL: drawing.subset(units, 3)},
+        "groups": {
+            "north": north,
+            "south": south,
+            OVERLAPPING_GROUP: drawing.subset(units, once_in=3),
+        },
         "staff": {unit: 1 + tape.below(3) for unit in units},
-        **drawing.optional(6, illustrative=[True]),
+        **drawing.optional(once_in=6, illustrative=[True]),
     }
-    for section in drawing.subset(("withdrawn", "disqualified"), 5):
+    for section in drawing.subset(("withdrawn", "disqualified"), once_in=5):
         exclusion = {"unit": tape.of(units), "because": REASON, "from": tape.of(("all", "flag"))}
-        facts[section] = [exclusion | drawing.source()]
+        facts[section] = [exclusion | drawing.optional_citation()]
     return facts
 
 
@@ -57,28 +60,30 @@ def draw_people(drawing: Drawing, units: Sequence[str]) -> list[Document]:
             "person": f"person-{number}",
             "title": f"Người {number}",
             "unit": drawing.tape.of(units),
-            "leader": drawing.tape.chance(2),
+            "leader": drawing.tape.one_in(2),
         }
         for number in (1, 2, 3)
     ]
 
 
-def draw_count(drawing: Drawing, ballot: Document, units: Sequence[str], seats: int) -> Document:
+def draw_ballot_result(
+    drawing: Drawing, ballot: Document, units: Sequence[str], seats: int
+) -> Document:
     """Return a possible result of *ballot*, in which a voter marks at most *seats* names."""
     tape = drawing.tape
-    count = drawing.optional(6, illustrative=[True]) | drawing.source()
-    if tape.chance(5):  # only the winner is on record
-        return count | {"stated": [tape.of(units)]}
+    result = drawing.optional(once_in=6, illustrative=[True]) | drawing.optional_citation()
+    if tape.one_in(5):  # only the winner is on record
+        return result | {"stated": [tape.of(units)]}
     present = MEMBERS - 1 - tape.below(4)  # at least one is away, and may vote in writing
-    count["present"] = present
+    result["present"] = present
     if ballot["written"]:
-        count["written"] = 1
-    count |= drawing.optional(spoilt=(1, 2))
+        result["written"] = 1
+    result |= drawing.optional(spoilt=(1, 2))
     # No unit can get more votes than there are valid papers, nor all together more than the papers have marks.
-    valid_papers = present - count.get("spoilt", 0)
+    valid_papers = present - result.get("spoilt", 0)
     votes_left = valid_papers * seats
-    count["votes"] = {}
+    votes = {}
     for unit in units:
-        count["votes"][unit] = tape.below(min(valid_papers, votes_left) + 1)
-        votes_left -= count["votes"][unit]
-    return count
+        votes[unit] = tape.below(min(valid_papers, votes_left) + 1)
+        votes_left -= votes[unit]
+    return result | {"votes": votes}

@@ -75,7 +75,7 @@ def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
             continue
         whole = row | {"measure": row["measure"].replace(part, "total")}  # equal to its part
         # Or it is the highest value, unless those of merged units could add up to more than is allowed.
-        if "merge" not in measures[part] and drawing.tape.chance(2):
+        if "merge" not in measures[part] and drawing.tape.one_in(2):
             whole["value"] = samples.exact_value_text(quantity.high or Fraction(0), quantity)
         rows.append(whole)
     return evolve(year, rows=rows)
@@ -100,13 +100,13 @@ def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
     ]
     deciding = "spare"
     limit = samples.exact_value_text(tape.value(quantity), quantity)
-    if quantity.unit not in UNITS_IN_WORDS and tape.chance(2):  # the unit's rank by it decides
+    if quantity.unit not in UNITS_IN_WORDS and tape.one_in(2):  # the unit's rank by it decides
         deciding = "place"
         limit = "2"
         rank = {"bloc": "rank_lowest_first", "of": "spare"}
         measures[deciding] = {"title": "Thứ hạng theo số liệu phụ", "from": rank}
     # The figure decides a new award, or else breaks ties.
-    if year.awards is not None and tape.chance(2):
+    if year.awards is not None and tape.one_in(2):
         condition = {"measure": {"of": deciding, "over": "maximum", "is": f">= {limit}"}}
         award = {"id": "badge", "title": "Badge", "when": [condition], "quota": {"at_most": "none"}}
         year.awards["awards"].append(award)
@@ -128,7 +128,7 @@ def _draw_inner_figure(drawing: Drawing, name: str) -> tuple[Document, Quantity]
     """Return a figure computed from the measure *name*, and its quantity: whether a target is met, or some points."""
     quantity = drawing.quantities[name]
     figure: Document = {"title": "Số trung gian"}
-    if quantity.unit in UNITS_IN_WORDS or drawing.tape.chance(2):
+    if quantity.unit in UNITS_IN_WORDS or drawing.tape.one_in(2):
         better = drawing.tape.of(("higher", "lower"))
         figure["unit"] = "yes_no"
         figure["rule"] = "core.target_met"

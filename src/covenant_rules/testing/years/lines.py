@@ -3,9 +3,9 @@
 A line's *effect* is its kind: `award` for a scoring line, `bonus`, `penalty` or `veto`. A *group* combines lines, and
 a *gate* is the key `only_if`, by which one line waits for another. A *filling* is how a unit has a slot scored.
 
-`drawing.tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the year goes without
-that feature; "shorthand" covers the shorter and rarer spellings. `drawing.optional` gives some of its keys. Drawn
-measures, targets and penalties are noted in `drawing`, so that registrations and reports can be drawn for them.
+`drawing.uses` is false if the year goes without that feature; "shorthand" covers the shorter and rarer spellings.
+`drawing.optional` gives some of its keys, each with one of its options. Drawn measures, targets and penalties are
+noted in `drawing`, so that registrations and reports can be drawn for them.
 """
 
 from __future__ import annotations
@@ -30,6 +30,7 @@ EFFECTS = ("award", "bonus", "penalty", "veto")
 # These give from 0 to the standard points.
 BOUNDED_RULES = ("core.target_met", "core.achievement", "core.declining")
 WEIGHTS = (1, 2, Fraction(1, 2))
+MOST_TABLE_POINTS = 3
 # The drawn year is 2026, so a line with the last of these is never in force.
 VALIDITIES = (
     {"from": "2026-01-01", "to": "2026-06-30"},
@@ -40,7 +41,7 @@ VALIDITIES = (
 
 def draw_combination(drawing: Drawing) -> str:
     """Return a way to combine points, mostly the sum."""
-    return drawing.tape.of(COMBINATIONS) if drawing.tape.chance(3) else "sum"
+    return drawing.tape.of(COMBINATIONS) if drawing.tape.one_in(3) else "sum"
 
 
 def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) -> Document:
@@ -49,9 +50,9 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
     With *dated*, its scoring lines may have dates too, so that all of them may be out of force.
     """
     tape = drawing.tape
-    scoring = drawing.optional(when_missing=drawing.treatments)
-    scoring["when_invalid"] = tape.of(drawing.treatments)
-    if drawing.uses("shorthand", 3):  # its only rule stands in the criterion itself
+    scoring = drawing.optional(when_missing=drawing.when_missing_options)
+    scoring["when_invalid"] = tape.of(drawing.when_missing_options)
+    if drawing.uses("shorthand", once_in=3):  # its only rule stands in the criterion itself
         rule = _draw_rule(drawing, "award")
         scoring["rule"] = rule.id
         scoring |= drawing.optional(round_to=[Fraction(1, 4)])
@@ -64,7 +65,7 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
         points /= 2  # the scoring lines share the standard
     lines = {}
     for number, effect in enumerate(effects, start=1):
-        draw = _draw_group if tape.chance(6) else _draw_line
+        draw = _draw_group if tape.one_in(6) else _draw_line
         default_id = f"{name}/{number}"
         # A bonus, penalty or veto may always have dates: the criterion is still scored when it is out of force.
         line = draw(drawing, default_id, effect, points, dated=dated or effect != "award")
@@ -87,17 +88,18 @@ def _draw_effects(drawing: Drawing) -> list[str]:
 def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
     """Return a filling of the slot *name* that gives from nothing to the standard points."""
     rule = drawing.registry[drawing.tape.of(BOUNDED_RULES)]
-    scoring = {"rule": rule.id, "when_invalid": drawing.tape.of(drawing.treatments)}
+    scoring = {"rule": rule.id, "when_invalid": drawing.tape.of(drawing.when_missing_options)}
     return scoring | _draw_arguments(drawing, rule, name, "award")
 
 
 def draw_indicator_rule(drawing: Drawing) -> Document:
     """Return the settings that score an indicator: what a missed target earns, and perhaps a bonus for each step."""
     rule: Document = {"below": drawing.tape.of(CHOICES["below"])}
-    if drawing.tape.chance(2):
+    if drawing.tape.one_in(2):
+        # `each` is the bonus for a step beyond the target. The other keys say how steps are counted, and cap the bonus.
         rule["each"] = drawing.tape.of(WEIGHTS)
         rule |= drawing.optional(
-            2, per=[2, "1%"], counted=["relative"], steps_of=["whole"], most=[3]
+            once_in=2, per=[2, "1%"], counted=["relative"], steps_of=["whole"], most=[3]
         )
     return rule
 
@@ -109,7 +111,7 @@ def draw_indicator(drawing: Drawing) -> Document:
     return {
         "indicator": {"figure": figure.source, "better": tape.of(("higher", "lower"))},
         "with": {"target": draw_number(drawing, figure.quantity)},
-        "when_invalid": tape.of(drawing.treatments),
+        "when_invalid": tape.of(drawing.when_missing_options),
     }
 
 
@@ -117,11 +119,13 @@ def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
     """Return the keys of the criterion *name* with one indicator for all units, mostly with their own targets."""
     scoring = draw_indicator(drawing)
     settings = draw_indicator_rule(drawing)
-    # Unlike a slot, such a criterion may state its bonus in per cent. That is tried whenever these two keys were drawn.
-    if settings.keys() >= {"most", "steps_of"}:
+    # Unlike a slot, such a criterion may state the bonus for `each` step, and its cap `most`, in per cent of its
+    # points. That has no draw of its own, but is done in those years that have both a cap and `steps_of`.
+    states_per_cents = "most" in settings and "steps_of" in settings
+    if states_per_cents:
         settings |= {"each": "2.5%", "most": "10%"}
     quantity = drawing.quantities[scoring["indicator"]["figure"]]
-    if drawing.tape.chance(3):
+    if drawing.tape.one_in(3):
         settings["target"] = draw_number(drawing, quantity)
     else:
         settings["target"] = "registered"
@@ -158,7 +162,7 @@ def _draw_group(
     if combine == "mean":
         members[0]["weight"] = drawing.tape.of(WEIGHTS)
     group: Document = {combine: members}
-    if effect != "veto" and drawing.tape.chance(3):
+    if effect != "veto" and drawing.tape.one_in(3):
         group["at_most"] = drawing.tape.number(0, 4)
     return group
 
@@ -170,16 +174,18 @@ def _draw_line(
     tape = drawing.tape
     rule = _draw_rule(drawing, effect)
     line: Document = {effect: rule.id, "title": f"Dòng {name}"}
-    if drawing.uses("shorthand", 6):  # an id of its own: `1.1-2` for `1.1/2`
+    if drawing.uses("shorthand", once_in=6):  # an id of its own: `1.1-2` for `1.1/2`
         name = name.replace("/", "-")
         line["id"] = name
-        line |= drawing.source()
+        line |= drawing.optional_citation()
     if effect in ("penalty", "veto"):
         drawing.penalties.append(name)  # so that reports may waive it
     if effect == "award" or rule.takes_points:
         line["points"] = points
     line |= _draw_arguments(drawing, rule, name, effect)
-    line |= drawing.optional(when_missing=drawing.treatments, when_invalid=drawing.treatments)
+    line |= drawing.optional(
+        when_missing=drawing.when_missing_options, when_invalid=drawing.when_missing_options
+    )
     if effect != "veto":  # a veto has no points to cap or to round
         line |= drawing.optional(at_most=[tape.number(0, 4)])
         # Rounding is drawn only where the standard points and the cap are multiples of its step.
@@ -188,7 +194,7 @@ def _draw_line(
         if all(limit % step == 0 for limit in limits):  # else rounding could pass a limit
             line |= drawing.optional(round_to=[step])
     if dated:
-        line |= drawing.optional(5, valid=VALIDITIES)
+        line |= drawing.optional(once_in=5, valid=VALIDITIES)
     return line
 
 
@@ -241,15 +247,17 @@ def _draw_setting(
     if parameter.table is not None:
         names = parameter.table.evidence or evidence  # by default, it is over all evidence
         columns = {name: evidence[name] for name in names}
-        table = samples.draw_table(tape, columns, (least, 3), parameter.table.shape)
+        table = samples.draw_table(tape, columns, (least, MOST_TABLE_POINTS), parameter.table.shape)
         return write_table(table, parameter.table.shape, columns)
     quantity = parameter.quantity
-    if parameter.name == "step" and quantity.grain is None:  # of a grade, as in `core.graded`
-        return tape.of((1, Fraction(1, 2)))  # whole marks lie on either step
+    # A grade must be a multiple of its rule's `step`. Grades are drawn as whole numbers, which fit both of these.
+    is_step_of_grade = parameter.name == "step" and quantity.grain is None
+    if is_step_of_grade:
+        return tape.of((1, Fraction(1, 2)))
     if parameter.like is not None:  # such as a target, which has the unit of the result
         quantity = intersect_quantities(quantity, evidence[parameter.like]) or quantity
     # Now and then the number is left for each unit to register, and noted so that registrations are drawn for it.
-    if quantity.low is not None and quantity.high is not None and tape.chance(4):
+    if quantity.low is not None and quantity.high is not None and tape.one_in(4):
         drawing.targets.setdefault(line_id, {})[parameter.name] = quantity
         return "registered"
     return draw_number(drawing, quantity, least)

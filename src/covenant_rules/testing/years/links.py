@@ -2,7 +2,7 @@
 
 That other year is the *source*. A *result* is something to take from it, such as `{"take": "rank"}`, and a *link* is
 a result with the source's name and the way to combine several units' values, `over`. The new year is either a *twin*
-of the source, or that of a *council* above its units. `tape.chance(n)` is true once in n times.
+of the source, or that of a *council* above its units.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ def draw_linked_year(tape: Tape, source: BlocYear) -> BlocYear:
     measures = sorted({figure.partition("@")[0] for figure in figures})
     # A merged figure may have more decimals than its measure, so a twin could not take it.
     has_mergers = any("merged_from" in unit for unit in source.registrations["units"])
-    if measures and not has_mergers and tape.chance(2):
+    if measures and not has_mergers and tape.one_in(2):
         stride = tape.of((1, 2, 3))  # every measure, or every second or third
         return _twin(source, measures[::stride])
     return _draw_council(tape, source)
@@ -54,18 +54,18 @@ def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
     links = _draw_links(tape, units, results)
     registered = ["body", "head"]
     rows = []
-    if tape.chance(2):  # the source's units come by a link
+    if tape.one_in(2):  # the source's units come by a link
         links["units"] = SOURCE_NAME
     else:  # they are registered again, and all report a figure of their own
         registered += units
         rows = [report_row(unit, REPORTED, str(tape.below(4))) for unit in registered]
-    if tape.chance(2):
+    if tape.one_in(2):
         _add_link_to_own_year(tape, links)
     measures = [*links["figures"], REPORTED] if rows else [*links["figures"]]
     covenant = _draw_covenant(tape, measures)
     # Each of these conditions becomes an award. `chosen` is a group whose members come by a link.
     conditions: list[Document] = [{"group": "chosen"}, {"not": {"group": "chosen"}}, {"rank": 1}]
-    if tape.chance(3):  # the same year as the source
+    if tape.one_in(3):  # the same year as the source
         covenant["year"] = {"from": "2026-01-01", "to": "2026-12-31"}
     elif source.covenant.get("year", {}).get("from"):  # the next year, which knows earlier awards
         links["earlier"] = SOURCE_NAME
@@ -75,8 +75,8 @@ def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
             if result["take"] in ("class", "award")
         ]
     policy = _draw_policy(tape, conditions)
-    if tape.chance(4):  # say whether the source's vetoes hold here too
-        links["sources"][SOURCE_NAME]["vetoes"] = tape.chance(2)
+    if tape.one_in(4):  # say whether the source's vetoes hold here too
+        links["sources"][SOURCE_NAME]["vetoes"] = tape.one_in(2)
     members = [
         {"unit": unit, "title": f"Đơn vị {unit}", "signed": "2027-01-05"} for unit in registered
     ]
@@ -106,7 +106,7 @@ def _draw_policy(tape: Tape, conditions: list[Document]) -> Document:
         {"id": f"a{number}", "title": "Cờ", "when": [condition], "quota": {"at_most": "none"}}
         for number, condition in enumerate(conditions)
     ]
-    if tape.chance(2):
+    if tape.one_in(2):
         half = {"percent": 50, "of": "group chosen", "rounding": "ceiling"}
         amount = tape.of((half, {"at_most": 1, "within": "group"}))
         quota = {"order": "points", "ties": "none", "unused": "lost", **amount}
@@ -123,7 +123,7 @@ def _draw_policy(tape: Tape, conditions: list[Document]) -> Document:
 def _draw_links(tape: Tape, units: list[str], results: list[Document]) -> Document:
     """Return the council's `links.yaml`: three figures and the group `chosen`, each from one of *results*."""
     figures = {f"m{number}": _draw_link(tape, results) for number in range(3)}
-    if tape.chance(3):
+    if tape.one_in(3):
         figures["m0"] |= {"stages": "final"}
     # The source's units whose results count for `body`: all, the first two, or the first and the last.
     match = {"body": tape.of(("all", units[:2], units[:1] + units[-1:])), "head": []}
@@ -163,9 +163,9 @@ def _draw_link(tape: Tape, results: list[Document]) -> Document:
         "over": tape.of(AGGREGATES),
         "rounding": "half_up",
     } | tape.of(results)
-    if tape.chance(3):
+    if tape.one_in(3):
         link["default"] = tape.below(3)
-    if tape.chance(4):
+    if tape.one_in(4):
         link |= {"is": tape.of(("1", "< 2", ">= 5")), "over": tape.of((*AGGREGATES, "percent"))}
     return link
 

@@ -1,6 +1,6 @@
 """A random `awards.yaml`, the *policy*: classes, awards, quotas, vetoes and ballots. Each of those is a *rule* here.
 
-`tape.chance(n)` is true once in n times, `tape.of` picks one option, and `drawing.optional` gives some of its keys.
+`tape.of` picks one option, and `drawing.optional` gives some of its keys, each with one of its options.
 The order of these draws decides which year a seed gives.
 """
 
@@ -14,7 +14,13 @@ from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.model.conditions import WAYS_OVER_THE_YEAR
 from covenant_rules.testing.years.covenant import ROUNDING_MODES, nodes_of, standard_points
 from covenant_rules.testing.years.drawing import COVENANT_ID, REASON, Drawing
-from covenant_rules.testing.years.facts import LABEL, MEMBERS, draw_count, draw_facts, draw_people
+from covenant_rules.testing.years.facts import (
+    MEMBERS,
+    OVERLAPPING_GROUP,
+    draw_ballot_result,
+    draw_facts,
+    draw_people,
+)
 from covenant_rules.testing.years.year import Document
 from covenant_rules.text.language import exact_text
 
@@ -62,7 +68,7 @@ class PolicyWriter:
             "vetoes": [self.named("grave", when=[{"violation": "ky-luat"}])],
             "awards": [],
             "facts": self.facts,
-            **drawing.source(),
+            **drawing.optional_citation(),
         }
         self.names = {
             "violation": ["any", "ky-luat"],
@@ -74,23 +80,23 @@ class PolicyWriter:
 
     def draw(self) -> Document:
         """Add a flag and some of the other rules, and return the policy."""
-        if self.tape.chance(3):
+        if self.tape.one_in(3):
             self.add_ballot()
-        if self.tape.chance(4):  # a named condition, which others can ask for by `holds`
+        if self.tape.one_in(4):  # a named condition, which others can ask for by `holds`
             self.policy["conditions"] = [self.named("tidy", when=[self.condition()])]
             self.names["holds"] = ["tidy"]
-        if self.tape.chance(2):
+        if self.tape.one_in(2):
             self.add_classes()
         self.add_award("flag")
-        if self.tape.chance(2):
+        if self.tape.one_in(2):
             self.add_award("letter")
-        if self.tape.chance(4):
+        if self.tape.one_in(4):
             self.add_personal_award()
         return self.policy
 
     def named(self, name: str, **keys: object) -> Document:
         """Return the rule *name* with a title, its other *keys*, and now and then a source."""
-        return {"id": name, "title": name.title(), **keys, **self.drawing.source()}
+        return {"id": name, "title": name.title(), **keys, **self.drawing.optional_citation()}
 
     def add_ballot(self) -> None:
         """Add a ballot with its result, and perhaps an election."""
@@ -101,17 +107,19 @@ class PolicyWriter:
             denominator=tape.of(("members", "present", "present_and_written", "valid")),
             passes=tape.of(("> 50 %", ">= 1/3")),
             manner=tape.of(("secret", "open")),
-            written=tape.chance(2),
+            written=tape.one_in(2),
             quorum=tape.of(({"share": "none"}, {"share": ">= 2/3", "counts": "present"})),
         )
         self.policy["ballots"] = [ballot]
         seats = len(self.units)  # without an election, a voter may mark every name
-        if tape.chance(2):
+        if tape.one_in(2):
             seats = tape.of((1, 2))
             election = self.named("chair", ballot="vote", seats=seats, ties=tape.of(TIES))
             self.policy["elections"] = [election | self.drawing.optional(when=[[self.condition()]])]
             self.facts["earlier"].append({"unit": self.units[-1], "award": "chair", "year": 2025})
-        self.facts["ballots"] = {"vote": draw_count(self.drawing, ballot, self.units, seats)}
+        self.facts["ballots"] = {
+            "vote": draw_ballot_result(self.drawing, ballot, self.units, seats)
+        }
         self.names["passed"] = ["vote"]
 
     def add_classes(self) -> None:
@@ -124,28 +132,30 @@ class PolicyWriter:
             self._add_demands(rule)
         self.policy["classes"] = classes
         self.policy["vetoed"] = self.tape.of(("poor", "none"))
-        if self.tape.chance(4):
-            rule = self.named("unrated", when=[self.condition()], pending=self.tape.chance(3))
+        if self.tape.one_in(4):
+            rule = self.named("unrated", when=[self.condition()], pending=self.tape.one_in(3))
             self.policy["unclassified"] = [rule]
-        if self.tape.chance(4):
+        if self.tape.one_in(4):
             decided = {"unit": self.tape.of(self.units), "class": self.tape.of(CLASSES)}
             self.facts["decided"] = [decided | {"authority": "UBND tỉnh", "because": REASON}]
         self.names["class"] = list(CLASSES)
 
     def _add_demands(self, class_rule: Document) -> None:
         """Perhaps give a class floors, a condition or a quota, with what becomes of a unit that fails them."""
-        demands = self.drawing.optional(
-            4, floors=[{"criteria": 50}, {"contents": 50}], when=[[self.condition()]]
-        )
-        if self.tape.chance(3):
-            demands["quota"] = self.quota(class_rule["id"], ["class fair", "class good, fair"])
+        floor_options = [{"criteria": 50}, {"contents": 50}]  # half the points in each of them
+        conditions = [self.condition()]
+        demands = self.drawing.optional(once_in=4, floors=floor_options, when=[conditions])
+        if self.tape.one_in(3):
+            # The quota may be a share of the units in one class, or in two together.
+            bases = ["class fair", "class good, fair"]
+            demands["quota"] = self.quota(class_rule["id"], bases)
         if demands:
             class_rule.update(demands, otherwise=self.tape.of(("next", "none", "poor")))
 
     def add_award(self, name: str) -> None:
         """Add an award for units, mostly with a quota and a condition."""
         quota: Document = {"at_most": "none"}
-        if not self.tape.chance(5):
+        if not self.tape.one_in(5):
             # A percentage may be of those with the best class or the first award: `class good`, `award flag`.
             bases = [
                 f"{kind} {self.names[kind][0]}" for kind in ("class", "award") if kind in self.names
@@ -153,7 +163,7 @@ class PolicyWriter:
             quota = self.quota(name, bases)
             if name == "letter":  # the second award, after the flag
                 self._pass_on_unused_places(name, quota)
-        when = [] if self.tape.chance(3) else [self.condition()]
+        when = [] if self.tape.one_in(3) else [self.condition()]
         self.policy["awards"].append(self.named(name, when=when, quota=quota))
         self.names.setdefault("award", []).append(name)
         if quota.get("ties") == "undecided":  # a meeting then chooses among those who tie
@@ -179,7 +189,7 @@ class PolicyWriter:
         people = draw_people(self.drawing, self.units)
         self.facts["people"] = people
         self.facts["proposed"] = {"merit": [person["person"] for person in people]}
-        if "class" in self.names and tape.chance(2):  # the quota depends on the class of their unit
+        if "class" in self.names and tape.one_in(2):  # the quota depends on the class of their unit
             amounts = ({"percent": 50}, {"at_most": 1})
             quota = {
                 "by_class": {name: tape.of(amounts) for name in CLASSES},
@@ -193,7 +203,7 @@ class PolicyWriter:
             quota = self.quota("merit", ["people"])
         when = [self.condition(of_person=True)]
         self.policy["awards"].append(self.named("merit", to="people", when=when, quota=quota))
-        if tape.chance(2):  # at least half of those who get it must be no leaders
+        if tape.one_in(2):  # at least half of those who get it must be no leaders
             missed = tape.of(("report", "cut"))
             share = self.named("workers", of=["merit"], non_leaders=">= 50 %", missed=missed)
             self.policy["shares"] = [share]
@@ -208,17 +218,17 @@ class PolicyWriter:
             **self.drawing.optional(within=("group", "group", "unit", "all")),
         }
         if quota.get("within") == "group":
-            quota["except_groups"] = [LABEL]  # that group overlaps the others
+            quota["except_groups"] = [OVERLAPPING_GROUP]
         has_ballot = "passed" in self.names
-        if has_ballot and tape.chance(3):
+        if has_ballot and tape.one_in(3):
             quota |= {"order": "votes", "ballot": "vote"}
-        if tape.chance(2):
+        if tape.one_in(2):
             quota |= self._share(bases)
             higher_limit = {"percent": 75}
         else:
             quota["at_most"] = tape.of((1, 2))
             higher_limit = {"at_most": 3}
-        if tape.chance(6):  # the policy allows an exception, and a council has granted it
+        if tape.one_in(6):  # the policy allows an exception, and a council has granted it
             quota["exception"] = higher_limit
             decision = {"quota": rule, "because": REASON, "authority": "Hội đồng", **higher_limit}
             self.facts.setdefault("exceptions", []).append(decision)
@@ -227,7 +237,7 @@ class PolicyWriter:
     def _share(self, bases: Sequence[str]) -> Document:
         """Return the keys of a quota that is a share of one of *bases* or `USUAL_BASES`, and how it is rounded."""
         tape = self.tape
-        options = bases if bases and tape.chance(2) else USUAL_BASES
+        options = bases if bases and tape.one_in(2) else USUAL_BASES
         share: Document = {"of": tape.of(options)}
         share |= tape.of(SHARES)
         share["rounding"] = tape.of(ROUNDING_MODES)
@@ -240,22 +250,22 @@ class PolicyWriter:
     def condition(self, *, of_person: bool = False, depth: int = 2) -> Document:
         """Return a condition on a unit, or else on a person, that is nested up to *depth* times."""
         tape = self.tape
-        if depth and tape.chance(3):
+        if depth and tape.one_in(3):
             first = self.condition(of_person=of_person, depth=depth - 1)
             negated = {"not": self.condition(of_person=of_person, depth=depth - 1)}
             both = [first, negated]
             return tape.of((negated, {"any": both}, {"all": both}))
-        if tape.chance(10):  # the flag in one or two earlier years
+        if tape.one_in(10):  # the flag in one or two earlier years
             span = tape.of(("running", "within"))
             return {"earlier": {"award": "flag", span: tape.of((1, 2))}}
-        if tape.chance(2):  # an earlier rule or a fact, such as {"group": "north"}
+        if tape.one_in(2):  # an earlier rule or a fact, such as {"group": "north"}
             kind = tape.of(list(self.names))
             return {kind: tape.of(self.names[kind])}
         if not of_person:
             return self.comparison()
         # A person has no numbers, but may be a leader, and has a unit.
-        if tape.chance(2):
-            return {"leader": tape.chance(2)}
+        if tape.one_in(2):
+            return {"leader": tape.one_in(2)}
         return {"unit": self.condition(depth=0)}
 
     def comparison(self) -> Document:

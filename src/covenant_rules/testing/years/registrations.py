@@ -1,8 +1,8 @@
 """A random `registrations.yaml`: units that join, leave and merge, and what each of them signs.
 
 A slot is a criterion with the key `registered`, and a unit's *filling* says how it is scored. A sector's *profile* is
-a ready list of fillings. `tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the
-year goes without that feature. `drawing.targets` has the settings that units must register, by line.
+a ready list of fillings. `drawing.uses` is false if the year goes without that feature, and `drawing.optional` gives
+some of its keys, each with one of its options. `drawing.targets` has the settings that units must register, by line.
 """
 
 from __future__ import annotations
@@ -35,10 +35,10 @@ def draw_registrations(drawing: Drawing, covenant: Document, count: int) -> Docu
             posts.append({"h1": "clerk", "h2": "head"})
         for unit in units:
             unit["post"] = drawing.tape.of(posts)
-    if drawing.uses("blocs", 5):
+    if drawing.uses("blocs", once_in=5):
         for unit in units:
             unit["bloc"] = drawing.tape.of(("Cụm 1", "Cụm 2"))
-    if count > 1 and drawing.uses("mergers", 10):
+    if count > 1 and drawing.uses("mergers", once_in=10):
         for unit in units[:2]:  # each has taken over half of a divided unit
             unit.pop("active", None)
             unit["merged_from"] = [f"{unit['unit']}-east", DIVIDED_UNIT]
@@ -62,19 +62,20 @@ def _draw_unit(drawing: Drawing, name: str, slots: Sequence[Document]) -> Docume
         "title": {"vi": f"Đơn vị {name}", "en": f"Unit {name}"},
         "signed": f"2026-02-{10 + tape.below(11)}",  # around the deadline of the 15th
     }
-    if tape.chance(8):
+    if tape.one_in(8):
         unit |= {"ranked": False, "because": REASON}
-    if drawing.uses("mergers", 6):
+    if drawing.uses("mergers", once_in=6):
         unit["merged_from"] = [f"{name}-east", f"{name}-west"]
         unit |= drawing.optional(former_names=[{f"{name}-east": f"Xã Đông {name}"}])
     else:
-        unit |= drawing.optional(5, active=PARTS_OF_THE_YEAR)
+        unit |= drawing.optional(once_in=5, active=PARTS_OF_THE_YEAR)
 
-    # The lines of a slot are this unit's alone, and so are their targets.
-    drawing = evolve(drawing, targets=dict(drawing.targets), penalties=[])
-    _fill_slots(drawing, unit, slots)
-    for line, settings in drawing.targets.items():
-        targets = {key: draw_number(drawing, quantity) for key, quantity in settings.items()}
+    # Filling a slot notes the targets and penalties of its lines. They are this unit's alone, so they go into a copy,
+    # where no other unit is asked for those targets or gets a waiver of those penalties.
+    unit_drawing = evolve(drawing, targets=dict(drawing.targets), penalties=[])
+    _fill_slots(unit_drawing, unit, slots)
+    for line, settings in unit_drawing.targets.items():
+        targets = {key: draw_number(unit_drawing, quantity) for key, quantity in settings.items()}
         unit.setdefault("targets", {})[line] = targets
     return unit
 
@@ -83,7 +84,7 @@ def _fill_slots(drawing: Drawing, unit: Document, slots: Sequence[Document]) -> 
     """Give *unit* a filling for each of *slots*; a profile may fill the first of them."""
     # A profile brings rules of its own, so it fits only if no slot fixes the rule (`with`) or limits the points.
     takes_any_filling = not any({"bounded", "with"} & slot["registered"].keys() for slot in slots)
-    if slots and takes_any_filling and drawing.tape.chance(4):
+    if slots and takes_any_filling and drawing.tape.one_in(4):
         filled_count = _add_profile(drawing, unit, len(slots))
         slots = slots[filled_count:]
     for slot in slots:

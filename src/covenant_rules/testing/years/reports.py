@@ -2,7 +2,6 @@
 
 The covenant and the units are dicts in the shape of their YAML. A row names a figure as `m1`, or `m1@h1` for one
 period; the period None is the whole year. `drawing.quantities` has the values of everything that units report.
-`tape.chance(n)` is true once in n times.
 """
 
 from __future__ import annotations
@@ -57,7 +56,7 @@ def _draw_periods_worked(
     for period in covenant["periods"]:
         if not existed(unit, period):
             continue
-        if "valid" in period and drawing.tape.chance(6):  # only a period with dates allows that
+        if "valid" in period and drawing.tape.one_in(6):  # only a period with dates allows that
             key = f"not_applicable:@{period['id']}"
             absences.append(report_row(unit["unit"], key, "yes", REASON))
         else:
@@ -86,15 +85,15 @@ def _draw_decisions(
     periods = [None, *worked] if drawing.uses("leave") else [None]
     for node in nodes_of(covenant):
         name = id_at_period(node["id"], tape.of(periods))
-        if "not_applicable" in node and tape.chance(3):
+        if "not_applicable" in node and tape.one_in(3):
             yield report_row(unit, f"not_applicable:{name}", "yes", REASON)
-        elif tape.chance(12):
+        elif tape.one_in(12):
             yield report_row(unit, f"agreed:{name}", tape.number(-1, 5), REASON)
-        elif _takes_any_stated_points(node) and tape.chance(3):
+        elif _takes_any_stated_points(node) and tape.one_in(3):
             yield report_row(unit, f"points:{name}", str(tape.below(int(node["points"]) + 1)))
-        elif "graded" in node and tape.chance(8):
+        elif "graded" in node and tape.one_in(8):
             yield report_row(unit, f"self_score:{node['id']}", node["points"])
-    for line in drawing.subset(drawing.penalties, 5):
+    for line in drawing.subset(drawing.penalties, once_in=5):
         yield report_row(unit, f"waiver:{id_at_period(line, tape.of(periods))}", "Hội đồng", REASON)
 
 
@@ -103,11 +102,11 @@ def _takes_any_stated_points(node: Document) -> bool:
 
     Stated points must be points that some figures would give.
     """
-    return (
-        "graded" in node
-        and node.keys().isdisjoint({"limits", "not_applicable"})
-        and "when_missing" in node
-    )
+    # Its own `when_missing` is always `pending`. One that it inherits may be `zero`, and without a grade it could then
+    # earn nothing but 0.
+    stays_open_without_grade = "when_missing" in node
+    has_other_terms = "limits" in node or "not_applicable" in node
+    return "graded" in node and stays_open_without_grade and not has_other_terms
 
 
 def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | None) -> list[Row]:
@@ -115,29 +114,38 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
     quantity = drawing.quantities[measure]
     key = id_at_period(measure, period)
     declaration = drawing.measures.get(measure, {})
+    # A mark is given by a juror: the id of a unit, or True for somebody from outside.
     juror = declaration.get("juror")
     if juror == unit["unit"]:  # a unit gives no mark to itself
         return []
-    if juror is True and drawing.tape.chance(3):  # a juror from outside was absent
+    if juror is True and drawing.tape.one_in(3):  # that juror was absent
         return [report_row(unit["unit"], f"not_applicable:{key}", "yes", REASON)]
     value = drawing.tape.value(quantity)
     if decimal_places(value) is None:  # such as 1/3, which no decimal writes
         value = quantity.low or Fraction(0)
-    # The unit reports the figure itself, unless it was merged and the measure says how figures are merged. Then its two
-    # former units report one each, provided that the merged figure is a value that the measure allows.
     values = {unit["unit"]: value}
-    merge = declaration.get("merge")
+    merge = declaration.get("merge")  # how the figures of merged units combine, such as `sum`
     if merge and "merged_from" in unit:
-        # The second former unit counts in full, or with its share if it was divided.
-        second_value = drawing.tape.value(quantity)
-        share = Fraction(unit.get("shares", {}).get(DIVIDED_UNIT, 100), 100)
-        if share < 1:  # both its successors must bring the same figure, so it is a fixed one
-            second_value = min((quantity.low or Fraction(0)) + 2, quantity.high or Fraction(0))
-        if _can_merge(value + share * second_value, 1 + share, merge, quantity):
-            values = dict(zip(unit["merged_from"], (value, second_value), strict=True))
+        values = _draw_former_figures(drawing, unit, value, merge, quantity) or values
     return [
         report_row(name, key, exact_value_text(figure, quantity)) for name, figure in values.items()
     ]
+
+
+def _draw_former_figures(
+    drawing: Drawing, unit: Document, first_value: Fraction, merge: str, quantity: Quantity
+) -> dict[str, Fraction] | None:
+    """Return a figure for each of the two units that merged into *unit*; None if the measure refuses their merger."""
+    second_value = drawing.tape.value(quantity)
+    # The second one counts in full, unless it was divided between this unit and another.
+    second_share = Fraction(unit.get("shares", {}).get(DIVIDED_UNIT, 100), 100)
+    if second_share < 1:
+        # Both its successors must bring the same figure, so it is not random, but a little above the lower limit.
+        second_value = min((quantity.low or Fraction(0)) + 2, quantity.high or Fraction(0))
+    total = first_value + second_share * second_value
+    if not _can_merge(total, weight=1 + second_share, merge=merge, quantity=quantity):
+        return None
+    return dict(zip(unit["merged_from"], (first_value, second_value), strict=True))
 
 
 def _can_merge(total: Fraction, weight: Fraction, merge: str, quantity: Quantity) -> bool:

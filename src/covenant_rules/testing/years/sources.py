@@ -3,8 +3,8 @@
 That may be a ratio, a weighted sum, a *jury* of several marks, an *aggregate* over the units of the bloc, or a built-in
 measure that the engine supplies. *wanted* is the `Quantity` that a rule asks for: its unit, and any limits.
 
-`tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the year goes without that
-feature. New measures are declared in `drawing.measures`, and the reported ones also in `drawing.quantities`.
+`drawing.uses` is false if the year goes without that feature; "juries" covers the rarer aggregates too.
+New measures are declared in `drawing.measures`, and the reported ones also in `drawing.quantities`.
 """
 
 from __future__ import annotations
@@ -44,17 +44,19 @@ def draw_evidence(drawing: Drawing, rule: Rule, wanted: Quantity) -> Evidence:
     if wanted.unit is Unit.ANY:  # the rule takes any unit, so one is chosen
         only_compares = rule.id in COMPARING_RULES
         # Now and then it gets a rarer kind of evidence: a word, a number of the whole bloc, or a ratio.
-        if only_compares and tape.chance(5):
+        if only_compares and tape.one_in(5):
             return draw_measure(drawing, Quantity(tape.of(WORD_UNITS)))
-        if only_compares and drawing.uses("juries", 4):
+        # The feature "juries" also covers the bloc's sums and ranks.
+        if only_compares and drawing.uses("juries", once_in=4):
             return _draw_unbounded_aggregate(drawing)
-        if wanted.low is None and wanted.high is None and tape.chance(8):
+        if wanted.low is None and wanted.high is None and tape.one_in(8):
             return _maybe_as_measure(drawing, _draw_ratio(drawing))
         wanted = evolve(wanted, unit=tape.of(NUMERIC_UNITS))
     # A computed number may be 0 or large, so the rule must take that.
     takes_any_size = wanted.unit in NUMERIC_UNITS and wanted.high is None and not wanted.low
-    # A rule of a plugin may divide by its evidence, which has no limit if that can be any fraction.
-    if takes_any_size and rule.id.startswith("core.") and tape.chance(2):
+    # It may also be a tiny fraction. A plugin's rule may divide by it, and its points would then have no limit.
+    is_core_rule = rule.id.startswith("core.")
+    if takes_any_size and is_core_rule and tape.one_in(2):
         draw = tape.of((_draw_sum, _draw_jury, _draw_aggregate, _draw_built_in))
         return _maybe_as_measure(drawing, draw(drawing, wanted))
     return draw_measure(drawing, wanted)
@@ -72,7 +74,7 @@ def draw_measure(drawing: Drawing, wanted: Quantity) -> Evidence:
         and quantity.range.within(wanted.range)
         and wanted.names in ((), quantity.names)  # of levels
     ]
-    if fitting and drawing.tape.chance(3):
+    if fitting and drawing.tape.one_in(3):
         name = drawing.tape.of(fitting)
     else:
         name = declare_measure(drawing, _draw_quantity(drawing, wanted))
@@ -94,7 +96,7 @@ def declare_measure(drawing: Drawing, quantity: Quantity) -> str:
     if quantity.decimals:
         measure["decimals"] = quantity.decimals
     # How the figures of merged units combine. Days, levels and answers cannot be added.
-    if drawing.uses("mergers", 2):
+    if drawing.uses("mergers", once_in=2):
         ways = ("maximum", "minimum") if quantity.unit in UNITS_IN_WORDS else MERGES
         measure["merge"] = drawing.tape.of(ways)
     drawing.measures[name] = measure
@@ -121,7 +123,7 @@ def _draw_quantity(drawing: Drawing, wanted: Quantity) -> Quantity:
 
 def _maybe_as_measure(drawing: Drawing, evidence: Evidence) -> Evidence:
     """Return *evidence* as it is, or now and then declare it as a computed measure and return that."""
-    if not drawing.uses("computed", 3):
+    if not drawing.uses("computed", once_in=3):
         return evidence
     name = f"m{len(drawing.measures) + 1}"
     drawing.measures[name] = {"title": f"Số tính {name}", "from": evidence.source}
@@ -135,7 +137,7 @@ def _draw_ratio(drawing: Drawing) -> Evidence:
     high = 100 * (part.quantity.high or 1)
     ratio = {"of": part.source, "to": whole.source, "if_zero": drawing.tape.number(0, 100)}
     source: Document = {"ratio": ratio, "low": 0, "high": high}
-    if drawing.tape.chance(4):
+    if drawing.tape.one_in(4):
         high = CAPPED_RATIO
         source |= {"high": high, "capped": True}
     return Evidence(source, Quantity(Unit.PERCENT, 0, high, decimals=None))
@@ -154,7 +156,7 @@ def _draw_sum(drawing: Drawing, wanted: Quantity) -> Evidence:
 
 def _draw_jury(drawing: Drawing, wanted: Quantity) -> Evidence:
     """Return the count of two yes-or-no answers, or the mean, median or the like of two or three marks."""
-    if wanted.unit is Unit.COUNT and drawing.uses("juries", 4):
+    if wanted.unit is Unit.COUNT and drawing.uses("juries", once_in=4):
         answers = [declare_measure(drawing, Quantity(Unit.YES_NO, 0, 1)) for _ in range(2)]
         return Evidence({"count": answers}, Quantity(Unit.COUNT, 0, len(answers)))
     first = draw_measure(drawing, wanted)
@@ -166,7 +168,7 @@ def _draw_jury(drawing: Drawing, wanted: Quantity) -> Evidence:
         combine = drawing.tape.of(("mean", "least", "greatest", "median", "mean_without_extremes"))
         third = declare_measure(drawing, first.quantity)
         marks.append(third)
-        if drawing.tape.chance(2):
+        if drawing.tape.one_in(2):
             drawing.measures[second]["juror"] = "unit-1"  # which scores the other units
             drawing.measures[third]["juror"] = True  # somebody from outside
     if combine in ("least", "greatest"):
@@ -178,7 +180,7 @@ def _draw_aggregate(drawing: Drawing, wanted: Quantity) -> Evidence:
     """Return the maximum, minimum, mean or median of a measure over the bloc, which keeps that measure's limits."""
     measure = draw_measure(drawing, wanted)
     aggregate = drawing.tape.of(("maximum", "minimum", "mean"))
-    if drawing.uses("juries", 4):
+    if drawing.uses("juries", once_in=4):
         aggregate = "median"
     quantity = measure.quantity
     if aggregate in ("mean", "median"):

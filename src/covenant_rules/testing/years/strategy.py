@@ -1,7 +1,7 @@
 """The Hypothesis strategy for whole bloc-years: a covenant, its registrations, reports and awards.
 
 All choices come from a `Tape` of drawn bytes, so their order decides which year a seed gives.
-`drawing.uses(feature, n)` is true once in n times, unless the year goes without that feature.
+`drawing.uses` is false if the year goes without that feature.
 """
 
 from __future__ import annotations
@@ -101,18 +101,18 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
         rows = _at_stage("half_year", early_rows) + _at_stage("final", rows)
         tasks = _at_stage("half_year", early_tasks) + _at_stage("final", tasks)
     awards = None
-    if drawing.uses("awards", 2):
+    if drawing.uses("awards", once_in=2):
         awards = draw_policy(drawing, covenant, registrations["units"])
     year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
     # These rarer features are worked into the finished year.
-    if drawing.uses("figures", 3):
+    if drawing.uses("figures", once_in=3):
         add_figures(drawing, year)
-    if drawing.uses("parts", 4):
+    if drawing.uses("parts", once_in=4):
         year = add_whole(drawing, year)
-    if drawing.uses("shorthand", 4):
+    if drawing.uses("shorthand", once_in=4):
         covenant["rounding"]["and_total"] = True
         covenant["themed"] = True
-    if not linked and drawing.uses("computed", 2):
+    if not linked and drawing.uses("computed", once_in=2):
         year = add_deciding_figure(drawing, year)
     if linked:
         year = draw_linked_year(tape, year)

@@ -1,7 +1,4 @@
-"""A drawn bloc-year at an earlier moment, when some of its input had not come in.
-
-`tape.chance(n)` is true once in n times.
-"""
+"""A drawn bloc-year at an earlier moment, when some of its input had not come in."""
 
 from __future__ import annotations
 
@@ -23,12 +20,12 @@ def withhold(tape: Tape, year: BlocYear) -> BlocYear:
     registrations = deepcopy(year.registrations)
     for unit in registrations["units"]:
         _withhold_registration(tape, unit, once_in)
-    silent_units = {unit["unit"] for unit in registrations["units"] if tape.chance(3 * once_in)}
+    silent_units = {unit["unit"] for unit in registrations["units"] if tape.one_in(3 * once_in)}
     rows = _withhold_figures(tape, year, silent_units, once_in)
     tasks = [task for task in year.tasks if task["unit"] not in silent_units]
 
     awards = year.awards
-    if awards is not None and tape.chance(3):  # nobody has voted yet
+    if awards is not None and tape.one_in(3):  # nobody has voted yet
         awards = awards | {"facts": awards["facts"] | {"ballots": {}}}
     sources = {name: withhold(tape, source) for name, source in year.sources.items()}
     return evolve(
@@ -45,10 +42,10 @@ def _withhold_figures(
         is_special_row = ":" in row["measure"]  # such as `waiver:1.1/2`
         if is_special_row:
             rows.append(row)
-        elif row["unit"] not in silent_units and not tape.chance(once_in):
+        elif row["unit"] not in silent_units and not tape.one_in(once_in):
             rows.append(row)
             is_declared = row["measure"].partition("@")[0] in year.covenant["measures"]
-            if is_declared and tape.chance(3 * once_in):
+            if is_declared and tape.one_in(3 * once_in):
                 rejection = report_row(row["unit"], f"invalid:{row['measure']}", "yes", REASON)
                 rows.append(row | rejection)  # at the same stage, if the row has one
     return rows
@@ -56,12 +53,12 @@ def _withhold_figures(
 
 def _withhold_registration(tape: Tape, unit: Document, once_in: int) -> None:
     """Delete from *unit*, each now and then, its day of signing, slots and targets; a slot's targets go with it."""
-    if tape.chance(once_in):
+    if tape.one_in(once_in):
         del unit["signed"]
-    unfilled = [slot for slot in unit.get("slots", ()) if tape.chance(once_in)]
+    unfilled = [slot for slot in unit.get("slots", ()) if tape.one_in(once_in)]
     for slot in unfilled:
         del unit["slots"][slot]
     for line in list(unit.get("targets", ())):
         criterion = line.replace("-", "/").partition("/")[0]  # `1.1` of `1.1/2` or `1.1-2`
-        if criterion in unfilled or tape.chance(once_in):
+        if criterion in unfilled or tape.one_in(once_in):
             del unit["targets"][line]
