@@ -26,7 +26,7 @@ PARTS = ("covenant.yaml", "registrations.yaml", "awards.yaml", "links.yaml")
 
 def read(path, registry):
     """Return the bloc-year at *path* without what comes of its texts, and those; no error is let pass."""
-    loaded = inspect_files(Files.of(path).without_reports, registry, doubts=False)
+    loaded = inspect_files(Files.of(path).without_reports, registry, wants_advice=False)
     assert not loaded.errors
     bloc, policy = loaded.bloc, loaded.bloc.awards
     units = tuple(evolve(one, places={}) for one in bloc.registrations)

@@ -279,7 +279,7 @@ def order_changes_nothing(run, tape):
     with TemporaryDirectory() as name:
         folder = year.write(Path(name))
         write_rows(folder / "reports" / tape.of(("a.csv", "z.csv")), rows[cut:])
-        bloc = inspect_files(Files.of(folder), year.registry, doubts=False).require_bloc()
+        bloc = inspect_files(Files.of(folder), year.registry, wants_advice=False).require_bloc()
     assert_same(run.outcome, Run(year, bloc).outcome, "order decided")
 
 
@@ -389,7 +389,7 @@ def by_form(run, folder):
     form = folder / "form.xlsx"
     cr.write_form(run.bloc, form, prefill="final")
     files = Files.of(run.year.write(folder), reports=form)
-    bloc = inspect_files(files, run.year.registry, doubts=False).require_bloc()
+    bloc = inspect_files(files, run.year.registry, wants_advice=False).require_bloc()
     assert_same(run.outcome, Run(run.year, bloc).outcome, "form differs")
 
 
@@ -400,7 +400,7 @@ def by_workbook(run, folder):
         parts[path.name] = to_plain_values(parse_yaml(path.read_text(encoding="utf-8"), path.name).value)
         path.unlink()
     (folder / "covenant.xlsx").write_bytes(bloc_workbook(parts, year.registry, "vi"))
-    bloc = inspect_files(Files.of(folder), year.registry, doubts=False).require_bloc()
+    bloc = inspect_files(Files.of(folder), year.registry, wants_advice=False).require_bloc()
     assert_same(run.outcome, Run(year, bloc).outcome, "workbook differs")
 
 
@@ -573,7 +573,7 @@ def stages_stay_apart(run, tape):
     """
     year = run.year
     with TemporaryDirectory() as name:
-        written = inspect_files(Files.of(year.write(Path(name))), year.registry, doubts=False).require_bloc()
+        written = inspect_files(Files.of(year.write(Path(name))), year.registry, wants_advice=False).require_bloc()
     for stage in run.bloc.stages:
         alone = Run(evolve(year, rows=of_stage(year.rows, stage), tasks=of_stage(year.tasks, stage)))
         assert_same(alone.outcome, Run(year, run.bloc, stage).outcome, "another stage counted")

@@ -42,7 +42,7 @@ def load_without_lints(year):
     parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards", "links")}
     sources = {name: load_without_lints(source) for name, source in year.sources.items()}
     files = Files(**{name: Given(name, part) for name, part in parts.items() if part}, sources=sources)
-    return inspect_files(files, year.registry, doubts=False).require_bloc()
+    return inspect_files(files, year.registry, wants_advice=False).require_bloc()
 
 
 def plain_year(tape, units, largest=2, *, complete=True):

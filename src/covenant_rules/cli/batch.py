@@ -105,7 +105,7 @@ def _load_without_reports(path: Path, registrations: Path | None, language: Lang
         files = Files.of(path, registrations=registrations).without_reports
         # The files are hashed now and checked below, so that one which is saved meanwhile is noticed.
         hashes = FileHashes.of(files)
-        loaded = inspect_files(files, installed_rules(), doubts=False)
+        loaded = inspect_files(files, installed_rules(), wants_advice=False)
     # It is no cause for a warning that no unit is registered: the units then come from the table.
     problems = tuple(problem for problem in loaded.diagnostics if problem.code != NO_UNITS)
     bloc = scorable_bloc(evolve(loaded, diagnostics=problems), language)

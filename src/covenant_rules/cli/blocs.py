@@ -39,7 +39,7 @@ def opened(
         SpecError: an error stops scoring, with everything that was found; or a file changed meanwhile.
     """
     hashes = FileHashes.of(files, others=others)
-    yield scorable_bloc(inspect_files(files, installed_rules(), doubts=with_advice), language)
+    yield scorable_bloc(inspect_files(files, installed_rules(), wants_advice=with_advice), language)
     hashes.check()
 
 

@@ -159,7 +159,7 @@ def _load(folder: Path, language: Language, reports: Path | None = None) -> Bloc
     """Load the bloc-year in *folder*, with these *reports* if given, and show its warnings."""
     files = Files.of(folder, reports=reports)
     hashes = FileHashes.of(files)
-    bloc = scorable_bloc(inspect_files(files, installed_rules(), doubts=False), language)
+    bloc = scorable_bloc(inspect_files(files, installed_rules(), wants_advice=False), language)
     hashes.check()
     return bloc
 

@@ -216,7 +216,7 @@ def _formula_in_words(rule: Rule, choices: tuple[str, ...], language: Language) 
 
     formula = simplify_formula(rewrite(rule.reading.formulas[choices], table_as_name))
     # The wording is made for a line of a covenant, so the rule is dressed as a scoring line without values.
-    clause = LineClause(clause_of_rule(formula), figures={}, subject=None, is_stated=True)
+    clause = LineClause(clause_of_rule(formula), figures={}, subject=None, is_of_core_rule=True)
     # Each parameter is called by its name, but the standard points get their usual words.
     titles = {POINTS_SETTING: say("clauses.the_standard", language)}
     names = {symbol: titles.get(symbol.name, symbol.name) for symbol in symbols(formula)}

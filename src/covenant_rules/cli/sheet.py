@@ -65,7 +65,7 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     registry = installed_rules()
     files = _files_or_scorecard(path, registry)
     hashes = FileHashes.of(files)
-    loaded = inspect_files(files, registry, doubts=False)
+    loaded = inspect_files(files, registry, wants_advice=False)
     bloc = scorable_bloc(loaded, language)
     # Criteria were renumbered in the workbook, while the reports may still use the old numbers.
     if loaded.places is not None and loaded.places.moved:
@@ -118,7 +118,7 @@ def _warn_of_moved_numbers(
     path: Path, registry: Registry, without_reports: Loaded, language: Language
 ) -> None:
     """Name the rows of reports that use a moved number, since the new file will not know that it moved."""
-    with_reports = inspect_files(Files.of(path), registry, doubts=False)
+    with_reports = inspect_files(Files.of(path), registry, wants_advice=False)
     warnings = [
         problem
         for problem in with_reports.diagnostics

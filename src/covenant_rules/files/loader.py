@@ -188,15 +188,17 @@ def check(
 
 
 def inspect_files(
-    files: Files, registry: Registry, *, concludes: bool = True, doubts: bool = True
+    files: Files, registry: Registry, *, concludes: bool = True, wants_advice: bool = True
 ) -> Loaded:
     """Read *files* as far as they can be read; never raises for what is in them.
 
-    Without *concludes* it skips the awards, and without *doubts* the advice on the covenant; ranks need neither.
+    Without *concludes* it skips the awards, and without *wants_advice* the advice; ranks need neither.
     """
     require_type(registry, Registry, "registry")
     try:
-        loaded = _run_steps(files, registry, Findings(), concludes=concludes, wants_advice=doubts)
+        loaded = _run_steps(
+            files, registry, Findings(), concludes=concludes, wants_advice=wants_advice
+        )
     except TooManyError as error:  # `Findings` is a list that stops the load when it has too many
         return Loaded(None, error.diagnostics)
     if loaded.bloc is not None and not loaded.errors and _follows_from_texts(files, loaded.bloc):
@@ -287,8 +289,10 @@ def source_finder(files: Files, registry: Registry) -> SourceFinder:
     def load_folder(path: Path, concludes: bool) -> Bloc:  # noqa: FBT001
         """Load a linked year, with its awards only if the caller *concludes* them."""
         source = evolve(Files.of(path), visited=visited)
-        # Only its results are taken, so no advice on its covenant (`doubts`) is worked out.
-        return inspect_files(source, registry, concludes=concludes, doubts=False).require_bloc()
+        # Only its results are taken, so no advice on its covenant is worked out.
+        return inspect_files(
+            source, registry, concludes=concludes, wants_advice=False
+        ).require_bloc()
 
     folder = files.links.parent if isinstance(files.links, Path) else files.links_folder
     return SourceFinder(registry, files.sources, folder, visited, load_folder)

@@ -116,7 +116,7 @@ def load_texts(texts: Mapping[str, Json], registry: Registry, prefix: str = "") 
         sources=restore_extracts(texts["sources"]) if "sources" in texts else {},
     )
     # The advice on how the covenant is drafted changes no result, so it is skipped.
-    return inspect_files(files, registry, doubts=False).require_bloc()
+    return inspect_files(files, registry, wants_advice=False).require_bloc()
 
 
 def reproduce(

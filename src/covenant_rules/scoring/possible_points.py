@@ -86,7 +86,7 @@ def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[st
 def _compile_with_bounded_slots(covenant: Covenant) -> Compiled:
     """Return the covenant's formula, in which each unfilled slot stays within its standard points and its caps."""
     if any(criterion.slot and not criterion.items for criterion in covenant.criteria):
-        return Compiled(covenant, build_whole_formula(covenant, usual_slots=True))
+        return Compiled(covenant, build_whole_formula(covenant, assume_bounded_slots=True))
     return compile_covenant(covenant, frozenset())
 
 
@@ -121,7 +121,7 @@ def compiled_for(
     return compiled, known_values(compiled.covenant, tuple(variables), evidence)
 
 
-def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
+def points_by_figures(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the points, or their range, that a unit's figures give a content or criterion, `ID` or `ID@PERIOD`."""
     return _points_from_figures(evidence.shared_covenant, node_key).evaluate(evidence).values()[0]
 

@@ -236,7 +236,7 @@ class ClauseWords:
             return self.operand(node, gives)
         if isinstance(node, Constant):
             return self._in_standard_points(node) or self.operand(node, POINTS)
-        is_core_rule = self.rule.is_stated
+        is_core_rule = self.rule.is_of_core_rule
         if is_core_rule and self.rule.registered_setting(node):
             # The name of such a setting, such as "the registered points", says already that it is points.
             return self.operand(node)
@@ -529,7 +529,7 @@ class ClauseWords:
                 return self._figure_in_formula(part, short_names[part], uses_titles=uses_titles)
             if isinstance(part, Constant):
                 # Only the numbers of a core rule have units. In any other rule, 90 % is just 90.
-                is_core_rule = self.rule.is_stated
+                is_core_rule = self.rule.is_of_core_rule
                 is_per_cent = is_core_rule and part.quantity.unit is Unit.PERCENT
                 return self.operand(part, PERCENT if is_per_cent else ANY)
             return self._letter(part)  # an operator without a sign, or what would nest
@@ -559,7 +559,7 @@ class ClauseWords:
     def _remark_is_needed(self, symbol: Symbol) -> bool:
         """Say whether a formula must explain which number a figure is: a level, a yes, or a per cent as 90 or 0.9."""
         if symbol.quantity.unit is Unit.PERCENT:
-            is_core_rule = self.rule.is_stated  # its formula prints the per cent signs
+            is_core_rule = self.rule.is_of_core_rule  # its formula prints the per cent signs
             return not is_core_rule
         return symbol.quantity.unit in (Unit.LEVEL, Unit.YES_NO)
 

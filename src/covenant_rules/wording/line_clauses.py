@@ -58,14 +58,14 @@ class LineClause:
     Attributes:
         figures: what each symbol of the clause stands for.
         subject: the one figure that the rule is about, if there is one.
-        is_stated: whether the clause was written out for a core rule, so that its numbers have their units.
+        is_of_core_rule: whether the clause was written out for a core rule, so that its numbers have their units.
         line: None for a rule that no covenant applies.
     """
 
     clause: Clause
     figures: Mapping[Symbol, Source]
     subject: Symbol | None
-    is_stated: bool
+    is_of_core_rule: bool
     line: Line | None = None
 
     @property
@@ -156,7 +156,7 @@ def line_clause(
         _with_cap_of_line(line, clause),
         FrozenDict(figures),
         subject=results[0] if len(results) == 1 else None,
-        is_stated=core_clause is not None,
+        is_of_core_rule=core_clause is not None,
         line=line,
     )
 

@@ -113,7 +113,7 @@ class Method:
         for name, cap in self.criterion.limits:
             yield say(f"caps.{name}_told", self.language, self._points(cap))
 
-    def without_subject(self) -> tuple[str, Method]:
+    def split_off_subject(self) -> tuple[str, Method]:
         """Return the figure that the first line is about, and the method for a place that has named it."""
         subject = next(map(self._subject, self.criterion.lines), "")
         if not subject:

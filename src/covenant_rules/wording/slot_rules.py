@@ -140,7 +140,7 @@ def indicator_text(method: Method) -> str:
 def _what_is_measured(method: Method, line: Line) -> Iterator[str]:
     """Yield "FIGURE; DIRECTION.", which says whether more or less is better, and then the figure's definitions."""
     language = method.language
-    figure_name, _method_without_name = method.without_subject()
+    figure_name, _method_without_name = method.split_off_subject()
     direction = say(f"choices.slot.better.{line.bound['better']}", language)
     yield "; ".join(filter(None, (figure_name, direction))) + "."
     for definition in figure_texts(line.sources.values(), method.covenant, language):

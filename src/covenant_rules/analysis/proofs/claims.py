@@ -15,7 +15,7 @@ from enum import StrEnum
 from attrs import frozen
 
 from covenant_rules.analysis.proofs.best_values import Best, best_values, other_figures
-from covenant_rules.analysis.proofs.reports import measures_of
+from covenant_rules.analysis.proofs.reports import measures_read_by
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
 from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.formula import tree
@@ -109,7 +109,7 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
         wholes -= stated_results
 
     # A figure that only feeds the bloc's mean or the like keeps this claim. Those read directly get their own below.
-    direct_and_compared = measures_of(line, covenant)
+    direct_and_compared = measures_read_by(line, covenant)
     claims = dict.fromkeys(direct_and_compared, _yardstick(line, NoDirection.COMPARED))
     for figure in line.measures:
         if figure not in wholes:

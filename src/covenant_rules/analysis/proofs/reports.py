@@ -61,7 +61,7 @@ class Mark(StrEnum):
 @once_per_value
 def formula_of(covenant: Covenant) -> Whole:
     """Return the formula of *covenant*; an unfilled slot keeps to its standard points and stated limits."""
-    return build_whole_formula(covenant, usual_slots=True)
+    return build_whole_formula(covenant, assume_bounded_slots=True)
 
 
 class Reports:
@@ -125,7 +125,7 @@ class Reports:
         )
 
     @cached_property
-    def numbers_using(self) -> Mapping[str, list[Node]]:
+    def formulas_using(self) -> Mapping[str, list[Node]]:
         """For each unknown, those formulas of a criterion's award, bonus, penalty or points in which it occurs."""
         formulas_by_name: dict[str, list[Node]] = {}
         for parts in self._criteria():
@@ -158,7 +158,7 @@ class Reports:
             for line in lines:
                 # A line with dates of its own counts only if the unit existed then.
                 if participation.in_force_by_name[line.id]:
-                    for measure in measures_of(line, covenant):
+                    for measure in measures_read_by(line, covenant):
                         lines_by_figure.setdefault(id_at_period(measure, period), []).append(line)
         return lines_by_figure
 
@@ -430,7 +430,7 @@ def _is_content_or_criterion(subject: str) -> bool:
     return not subject.startswith("@")
 
 
-def measures_of(line: Line, covenant: Covenant) -> list[str]:
+def measures_read_by(line: Line, covenant: Covenant) -> list[str]:
     """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
     names = (key[-1] for role, key in line.roles if role in (None, Role.BLOC))
     measures = (measure for name in names for measure in underlying_measures(name, covenant))

@@ -67,7 +67,7 @@ def rounded_off(
             or any(sample[name] != original for sample in samples)
         ):
             continue
-        nodes = reports.numbers_using.get(name, [])  # the points of the criteria that read it
+        nodes = reports.formulas_using.get(name, [])  # the points of the criteria that read it
         accepts = still_shows or partial(_has_points, space, nodes, _points(space, nodes, tidy))
         candidates = space.values_to_try(name, nodes)  # the roundest first
         rounder = (

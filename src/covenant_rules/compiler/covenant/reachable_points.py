@@ -79,7 +79,7 @@ def _simple_formula(covenant: Covenant) -> tuple[Whole, Switches]:
     covenant = evolve(covenant, periods=(), rounding=evolve(covenant.rounding, at=level))
     optional = [node.id for node in covenant.nodes.values() if node.not_applicable is not None]
     switches = {switch_symbol(Role.APPLIES, node).name: Interval.of(1, 1) for node in optional}
-    return build_whole_formula(covenant, usual_slots=True), switches
+    return build_whole_formula(covenant, assume_bounded_slots=True), switches
 
 
 def _check_against_standard(

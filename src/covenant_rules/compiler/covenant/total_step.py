@@ -21,7 +21,7 @@ def check_total_step(covenant: Covenant, problems: Problems) -> None:
     """Warn unless every total is proved to be a multiple of the step of the rounding."""
     if rounds_total(covenant.rounding):
         return
-    total = build_whole_formula(covenant, usual_slots=True).total
+    total = build_whole_formula(covenant, assume_bounded_slots=True).total
     slots = {}  # what units will fill in is not known yet, and so counts as 0
     for symbol in symbols(total):
         role, _ = split_variable_name(symbol.name)

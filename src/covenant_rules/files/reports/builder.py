@@ -72,7 +72,7 @@ from covenant_rules.formula.quantity import Quantity, unambiguous_text
 from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.formula.units_of_measure import InUnit
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.possible_points import limits_of_evidence
+from covenant_rules.scoring.possible_points import points_by_figures
 from covenant_rules.text.arguments import with_help
 from covenant_rules.text.diagnostics import (
     Diagnostic,
@@ -179,8 +179,8 @@ def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> 
         if any(check_merged_values(evidence, locate)):
             continue  # a merged unit with a faulty figure, for which formulas may have no value
         for node in candidates:
-            points_by_figures = limits_of_evidence(evidence, node)
-            if not points_by_figures.contains(draft.stated[node]):
+            earned = points_by_figures(evidence, node)
+            if not earned.contains(draft.stated[node]):
                 stated_key = f"{STATED}:{node}"
                 agreed_key = f"{AGREED}:{node}"
                 draft.agreed[node] = draft.cells[stated_key].note
@@ -195,7 +195,7 @@ def _points_that_may_be_agreed(draft: Draft) -> list[str]:
     nodes = []
     for node in sorted(draft.stated.keys() - draft.agreed.keys()):
         cell = draft.cells[f"{STATED}:{node}"]
-        is_on_form = cell.origin.may_agree  # only a form has one row for both kinds of points
+        is_on_form = cell.origin.is_form  # only a form has one row for both kinds of points
         if is_on_form and cell.note:
             nodes.append(node)
     return nodes

@@ -24,7 +24,7 @@ from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED
 from covenant_rules.model.terms import Stage
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.participation import is_marked
-from covenant_rules.scoring.possible_points import limits_of_evidence, limits_of_node
+from covenant_rules.scoring.possible_points import limits_of_node, points_by_figures
 from covenant_rules.text.diagnostics import Diagnostic, Severity, Span, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import name_key
@@ -123,7 +123,7 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
         else:
             key = f"{STATED}:{name}"
             code = IMPOSSIBLE_POINTS
-            limits = limits_of_evidence(evidence, name)
+            limits = points_by_figures(evidence, name)
         node, _, named_period = name.partition("@")
         periods = [named_period] if named_period else evidence.participation.counted_periods
         if not limits.contains(points):

@@ -155,7 +155,7 @@ class MarkReader:
 
         On a form, or at a stage that corrects another, it clearly withdraws points and needs no warning.
         """
-        is_on_form = cell.origin.may_agree
+        is_on_form = cell.origin.is_form
         if self._node(cell, name) is None or is_on_form:
             return
         if not corrected_stages(draft.stage, self.vocabulary.covenant.corrects):

@@ -58,7 +58,7 @@ class Origin:
         header_row: the row that names the units or the measures, if these have no column of their own.
         unit_column, measure_column: the columns in which each row names its unit and its measure, if it does.
         lists_tasks: whether each cell is a task.
-        may_agree: whether it is a form, on which stated points with a note count as agreed if the figures
+        is_form: whether it is a form, on which stated points with a note count as agreed if the figures
             do not give them.
         lookalikes: its unknown names that are either spare or misspelt, with the measures that each resembles.
         mentions_points: whether it speaks of points where they could be taken for rates.
@@ -70,7 +70,7 @@ class Origin:
     unit_column: int | None = None
     measure_column: int | None = None
     lists_tasks: bool = False
-    may_agree: bool = False
+    is_form: bool = False
     lookalikes: Mapping[str, set[str]] = field(factory=dict)
     mentions_points: bool = False
 

@@ -189,7 +189,7 @@ def _wordings(year: Year, criterion: Criterion, common: Container[str]) -> Itera
     has_fixed_target = bool(_fixed_target(year, criterion))
     if criterion.slot is None and criterion.id not in common and not has_fixed_target:
         return  # its target cannot be stated apart from its rule, so the rule fits no other row
-    _, method = method_of(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
+    _, method = method_of(year, criterion, year.standings.covenant, NO_TARGETS).split_off_subject()
     for standard in (
         IN_NUMBERS,
         Standard(criterion.points),  # says "the standard points" for full points
@@ -220,7 +220,7 @@ def _shared_text(year: Year, criterion: Criterion, rule: SharedRule) -> str:
     """
     language = year.language
     method = method_of(year, criterion, year.standings.covenant, NO_TARGETS)
-    subject, _ = method.without_subject()
+    subject, _ = method.split_off_subject()
     # Of a subject such as "Forest (ha)" under the title "Forest", only the brackets are new.
     addition = bracketed_addition(subject, criterion.title.in_(language))
     if addition and _is_unit_of_measure(year, criterion, addition):

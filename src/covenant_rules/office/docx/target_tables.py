@@ -113,7 +113,7 @@ def _target_title(year: Year, criterion: Criterion) -> str:
     That unit often stands only in the brackets of the figure's title, as in "Revenue (million đồng)".
     """
     title = criterion.title.in_(year.language)
-    subject, _ = method_of(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
+    subject, _ = method_of(year, criterion, year.standings.covenant, NO_TARGETS).split_off_subject()
     figures = {name for line in criterion.lines for name in line.measures}
     if len(figures) == 1 and bracketed_addition(subject, title):
         return subject  # the same title, with the unit in brackets
@@ -182,7 +182,7 @@ def _own_rules(
     wordings = {}
     for criterion in criteria:
         if not indicators[criterion.id]:
-            _, bare = methods[criterion.id].without_subject()
+            _, bare = methods[criterion.id].split_off_subject()
             wordings[criterion.id] = [f"{rule_text(bare)}\n{terms_text(year, criterion)}"]
     shared = shared_rules(wordings)
     texts = {}
@@ -190,7 +190,7 @@ def _own_rules(
         method = methods[criterion.id]
         rule = shared.get(criterion.id)
         if rule and rule.first != criterion.id:  # "FIGURE: scored like item 3.1"
-            subject, _ = method.without_subject()
+            subject, _ = method.split_off_subject()
             reference = say("terms.like_item", year.language, rule.first)
             texts[criterion.id] = ": ".join(filter(None, (subject, reference)))
         elif indicators[criterion.id]:

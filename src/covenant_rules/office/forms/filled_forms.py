@@ -325,7 +325,7 @@ class FilledForm:
             return
         self._warn_of_hidden_answers(grid, header_row, columns[VALUE])
         # On a form, points with a note may go beyond the evidence, as agreed points do.
-        origin = Origin(grid, may_agree=True)
+        origin = Origin(grid, is_form=True)
         rows = [
             FilledRow(grid, origin, number, columns, grid.filled_texts(number))
             for number in grid.values

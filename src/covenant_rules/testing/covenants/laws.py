@@ -22,7 +22,7 @@ from covenant_rules.account.rows import statement_rows
 from covenant_rules.account.sums import RowKind
 from covenant_rules.analysis.proofs.claims import SIGNS, claimed_direction, is_refutable
 from covenant_rules.analysis.proofs.improvements import claims_by_figure
-from covenant_rules.analysis.proofs.reports import measures_of
+from covenant_rules.analysis.proofs.reports import measures_read_by
 from covenant_rules.analysis.proofs.space import step_to_try
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.engine import score
@@ -160,7 +160,7 @@ def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     covenant = subject.covenant
     # A line that gives no points for a missing figure shows no range, so its figures are never withheld.
     forfeiting = (line for line in covenant.lines if line.when_missing is not Unknown.PENDING)
-    required = {measure for line in forfeiting for measure in measures_of(line, covenant)}
+    required = {measure for line in forfeiting for measure in measures_read_by(line, covenant)}
     names = [name for name in trial.figures if name.partition("@")[0] not in required]
     if not names or not trial.card.is_classified:
         return

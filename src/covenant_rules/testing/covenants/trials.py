@@ -113,7 +113,7 @@ class Subject:
 
     def notable_values(self, name: str) -> Sequence[Fraction]:
         """Return the ends of a figure, and the values at and beside its thresholds; plain ones first."""
-        return self.reports.space.values_to_try(name, self.reports.numbers_using.get(name, []))
+        return self.reports.space.values_to_try(name, self.reports.formulas_using.get(name, []))
 
     def as_written(self, figures: Figures) -> dict[str, str]:
         """Return *figures* as a report writes them."""
