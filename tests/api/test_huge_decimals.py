@@ -41,6 +41,11 @@ def test_a_list_that_is_read_by_columns_refuses_it_at_its_row(text):
     assert error_paths(COVENANT, reports=rows) == ["[7].files"]
 
 
+@pytest.mark.parametrize("text", ["NaN", "sNaN", "-Infinity"])
+def test_a_level_that_is_no_number_is_refused_at_its_row(text):
+    assert error_paths(COVENANT, reports=[ROW | {"level": Decimal(text)}]) == ["[0].level"]
+
+
 @pytest.mark.parametrize("key", ["files", "level"])
 def test_one_report_is_refused(huge, key):
     with pytest.raises(cr.CovenantError):

@@ -347,7 +347,8 @@ def _parse_non_text(value: object, quantity: Quantity, factor: Fraction) -> Frac
     is_level = quantity.unit is Unit.LEVEL and not isinstance(value, bool)
     if is_level and isinstance(value, Integral | float | Decimal):
         # A number is the name of a level, and not its index: 1.0 is the level called `1`.
-        value = f"{Decimal(str(value)).normalize():f}"
+        number = Decimal(str(value))
+        value = f"{number.normalize():f}" if number.is_finite() else str(number)
     elif is_level and isinstance(value, UUID | Enum):
         value = str(value)
     return quantity.accept(value if factor == 1 else rescale(exact_from_program(value), factor))
