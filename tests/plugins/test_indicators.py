@@ -271,3 +271,41 @@ def test_the_page_of_a_criterion_says_that_a_target_replaces_its_own_setting(cap
 
     assert "with: drop (required, or `target` in its place)" in capsys.readouterr().out
     assert points(scored(covenant, {"a": figures})) == {"a": 10}
+
+
+@pytest.mark.parametrize(
+    ("settings", "choices", "rule"),
+    [
+        ({"target": 75, "below": "proportoin"}, "nothing, proportion, ratio", "core.target_met@1"),
+        ({"target": 75, "each": 1, "counted": "relatve"}, "points, relative", "core.exceed_points@1"),
+        ({"against": "bset"}, "best, mean, leader", "core.towards_target@1"),
+    ],
+)
+def test_a_misspelt_choice_in_a_profile_is_named_and_keeps_its_rule(caplog, settings, choices, rule):
+    filling = tourism().ready("tourism.pleased").filling(**settings)
+
+    (message,) = caplog.messages
+    assert "tourism.pleased" in message
+    assert choices in message
+    assert rule in filling["lines"][-1].values()
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"target": 75},
+        {"target": "registered"},
+        {"target": 75, "below": "nothing"},
+        {"target": 75, "below": "proportion"},
+        {"target": 75, "below": "ratio"},
+        {"target": 75, "each": 1, "counted": "points"},
+        {"target": 75, "each": 1, "counted": "relative"},
+        {"against": "best"},
+        {"against": "mean"},
+        {"target": 75, "against": "leader"},
+    ],
+)
+def test_a_right_choice_in_a_profile_is_not_named(caplog, settings):
+    tourism().ready("tourism.pleased").filling(**settings)
+
+    assert caplog.messages == []

@@ -140,7 +140,7 @@ class Indicator:
         default_below = "proportion" if AGAINST in settings else self.defaults["below"]
         below = settings.get("below", default_below)
         return {
-            # The fallback is for an unknown choice, which is not checked here.
+            # An unknown choice falls back to all or nothing; the callers report it.
             "award": RULE_BY_BELOW.get(below, TARGET_MET_RULE),
             "with": {TARGET: self._target(settings), "better": self.better},
             "from": {"actual": self.figure},

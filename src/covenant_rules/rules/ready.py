@@ -25,8 +25,9 @@ from covenant_rules.rules.indicators import AGAINST, EACH_SETTING, TARGET, Indic
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text, word
+from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.rendering import render
 
 Read = Literal["text", "quotation", "press"]
 PLACEHOLDER = "$"  # before the name of a setting, where its value belongs
@@ -259,13 +260,31 @@ class Ready(AddedFields):
         values = {**adapted.defaults, **settings}
         template = adapted.template(settings)
         missing = set(placeholders(template)) - values.keys()
-        usable = {*adapted.settings, *rule_selecting_settings(adapted, settings)}
-        unknown = settings.keys() - usable
+        selecting = rule_selecting_settings(adapted, settings)
+        unknown = settings.keys() - {*adapted.settings, *selecting}
         if missing or unknown:
             known = ", ".join(all_settings(self))
             raise RuleError(diagnostic(WRONG_SETTING, name=self.id, settings=known))
+        for name in sorted(selecting):
+            _log_unknown_choice(self.id, name, str(settings[name]))
         title = {"vi": self.title.vi, "en": self.title.en}
         return {"title": title, **_filled(template, values)}
+
+
+def _log_unknown_choice(criterion_id: str, setting: str, choice: str) -> None:
+    """Tell a plugin's author of a misspelt choice, such as `below="proportoin"`, which selects an unintended rule.
+
+    An error would keep the plugin from loading, and so lock the years that were signed with that rule.
+    """
+    choices = indicators.CHOICES[setting]
+    if choice in choices:
+        return
+    import logging  # noqa: PLC0415  (slow to import, and rarely needed)
+
+    problem = diagnostic(NO_SUCH_CHOICE, used=f"{setting}={choice}", word=", ".join(choices))
+    logging.getLogger(__name__).warning(
+        "%s: %s", criterion_id, render(problem, environment_language())
+    )
 
 
 def check_ready(ready: Ready) -> Iterator[Diagnostic]:
