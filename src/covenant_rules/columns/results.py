@@ -231,7 +231,7 @@ def settled(ends: pl.DataFrame, name: str) -> pl.Series:
 def rounded_range(
     ends: Interval, decimals: int, mode: RoundingMode, *, settled_only: bool
 ) -> Interval:
-    """Return both *ends* rounded. A result that is wanted only *settled_only* stays open where they differ."""
+    """Return both *ends* rounded. With *settled_only*, ends that differ give the range without limits."""
     if settled_only and ends.exact is None:
         return EVERY
     low = None if ends.low is None else round_exact(ends.low, decimals, mode)

@@ -95,7 +95,7 @@ class Source:
 
     Attributes:
         count: how many there are.
-        header_line: the line of a file on which its header stands, counted from 1; 0 for a frame.
+        header_line: the line of a CSV file on which its header stands, counted from 1; else 0.
         bad: the rows of a CSV file that do not fit its header.
         warnings: what was left out of them.
         has_stray_quotes: whether a quote stands inside a cell of such a row, so that only a folder can read it.

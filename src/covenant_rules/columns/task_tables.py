@@ -197,7 +197,7 @@ class TaskTable:
         return lists.join(pl.concat(keys), on=self._list_keys, how="semi", nulls_equal=True)[ROW]
 
     def _in_decimals(self, lists: pl.DataFrame) -> pl.DataFrame:
-        """Return *lists* with their sums as numerators over `10**FINEST`, the scale of ordinary figures.
+        """Return *lists* with their sums as numerators over `10**DEFAULT_DECIMALS`, like ordinary figures.
 
         A list whose sum would need more decimals, or may have overflowed, is marked as odd, and so left to the slow
         readers.
