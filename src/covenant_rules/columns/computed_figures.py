@@ -36,8 +36,7 @@ ONE_TENTH = 0.1
 def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     """Return what floats mean, as numerators over `10**decimals`; null where one must be parsed singly.
 
-    A program's 0.1 + 0.2 is 0.30000000000000004, but means 0.3. To drop such noise, each float is split into its
-    whole part and its first 15 decimals, the *tail*, which is rounded to the digits that a float can be trusted with.
+    A program's 0.1 + 0.2 is 0.30000000000000004, but means 0.3. Rounding to the reliable digits drops such noise.
 
     >>> computed_figures(pl.Series([0.1 + 0.2, 1 / 3]), 2).to_list()
     [30, None]
@@ -47,7 +46,6 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     magnitudes = np.where(is_read, np.abs(floats), 0)
     wholes = magnitudes.astype(np.int64)
     tails = _reliable_tails(magnitudes, wholes)
-    # More than nine decimals were not typed by a person, and may stand for a fraction such as 1/3.
     is_computed = tails % TYPED_STEP != 0
     if decimals >= RELIABLE_FLOAT_DIGITS:
         tails[is_computed] = _meant_tails(wholes[is_computed], tails[is_computed])
@@ -120,11 +118,11 @@ def _meant_tails(wholes: Ints, tails: Ints) -> Ints:
     is_simple = denominators != 0  # the others are near no simple fraction
     wholes = wholes[is_simple]
     denominators = denominators[is_simple]
-    # The fraction is rounded to 15 digits like any float. Its whole part counts among those, so it is added back.
+    # Like any float, the fraction keeps 15 digits in all. So its whole part matters: 33 1/3 keeps 13 decimals.
     as_floats = (wholes * denominators + numerators[is_simple]) / denominators
     meant = tails.copy()
     meant[is_simple] = _reliable_tails(as_floats, wholes)
-    # No number moves past its two neighbours with nine decimals, or it could overtake a typed number.
+    # A number must not move past one that a person could type, or the better of two figures might become the worse.
     typed_below = tails - tails % TYPED_STEP
     typed_above = typed_below + TYPED_STEP
     return np.clip(meant, typed_below, typed_above)
@@ -154,8 +152,8 @@ def _next_convergents(earlier: _Convergents, latest: _Convergents) -> _Convergen
 def _simple_fractions(tails: Ints) -> tuple[Ints, Ints]:
     """Return the numerators and denominators of the simple fractions within the noise of *tails*; 0/0 for none.
 
-    So near a fraction is always a convergent of the tail's continued fraction. Euclid's algorithm gives these in
-    order, here for all rows at once. A row drops out when one is near enough, or its denominator is too large.
+    Any such fraction is a convergent of the tail's continued fraction. Euclid's algorithm gives these in order, here
+    for all rows at once. A row drops out when one is near enough, or its denominator is too large.
 
     >>> numerators, denominators = _simple_fractions(np.array([666_666_666_666_667]))
     >>> numerators.tolist(), denominators.tolist()
@@ -170,6 +168,7 @@ def _simple_fractions(tails: Ints) -> tuple[Ints, Ints]:
     latest = _Convergents(numerators=zeros, denominators=ones, remainders=tails)
     while len(open_rows):
         is_simple = latest.denominators <= MAX_DIVISOR
+        # A remainder is the distance between fraction and tail, times the denominator.
         is_near = latest.remainders <= MAX_NOISE * latest.denominators
         is_found = is_simple & is_near
         numerators[open_rows[is_found]] = latest.numerators[is_found]

@@ -61,8 +61,8 @@ def times(column: pl.Series, factor: int) -> pl.Series:
 def within(column: pl.Series, low: int | None, high: int | None) -> pl.Series:
     """Return *column* with null in place of the numbers beyond two limits; None is no limit."""
     least, most = _ends(column)
-    # A limit is compared as a column of one row, which gets the 64 or 128 bits that it needs. One that cuts off some
-    # number can pass 128 bits only on the far side, where it cuts off all, and so is clamped there.
+    # A limit is compared as a column of one row, so it must fit 128 bits. A low limit of 10**50 does not, but
+    # `MAX_NUMERATOR` serves in its place. One of -10**50 cuts off nothing, and is never compared.
     if low is not None and least < low:
         lowest = integer_column([min(low, MAX_NUMERATOR)])
         column = only(column, column >= lowest)

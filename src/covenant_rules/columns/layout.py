@@ -176,19 +176,22 @@ def layout_of(
     plans = [plan(variant, NO_STATED_POINTS) for variant in registry.variants]
     available = dict.fromkeys(name for of_variant in plans for name in of_variant.results)
     names = _wanted_results(covenant, list(available), with_lines=lines)
+
+    # First the decimals that each result needs if it is not rounded; None stands for text.
     exact_places, wide = _needed_places(registry, meanings, names)
     if fractions or any(meaning.kind is Kind.STATED for meaning in meanings.values()):
         # Stated points may be any fraction, so all becomes text but a total that the covenant rounds.
         is_rounded = rounds_total(covenant.rounding)
         exact_places |= {name: None for name in names if name != TOTAL or not is_rounded}
 
+    # A result that is rounded or estimated gets the decimals of its rounding instead.
     roundings = _roundings(covenant, names, decimals)
     estimated = _worth_estimating(names, wide, roundings) if estimates else ()
     roundings |= dict.fromkeys(estimated, ESTIMATE)
     if EXACT_TOTAL in estimated:
         # The two ends of a range may get the same estimate, so a further result tells whether they really meet.
         roundings[SETTLED_TOTAL] = ESTIMATE
-    rounded_places = {name: places for name, (places, _) in roundings.items()}
+    rounded_places = {name: places for name, (places, _mode) in roundings.items()}
     has_vetoes = any(name.startswith(VETO) for name in available)
     return Layout(covenant, exact_places | rounded_places, has_vetoes, roundings, estimated)
 

@@ -47,11 +47,11 @@ def _close_rows(table: pl.DataFrame, breakers: Iterable[str], *, is_total_estima
     """Return the ranked rows that estimates cannot order: by the total, or by one of the columns *breakers*."""
     is_close = np.zeros(len(table), bool)
     if is_total_estimated:
-        # Both ends of an open total are compared even if their estimates are equal, since its exact ends are not.
+        # The two ends of an open total may have the same estimate, so only `IS_OPEN` shows that they differ.
         is_open = table[IS_OPEN].fill_null(value=False).to_numpy()
         is_close |= _shares_an_end(table, is_open)
     for column in breakers:  # a tie-breaker counts only between equal totals
-        # `IS_OPEN` exists only for an estimated total, so here the two columns of its ends tell.
+        # The total may be exact here, and then has no `IS_OPEN`.
         has_two_ends = table[LOW].ne_missing(table[HIGH]).to_numpy()
         is_close |= _shares_an_end(table, has_two_ends, column) & _is_known(table[column])
     # A unit that does not compete needs no order.
@@ -63,14 +63,15 @@ def _refined(table: pl.DataFrame, is_close: Mask, exact: Mapping[str, pl.Series]
     """Replace some columns of estimates by whole numbers that sort like the exact results.
 
     *exact* has the exact values of the close rows, by column. The estimates are multiplied to make room between them,
-    and each value's place in the exact order is added. With two close rows, 7, 7 and 8 may become 29, 28 and 32.
+    and each value's index in the exact order is added. If the first two of 7, 7 and 8 are close, and the first is
+    really greater, they become 7 * 4 + 1, 7 * 4 + 0 and 8 * 4.
     """
-    places_by_column = comparable(list(exact.values()))
-    for column, places in zip(exact, places_by_column, strict=True):
-        # Each close row has at most two exact values, its ends, so every place is below this.
-        room = 2 * len(places)
+    indexes_by_column = comparable(list(exact.values()))
+    for column, indexes in zip(exact, indexes_by_column, strict=True):
+        # Each close row has at most two exact values, its ends, so every index is below this.
+        room = 2 * len(indexes)
         added = np.zeros(len(table), np.int64)
-        added[is_close] = places.fill_null(0).to_numpy()
+        added[is_close] = indexes.fill_null(0).to_numpy()
         digits = pl.col(column).to_physical()  # the decimal 9.50 has the digits 950
         table = table.with_columns(digits * room + pl.Series(added))
     return table

@@ -131,8 +131,9 @@ class Plan:
         """Return the least and the greatest denominator of each result, whatever figures will be reported.
 
         They show whether a result is always a decimal. To find them, the formulas are turned into integer arithmetic
-        for the full range of each variable, without running it. *constants* has the variables that are known more
-        closely, and *scales* the denominators of columns.
+        without running it. That needs the value of each variable, or else its `Shape`: the bounds of its numerators,
+        and their denominator. *constants* gives one of these for some; the others may have any allowed value.
+        *scales* has the denominators of columns.
         """
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):
@@ -143,7 +144,7 @@ class Plan:
             shapes[name] = constants[name] if name in constants else shape(quantity, scale)
             role, key = split_variable_name(name)
             if role is Role.BLOC and key[0] == "mean":  # it is divided by any number of units
-                shapes[name + DENOMINATOR_SUFFIX] = Shape((1, UNBOUNDED_LIMIT))
+                shapes[name + DENOMINATOR_SUFFIX] = Shape(numerator_bounds=(1, UNBOUNDED_LIMIT))
         program = lower_to_program({name: self.results[name] for name in names}, shapes)
         return {name: program.bounds[bottom] for name, (_, bottom) in program.results.items()}
 
@@ -307,14 +308,14 @@ class Plan:
     ) -> Plan:
         """Return a plan whose formulas give the least and the greatest value of the results *names*.
 
-        Each symbol that *may_be_missing* enters as a range.
+        Each symbol that *may_be_missing* enters as a range. The unrounded copy of a rounded result only has to tell
+        whether that is settled, so in place of its two ends it gets one formula that says whether they differ.
         """
         roots = {name: self.results[name] for name in names}
         limits = _limits([*roots.values()], constants)
         open_names = {symbol.name for symbol in may_be_missing}
         formulas = end_formulas(roots, limits, open_names)
         for name in names:
-            # An unrounded result is here only to tell whether the rounded one is settled, so its ends are not needed.
             if name.endswith(UNROUNDED_SUFFIX):
                 has_gap = _has_gap(roots[name], limits, open_names)
                 _replace_ends_by_comparison(formulas, name, has_gap)
@@ -326,7 +327,7 @@ class Plan:
         The scoring of one unit does so where it cannot prove that a result only rises or only falls with the figure,
         and columns must give the same range. More can be proved once the *switches* are constants.
         """
-        needs_trying = self._lacks_unproved_figure(names, inputs)
+        needs_trying = self._lacks_figure_to_try(names, inputs)
         if not (switches and needs_trying.any()):
             return needs_trying
         # Repeat the proof for each group of these rows that agree in all switches; a single row is no such group.
@@ -335,19 +336,19 @@ class Plan:
             if len(rows) > 1:
                 fixed_switches = dict(zip(switches, map(Fraction, values), strict=True))
                 group = evolve(inputs, table=rows, constants={**inputs.constants, **fixed_switches})
-                needs_trying[rows[ROW].to_numpy()] = self._lacks_unproved_figure(names, group)
+                needs_trying[rows[ROW].to_numpy()] = self._lacks_figure_to_try(names, group)
         return needs_trying
 
-    def _lacks_unproved_figure(self, names: Collection[str], inputs: Inputs) -> Mask:
-        """Return the rows that lack a figure with which the results *names* may both rise and fall."""
+    def _lacks_figure_to_try(self, names: Collection[str], inputs: Inputs) -> Mask:
+        """Return the rows that lack a figure whose values must be tried, as a result may rise and fall with it."""
         roots = [self.results[name] for name in names]
-        with_own_ends = inputs.names_with_ends()
-        cache_key = ("trial", with_own_ends, *names, *inputs.constants.items())
-        figures = self._once(
-            cache_key, lambda: needs_trial(roots, _limits(roots, inputs.constants), with_own_ends)
+        partly_known = inputs.names_with_ends()  # such as a bloc's mean
+        cache_key = ("trial", partly_known, *names, *inputs.constants.items())
+        figures_to_try = self._once(
+            cache_key, lambda: needs_trial(roots, _limits(roots, inputs.constants), partly_known)
         )
         lacks_figure = np.zeros(len(inputs.table), bool)
-        for name in figures:
+        for name in figures_to_try:
             lacks_figure |= inputs.table[name].is_null().to_numpy()
         return lacks_figure
 
@@ -497,9 +498,10 @@ def _spread_out(values: pl.Series, has_value: Mask) -> pl.Series:
 def _columns(
     places: Places, numbers: Results, undecided: Mask, settled_only: Collection[str]
 ) -> pl.DataFrame:
-    """Turn the exact *numbers* of one pass into columns of decimals or text, without its *undecided* rows.
+    """Turn the exact *numbers* that a program computed into columns of decimals or text, without its *undecided* rows.
 
-    Each result gets a column for each end of its range, or a single one if it is in *settled_only*.
+    Each result gets a column for each end of its range, or a single one if it is in *settled_only*. If one of the
+    latter is rounded, *numbers* has its unrounded range too, since rounded ends may meet where exact ones do not.
     """
     kept = ~undecided if undecided.any() else slice(None)
     columns = {}
@@ -508,18 +510,18 @@ def _columns(
         unrounded = name + UNROUNDED_SUFFIX
         has_unrounded = _has_range(numbers, unrounded)
         is_settled_text = name in settled_only and decimals is None
-        if name in numbers:  # a pass of complete rows, which gives values and no ends
+        if name in numbers:  # no figure is missing, so it is a value and no range
             columns[name] = _column(numbers, name, decimals, kept)
+            if name not in settled_only:
+                columns[high_name] = columns[name]
         elif has_unrounded or is_settled_text:
-            # Only the settled rows are written: rounded ends may meet where exact ones do not, and text is costly.
+            # One column, of which only the settled rows are written; text is too costly to write both ends.
             is_settled = _ends_meet(numbers, unrounded if has_unrounded else name) & ~undecided
             values = _column(numbers, low_name, decimals, is_settled)
             columns[name] = _spread_out(values, is_settled[kept])
-        else:
+        else:  # both ends, which `_with_one_end` merges for a result in *settled_only*
             columns[name] = _column(numbers, low_name, decimals, kept)
             columns[high_name] = _column(numbers, high_name, decimals, kept)
-        if name not in settled_only:
-            columns.setdefault(high_name, columns[name])  # a value is both of its ends
     return _with_one_end(columns, settled_only)
 
 
@@ -550,7 +552,8 @@ def holds(condition: Numbers) -> Mask:
 def _ends_meet(numbers: Results, name: str) -> Mask:
     """Return the rows in which the result *name* is settled.
 
-    An unbounded end holds an arbitrary number. The low one needs no test, since `_column` writes it as null.
+    A row without a lower limit may wrongly pass for settled. That does no harm: the caller takes the low end as the
+    result, and this is null there.
     """
     ends_differ = numbers.get(name + ENDS_DIFFER_SUFFIX)
     if ends_differ is not None:  # the program has compared the ends already

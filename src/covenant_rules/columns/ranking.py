@@ -15,6 +15,7 @@ others 1, 1, 3. With `listed_last`, units that nothing else parts keep the order
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from typing import cast
 
 import numpy as np
@@ -29,7 +30,7 @@ from covenant_rules.model.terms import Method
 RANKS = ("rank", "rank_best", "rank_worst")
 LOW, HIGH, TIE = "#low", "#high", "#tie"  # the ends of the total, and each tie-breaker
 RANKED = "#ranked"
-BLOC_NUMBER = "#bloc"  # the number of a unit's bloc
+BLOC_NUMBER = "#bloc"
 NO_BLOC_NUMBER = 0
 
 
@@ -220,15 +221,14 @@ def _differs_from_previous(keys: Sequence[Ints], order: Ints) -> Mask:
 def _places_taken(
     blocs: Ints, ends: tuple[Ints, Ints], counted: Mask, groups: Sequence[Ints]
 ) -> Ints:
-    """Return for each unit the fewest places that the *counted* units which are surely above it can take.
+    """Return for each unit how many dense ranks must come before it; only the units that *counted* marks take one.
 
-    This is for dense ranks (1, 1, 2), where tied units take one place together. *ends* are each unit's sort key at
-    best and at worst. Units can still tie if these ranges overlap and they are equal in all *groups*, their
-    tie-breakers. So keys from 1 to 3 and from 2 to 5 need one place, and a further unit from 4 to 6 makes it two.
+    Tied units take one place together, so the count is lowest if they tie wherever they can. Two units can tie if
+    their ranges of keys overlap, and they are equal in all *groups*, which are tie-breakers.
+    The ranges 1 to 3 and 2 to 5 may share a place, but 4 to 6 cannot join both. So two come before a unit at 7.
     """
     at_best, at_worst = ends
     rows, begins_group = _in_order_of_worst_key(np.flatnonzero(counted), ends, groups)
-    # Each place that is needed is represented by one of its units.
     representatives = _one_unit_per_place(rows, begins_group, ends)
     # A place is surely above a unit if the worst key of its representative comes before the unit's best.
     return _count_before(
@@ -239,9 +239,10 @@ def _places_taken(
 def _in_order_of_worst_key(
     rows: Ints, ends: tuple[Ints, Ints], groups: Sequence[Ints]
 ) -> tuple[Ints, list[bool]]:
-    """Return *rows* sorted by their *groups* and then by their worst key, and whether each is the first of its group.
+    """Sort *rows* for counting the places that they need, and say whether each is the first of its group.
 
-    Of the rows that agree in both, only that with the narrowest range is kept: the others can always tie with it.
+    A group is the rows that are equal in all tie-breakers, *groups*. Within it they are sorted by their worst key.
+    Of the ranges 1 to 5 and 3 to 5, the wider is dropped: it can tie with the other at any key, so it needs no place.
     """
     at_best, at_worst = ends
     group_keys = [group[rows] for group in groups]
@@ -255,7 +256,7 @@ def _in_order_of_worst_key(
 def _one_unit_per_place(
     rows: Ints, begins_group: Sequence[bool], ends: tuple[Ints, Ints]
 ) -> list[int]:
-    """Share out as few places as possible among *rows*, and return the first row of each place.
+    """Return one row for each place that *rows* must take even if they tie wherever they can.
 
     The *rows* are sorted by group, and then by their worst key. Each joins the latest place if its range of keys
     reaches that, and else needs a new one. Units of different groups never share a place.
@@ -268,7 +269,7 @@ def _one_unit_per_place(
     for row, is_first, (best, worst) in zip(rows.tolist(), begins_group, ranges, strict=True):
         if is_first or best > key_of_latest_place:
             first_rows.append(row)
-            # It stands as far back as it can, so that most others can join it.
+            # No later row has a lower worst key, so this is the key at which most of them can tie with it.
             key_of_latest_place = worst
     return first_rows
 
@@ -306,7 +307,10 @@ def _possible_places(
 
 
 def _fewest_places_ahead(blocs: Ints, ends: tuple[Ints, Ints], breakers: Sequence[Ints]) -> Ints:
-    """Return for each unit how many dense ranks the units surely above it take, if they tie wherever they can."""
+    """Return for each unit how many dense ranks must come before it, whatever the missing figures will be.
+
+    It is counted in two ways. Either may miss some places, and neither counts too many, so the greater count holds.
+    """
     everyone = np.ones(len(blocs), dtype=bool)
     places = _places_taken(blocs, ends, counted=everyone, groups=())
     if not breakers:
@@ -318,14 +322,15 @@ def _fewest_places_ahead(blocs: Ints, ends: tuple[Ints, Ints], breakers: Sequenc
 
 
 def _most_places_ahead(blocs: Ints, ends: tuple[Ints, Ints]) -> Ints:
-    """Return for each unit how many dense ranks may come before its worst key; an open unit counts itself too.
+    """Return for each unit how many dense ranks may come before its worst key.
 
-    Each unit whose key is still a range takes a place of its own, as does each distinct finished key.
+    Each unit whose key is still a range takes a place of its own, as does each distinct finished key. An open unit is
+    in its own count, which the caller corrects: the keys 1, 1 and the range 2 to 4 give 0, 0 and 2.
     """
     at_best, at_worst = ends
     is_open = at_best != at_worst
-    open_ahead = _count_before(at_best[is_open], blocs[is_open], limits=at_worst, blocs=blocs)
+    count_ahead = partial(_count_before, limits=at_worst, blocs=blocs)
+    open_ahead = count_ahead(at_best[is_open], blocs_of_keys=blocs[is_open])
     finished_keys, first_with_key = np.unique(at_worst[~is_open], return_index=True)
-    blocs_of_keys = blocs[~is_open][first_with_key]
-    finished_ahead = _count_before(finished_keys, blocs_of_keys, limits=at_worst, blocs=blocs)
+    finished_ahead = count_ahead(finished_keys, blocs_of_keys=blocs[~is_open][first_with_key])
     return finished_ahead + open_ahead

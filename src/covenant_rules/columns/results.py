@@ -41,8 +41,7 @@ NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in t
 def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> pl.Series:
     """Return fractions as decimals of so many places, or as text if *decimals* is None.
 
-    *tops* are the numerators, and *bottoms* their denominators, or one for all. Decimals are made in one of three
-    ways, by the size of the numbers.
+    *bottoms* may be one denominator for all rows.
 
     Raises:
         UnsupportedFormulaError: a number lies between two decimals, as the end of a range may.
@@ -64,6 +63,11 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     if is_wide:
         bottom_of_each = np.broadcast_to(bottoms, tops.shape).tolist()
         return fraction_column(list(map(Fraction, tops.tolist(), bottom_of_each)), decimals)
+    return _narrow_decimals(tops, bottoms, decimals)
+
+
+def _narrow_decimals(tops: Ints, bottoms: int | Ints, decimals: int) -> pl.Series:
+    """Return fractions of 64-bit integers as decimals; raise `UnsupportedFormulaError` if one needs more places."""
     # Mostly the digits are one product in 64 bits: 19/2 with two decimals has the digits 19 * 50.
     divides_evenly = not np.any(10**decimals % bottoms)
     if divides_evenly:
@@ -77,7 +81,8 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     if not divides_evenly and rows.select((top % bottom != 0).any()).item():
         raise UnsupportedFormulaError
     digits = rows.select((top // bottom).cast(pl.Decimal(DECIMAL_PRECISION, 0))).to_series()
-    # Only the type moves the point. Polars 1 gives null for a product that needs over 38 digits on its way.
+    # The digits 950 become 9.50 by being relabelled. Multiplying by 0.01 would not do: Polars 1 gives null for a
+    # product that needs over 38 digits on its way.
     return _series(digits.to_arrow().view(pa.decimal128(DECIMAL_PRECISION, decimals)))
 
 
@@ -158,7 +163,7 @@ def _wide_texts(tops: Ints, bottoms: Ints) -> pl.Series:
     texts = pl.Series(list(map(as_ratio, zip(tops, bottoms, strict=True))), dtype=pl.String)
     # A decimal's denominator has only the factors 2 and 5. A cheap test for other small ones rules out most rows.
     candidates = np.flatnonzero(np.gcd(bottoms, OTHER_PRIMES_PRODUCT) == 1)
-    # It has each of the two fewer times than it has bits. So it divides ten to that power, and no other one does.
+    # A denominator of n bits has fewer than n twos and fives. So it divides 10**n just if it has no other factor.
     places = int(bottoms[candidates].max(initial=1)).bit_length()
     rows = candidates[10**places % bottoms[candidates] == 0]
     if not len(rows):

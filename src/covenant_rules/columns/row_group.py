@@ -131,11 +131,12 @@ class RowGroup:
             return self._figure(symbol)
         if role is Role.TARGET:
             return self._target(name)
-        if role is Role.ABSENT:
+        if role is Role.ABSENT:  # whether a line gives zero points for lack of a figure
             return self._absence(name, line_at_period=key[0]), 1
         if role in SWITCHES:  # yes or no, such as whether a criterion applies or a line is waived
             return _ones_and_zeros(self._is_on(name)), 1
-        return self.column(name)  # stated points, an aggregate, or a slot, which has no column
+        # Stated points or an aggregate; or a slot that nobody filled, for which `column` gives only nulls.
+        return self.column(name)
 
     def _absence(self, name: str, line_at_period: str) -> pl.Series | Fraction:
         """Return the variable *name*, which is 1 where a line lacks a figure and so gives zero points, and else 0."""
