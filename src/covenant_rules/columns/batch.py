@@ -295,30 +295,35 @@ def _rereading_may_help(request: Request, source: Source, bad: Sequence[BadCell]
     """Say whether a second, slower reading of the table may accept one of the *bad* cells that columns refused.
 
     The readers of a folder understand more, such as other spellings of names. Since they are slow, a table of many
-    rows is first tested on the rows of the affected units alone.
+    rows first gets a trial with the rows of the affected units alone.
     """
     if source.bad and source.has_stray_quotes:  # a quote inside a cell, which only they can read
         return True
-    # A wrong figure, or a row that does not fit its header, is as wrong for them.
+    # A wrong figure is as wrong for them, and so is a row with too many or too few cells.
+    malformed_rows = source.bad.keys()
     doubtful_rows = {cell.at for cell in bad if cell.found.code not in FIGURE_ERRORS}
-    rows_to_retry = doubtful_rows - source.bad.keys()
+    rows_to_retry = doubtful_rows - malformed_rows
     if not rows_to_retry:
         return False
     if source.count < MANY_ROWS:  # so few rows are simply read again
         return True
     try:
         refused_again = _refusals_in_trial(request, source, rows_to_retry)
-    except ReportError:  # the test proves nothing, so the whole table is read
+    except ReportError:  # the trial proves nothing, so the whole table is read
         return True
     refused_before = Counter(cell.at for cell in bad if cell.at in rows_to_retry)
     return any(refused_again[row] < count for row, count in refused_before.items())
 
 
 def _refusals_in_trial(request: Request, source: Source, row_numbers: set[int]) -> Counter[int]:
-    """Score unit by unit just the units that have one of some rows; count the refused cells by `ROW` of *source*."""
+    """Return how many cells the slow readers refuse in each `ROW`, if they get only a part of *source*.
+
+    That part is all rows of the units named in *row_numbers*. It shows cheaply whether a full rereading would help.
+    """
     unit = as_text(UNIT).str.strip_chars()
     is_affected = pl.col(ROW).is_in(list(row_numbers)).any().over(unit)
-    rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_affected).collect()
+    unread_columns = pl.selectors.starts_with(SKIPPED)
+    rows = source.rows.lazy().drop(unread_columns).filter(is_affected).collect()
     without_absent_units = evolve(request, all_registered=False)
     trial = score_by_unit(without_absent_units, Given("rows", rows.drop(ROW)))
     row_in_source = rows[ROW]  # the trial counts its own rows from 0

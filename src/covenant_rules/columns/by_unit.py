@@ -386,11 +386,12 @@ def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
 
 def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     """Return the cell that an *error* is about, as one that costs *unit* its score."""
-    row = cell.row - (cell.origin.header_row or 0)
+    row = cell.row - (cell.origin.header_row or 0)  # the first one under the header is 1
+    # Where units head the columns of a frame, a name has the same span as the value below it.
     is_about_unit_name = error.span == cell.unit_span and cell.unit_span != cell.value_span
     if is_about_unit_name:
         return BadCell(row, UNIT, cell.unit, error, unit or None)
-    # A task is a whole row, and has no single value to show.
+    # In a list of tasks, one *cell* stands for a row of several counts, so there is no value to show.
     value = None if cell.origin.lists_tasks else cell.value
     return BadCell(row, cell.measure, value, error, unit or None)
 

@@ -60,7 +60,6 @@ def suspect_rows(group: RowGroup) -> tuple[Mask, Mask]:
             situation.evidence.uncounted_period_suffixes and situation.evidence.report.waivers
         )
     )
-    # A row gives another target than the unit registered.
     warnings |= group.replaces_a_target()
     # The figures of a row contradict each other, as when a part exceeds its whole.
     try:

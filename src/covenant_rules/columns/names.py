@@ -52,18 +52,8 @@ from covenant_rules.text.memo import once_per_value
 LABEL_COLUMNS = (UNIT, BLOC, STAGE, NOTE)  # they hold no figures
 UNKNOWN_TARGET = "E802"
 # Errors in the name of a measure or mark, which in a wide table is that of a whole column.
-NAME_ERRORS = (
-    "E502",
-    "E512",
-    "E513",
-    "E514",
-    "E515",
-    "E516",
-    "E518",
-    "E520",
-    "E525",
-    "E617",
-    "E618",
+NAME_ERRORS = frozenset(
+    {"E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E525", "E617", "E618"}
 )
 
 

@@ -121,40 +121,51 @@ def _may_be_heading(serial: pl.Expr, lacks_figures: pl.Expr) -> pl.Expr:
     return serial.str.contains("^[^0-9]") | (_is_unnumbered(serial) & lacks_figures)
 
 
+def _suspect_names(source: Source, unit_column: str) -> tuple[pl.Series, pl.Series]:
+    """Return the names that may be a total, a heading or a signer's post: as written, and without accents."""
+    names = source.column(as_text(unit_column))
+    unaccented = bare_names(names)
+    is_suspect = unaccented.str.contains(f"{NON_UNIT_PATTERN}|{SIGNER}") | (names == unit_column)
+    return names.filter(is_suspect), unaccented.filter(is_suspect)
+
+
+def _has_odd_name(
+    unit: pl.Expr, suspects: pl.Series, unaccented: pl.Series, lacks_figures: pl.Expr
+) -> pl.Expr:
+    """Return the condition that a row's *unit* is one of the *suspects*.
+
+    A post such as "Chủ tịch" (chair) counts only in a row without figures. With figures, its holder is scored.
+    """
+    is_post = unaccented.str.contains(SIGNER) & ~unaccented.str.contains(NON_UNIT_PATTERN)
+    is_odd = unit.is_in(suspects.filter(~is_post).implode())
+    if is_post.any():
+        is_odd |= unit.is_in(suspects.filter(is_post).implode()) & lacks_figures
+    return is_odd
+
+
 def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) -> list[pl.Expr]:
     """Return conditions of which one holds in every row that may be no unit, in a table without registrations.
 
     Such a row has a name like "Tổng cộng" (total), repeats the header, names the post of a signer, or lacks the
     serial number that other rows have.
     """
-    unit = as_text(unit_column)
-    names = source.column(unit)
-    # First look at the names alone. Most tables have no suspect one and no serial numbers, and are done here.
-    unaccented = bare_names(names)
-    is_doubtful = unaccented.str.contains(f"{NON_UNIT_PATTERN}|{SIGNER}") | (names == unit_column)
+    suspects, unaccented = _suspect_names(source, unit_column)
     serial_columns = [as_text(name) for name in source.header if column_role(name) == ROW_NUMBER]
-    if not is_doubtful.any() and not serial_columns:
+    if suspects.is_empty() and not serial_columns:  # as in most tables
         return []
-    names = names.filter(is_doubtful)
-    unaccented = unaccented.filter(is_doubtful)
-    if source.count < MAX_COMPARED_ROWS and Label.DOUBTFUL in map(label_kind, names.unique()):
+    if source.count < MAX_COMPARED_ROWS and Label.DOUBTFUL in map(label_kind, suspects.unique()):
         # Only a comparison with all other rows shows whether such a row is their total, so take every row.
         return [pl.col(ROW).is_not_null()]
-    # A suspect name makes its row odd, except that of a signer, such as "Chủ tịch" (chair), which must also lack
-    # figures.
-    is_signer = unaccented.str.contains(SIGNER) & ~unaccented.str.contains(NON_UNIT_PATTERN)
     lacks_figures = _lacks_figures(source, vocabulary)
-    is_odd = unit.is_in(names.filter(~is_signer).implode())
-    if is_signer.any():  # with figures, the holder of a post is somebody who is scored
-        is_odd |= unit.is_in(names.filter(is_signer).implode()) & lacks_figures
+    is_odd = _has_odd_name(as_text(unit_column), suspects, unaccented, lacks_figures)
     # Where rows are numbered, a row without a plain number may be a heading.
     if serial_columns and source.column(_is_unnumbered(serial_columns[0])).any():
         is_odd |= _may_be_heading(serial_columns[0], lacks_figures)
-    elif not len(names):  # all rows are numbered, and no name is suspect
+    elif suspects.is_empty():  # all rows are numbered, and no name is suspect
         return []
-    # Under a signature, rows without figures are names of signers.
-    is_below_signature = (is_odd & lacks_figures).cum_max()
-    return [is_odd | (lacks_figures & is_below_signature)]
+    # Any odd row without figures may begin the signatures, and each later row without figures may name a signer.
+    may_be_among_signatures = (is_odd & lacks_figures).cum_max()
+    return [is_odd | (lacks_figures & may_be_among_signatures)]
 
 
 def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
@@ -189,7 +200,7 @@ def _rows_with_split_numbers(source: Source) -> set[int]:
 
 
 def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> set[int]:
-    """Return the rows that were refused for a split number, where the readers' *problems* name none."""
+    """Return the rows that columns refused since a comma may have split `95,5`, but the slow readers did not."""
     first_line = source.header_line + 1  # the line of the file on which row 0 stands
     confirmed = {
         error.span.line - first_line
@@ -203,10 +214,12 @@ def _as_sheet(source: Source, sample: pl.DataFrame) -> Grid:
     """Return the header and the rows of *sample* on the lines that they have in the file, where messages must point."""
     rows = sample.select(ROW, *source.header).rows()
     cells_by_line = {source.header_line + 1 + row: cells for row, *cells in rows}
+    # The readers look for numbers that a comma split, such as `95,5`, only in a sheet that has this delimiter.
+    delimiter = "," if _rows_with_split_numbers(source) else ""
     return Grid(
         source.file,
         {source.header_line: source.header, **cells_by_line},
-        delimiter="," if _rows_with_split_numbers(source) else "",
+        delimiter=delimiter,
         is_excerpt=len(sample) < source.count,
     )
 

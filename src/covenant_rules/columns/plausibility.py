@@ -3,7 +3,7 @@
 A unit that types a figure in the wrong scale would lose or gain points unnoticed, so it gets a warning.
 
 A per cent of 0.95 may mean 95 %, and an amount of 2.5 among thousands may be a misread `2.500`. The checks of a folder
-judge such figures; here a sample is kept for them. A figure is *usual* if it is over 1 %, or an amount of at least
+judge such figures; here a sample is kept for them. A figure is *ordinary* if it is over 1 %, or an amount of at least
 `USUAL_AMOUNT`. A smaller one is a *suspect* from 1 on, and a *fraction* between 0 and 1.
 Columns hold numerators over a *scale*: with the scale 100, 95 is 0.95. A `Share` is a figure with its unit and place.
 """
@@ -55,7 +55,7 @@ class ScaleSample:
     suspects: list[Share] = field(factory=list)
     extremes: list[Fraction] = field(factory=list)
     suspect_count: int = 0
-    usual_count: int = 0
+    ordinary_count: int = 0
 
     def add(
         self,
@@ -66,21 +66,21 @@ class ScaleSample:
     ) -> None:
         """Keep what `warnings` will need of one chunk's figures, since a large table cannot be held whole.
 
-        Of figures of a usual size, only the count, the least and the greatest are kept. Suspiciously small ones are
+        Of ordinary figures, only the count, the least and the greatest are kept. Suspiciously small ones are
         kept with their unit and place, which *owner* gives. *cells* has the figures as they were written.
         """
         is_percent = self.quantity.unit is Unit.PERCENT
         # As a numerator, `scale` is the figure 1.
-        least_usual = scale + 1 if is_percent else scale * USUAL_AMOUNT
+        least_ordinary = scale + 1 if is_percent else scale * USUAL_AMOUNT
         values = integer_array(numerators.fill_null(0) if numerators.has_nulls() else numerators)
-        is_usual = values >= least_usual
-        usual = values if is_usual.all() else values[is_usual]
-        if len(usual):
-            self.usual_count += len(usual)
-            self.extremes += [Fraction(int(end), scale) for end in (usual.min(), usual.max())]
-        if len(usual) == len(values):
+        is_ordinary = values >= least_ordinary
+        ordinary = values if is_ordinary.all() else values[is_ordinary]
+        if len(ordinary):
+            self.ordinary_count += len(ordinary)
+            self.extremes += [Fraction(int(end), scale) for end in (ordinary.min(), ordinary.max())]
+        if len(ordinary) == len(values):
             return
-        small = np.flatnonzero(~is_usual & (values > 0))
+        small = np.flatnonzero(~is_ordinary & (values > 0))
 
         def with_unit_and_place(row: int) -> Share:
             return (Fraction(int(values[row]), scale), *owner(int(row), self.name))
@@ -88,7 +88,7 @@ class ScaleSample:
         # Small figures from 1 on: an amount of 2.5 may be a misread `2.500`, and a rate of 1 may mean 100 %.
         suspects = small[values[small] >= scale]
         self.suspect_count += len(suspects)
-        # Among rates that are low anyway, 1 % is no outlier.
+        # A rate of 1 % is an outlier only if all greater ones reach `USUAL_PERCENT`, which is 70.
         has_low_rates = is_percent and min(self.extremes, default=USUAL_PERCENT) < USUAL_PERCENT
         if self.suspect_count <= MAX_SUSPECTS and not has_low_rates:
             self.suspects += map(with_unit_and_place, suspects)
@@ -99,13 +99,13 @@ class ScaleSample:
 
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
         """Yield the warnings about outliers and fractions that a folder with the same figures would get."""
-        # A suspect stands out only beside usual figures, and only while there are few like it.
-        if self.suspects and self.usual_count and self.suspect_count <= MAX_SUSPECTS:
-            # `find_outliers` needs a whole bloc, but only the extremes of the usual figures were kept. So made-up
-            # units `#0`, `#1`, … stand in for them: one has the least, the rest the greatest.
-            count = min(self.usual_count, MAX_SUSPECTS)
-            usual = [min(self.extremes)] + [max(self.extremes)] * (count - 1)
-            figures = {f"#{number}": value for number, value in enumerate(usual)}
+        # A suspect stands out only beside ordinary figures, and only while there are few like it.
+        if self.suspects and self.ordinary_count and self.suspect_count <= MAX_SUSPECTS:
+            # `find_outliers` needs a whole bloc, but only the extremes of the ordinary figures were kept. So
+            # made-up units `#0`, `#1`, … stand in for them: one has the least, the rest the greatest.
+            count = min(self.ordinary_count, MAX_SUSPECTS)
+            stand_ins = [min(self.extremes)] + [max(self.extremes)] * (count - 1)
+            figures = {f"#{number}": value for number, value in enumerate(stand_ins)}
             figures |= {unit: value for value, unit, _ in self.suspects}
             reports = [
                 Report(unit, DEFAULT_STAGE, {self.name: value}) for unit, value in figures.items()

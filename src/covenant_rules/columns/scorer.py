@@ -105,7 +105,6 @@ class Scorer:
             all_groups = self._compared_groups()
             self._aggregates = Aggregates(self._aggregate_symbols, covenant, all_groups)
         for chunk in self.table.chunks():
-            # Turn the cells into numbers, and check them and the names of the units.
             numbers, scales, findings = self._read_with_blocs(chunk)
             self._add_to_samples(chunk, numbers, scales)
             findings += self._misplaced(numbers)
@@ -348,29 +347,32 @@ class Scorer:
             )
 
     def _absent_zeros(self, groups: Iterable[RowGroup], is_refused: Mask) -> list[Finding]:
-        """Return warnings for the first blanks that earn nothing where 0 would be best; count the rows with more."""
+        """Return warnings about empty cells that may mean 0, such as a blank count of late reports.
+
+        Only the first few of each group get a warning. The rows with further ones are counted, for `warnings`.
+        """
         warnings: list[Finding] = []
         for group in groups:
             accepted = group
             if is_refused.any():
                 accepted = group.filter(~is_refused[group.table[POSITION].to_numpy()])
-            named, unnamed_count = absent_zero_rows(accepted, self._year_registry)
-            warnings += named
-            self._unlisted_empty_cell_rows += unnamed_count
+            first_warnings, further_row_count = absent_zero_rows(accepted, self._year_registry)
+            warnings += first_warnings
+            self._unlisted_empty_cell_rows += further_row_count
         return warnings
 
     def _record_findings(self, chunk: pl.DataFrame, findings: Sequence[Finding]) -> Mask:
-        """Store the errors among *findings* in `bad` and the rest as warnings; return the refused rows.
+        """Store the errors among *findings* in `self.bad` and the rest as warnings; return the refused rows.
 
-        A finding knows only its position in *chunk* and its column. Here it gets its place in the file, the value as
-        it was written, and its unit.
+        Each finding gets its place in the file, the value as it was written, and its unit. The errors that the table
+        brought with it are stored too: `table.bad` has those, such as a row with too many cells.
         """
         if not findings and not self.table.bad:
             return np.zeros(len(chunk), bool)
         units = chunk[UNIT].cast(pl.String).replace("", None)
-        is_refused, earlier_cells = self._refused_earlier(chunk, units)
-        refused_names = {cell.unit for cell in earlier_cells if _is_name_refused_by_readers(cell)}
-        # Agreed points were renamed to be scored as stated ones; messages use the table's own heading.
+        is_refused, bad_in_table = self._refused_in_table(chunk, units)
+        refused_names = {cell.unit for cell in bad_in_table if _is_name_refused_by_readers(cell)}
+        # A column `agreed:1` is scored under the name `points:1`, but messages must use the table's own heading.
         headings = {
             name: meaning.heading
             for name, meaning in self.table.meanings.items()
@@ -387,10 +389,12 @@ class Scorer:
             row = _row_of(as_written, position, column)
             cells.append(BadCell(row, column, value, problem, unit))
             is_refused[position] |= problem.severity is Severity.ERROR
-        self._store_problems([*earlier_cells, *cells])
+        self._store_problems([*bad_in_table, *cells])
         return is_refused
 
-    def _refused_earlier(self, chunk: pl.DataFrame, units: pl.Series) -> tuple[Mask, list[BadCell]]:
+    def _refused_in_table(
+        self, chunk: pl.DataFrame, units: pl.Series
+    ) -> tuple[Mask, list[BadCell]]:
         """Return the rows of *chunk* that were refused before any cell was read, and their cells with their *units*."""
         is_refused = np.zeros(len(chunk), bool)
         cells: list[BadCell] = []

@@ -129,30 +129,36 @@ def _output_schema(
 
 
 def _score_partitions(
-    df: DataFrame,
+    figures: DataFrame,
     request: Request,
     to_output: Callable[[ScoredFrame], pa.Table],
     tasks: DataFrame | None = None,
 ) -> DataFrame:
-    """Score *df* in partitions that hold whole blocs, and return what *to_output* makes of the scores of each.
+    """Score *figures* and *tasks* in partitions, and return what *to_output* makes of the scores of each.
 
-    Spark needs the schema beforehand, so what decides it is looked up in the whole table first.
+    All partitions must score the same stage and give the same types, and Spark needs these types beforehand. So the
+    stage, and the names of the measures that decide the types, are looked up in the whole table first.
     """
-    from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
-
-    rows = df if tasks is None else with_task_sums(df, tasks, request.bloc)
-    names = rows.columns
+    rows = figures if tasks is None else with_task_sums(figures, tasks, request.bloc)
     has_stages = bool(_column_of(STAGE, rows, request))
     if _needs_one_machine(request, has_stages=has_stages):
         return rows.sparkSession.createDataFrame(_score_table(rows.toArrow(), request, to_output))
-    # The stage and the reported names are looked up in `df`, since each query on `rows` would sum the tasks again.
+    # The look-ups avoid `rows`, since each query on it would sum the tasks again.
     if has_stages:
-        stage, spellings = _stage([df] if tasks is None else [df, tasks], request)
+        stage, spellings = _stage([figures] if tasks is None else [figures, tasks], request)
         request = evolve(request, stage=stage)
         rows = _at_stage(rows, spellings, request)
-        request = _with_reported_names(request, _at_stage(df, spellings, request))
-    else:
-        request = _with_reported_names(request, df)
+        figures = _at_stage(figures, spellings, request)
+    return _score_on_cluster(rows, _with_reported_names(request, figures), to_output)
+
+
+def _score_on_cluster(
+    rows: DataFrame, request: Request, to_output: Callable[[ScoredFrame], pa.Table]
+) -> DataFrame:
+    """Score the *rows* of one stage in partitions that hold whole blocs; with registrations, all are in one."""
+    from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
+
+    names = rows.columns
     registrations = request.bloc.registrations
     bloc_column = _column_of(BLOC, rows, request)
     has_blocs = bool(bloc_column) or any(member.bloc for member in registrations)

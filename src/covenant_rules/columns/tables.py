@@ -169,10 +169,10 @@ def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table
     The cells stay as they were written.
 
     Raises:
-        NotPlainError: it has more than ids and figures.
+        NotPlainError: only the readers of a folder can read it, as when its header has an unknown name.
         ReportError: the stage is not clear.
     """
-    if not registry.holds_all_targets:
+    if not registry.holds_all_targets:  # some need over 128 bits, which no column has
         raise NotPlainError
     tidy_names = {name: normalise(name.strip()) for name in source.header}
     header = tuple(tidy_names.values())
@@ -181,12 +181,8 @@ def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table
     if _may_be_month_first(tidy, registry):
         raise NotPlainError  # the readers of a folder compare its dates to tell day from month
 
-    at_stage, stage_warnings = _at_stage(tidy.rows.lazy(), stage, registry.bloc.covenant.corrects)
-    warnings = [*tidy.warnings, *_lost_digits(tidy, header)]
-    # Without registrations, only the rows of other stages can show that a unit is missing from this one.
-    if STAGE in header and not registry.bloc.registrations:
-        warnings += warn_of_absent_units(registry, _units_left_out(tidy, at_stage), tidy.file)
-
+    at_stage, stage_findings = _at_stage(tidy.rows.lazy(), stage, registry.bloc.covenant.corrects)
+    warnings = list(_source_warnings(tidy, header, at_stage, registry))
     rows = _with_blocs(at_stage, registry)
     wide: pl.DataFrame | pl.LazyFrame = rows
     bad = tidy.bad
@@ -198,8 +194,20 @@ def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table
         wide = rows.collect()
     has_blocs = BLOC in header or not registry.blocs.is_empty()
     table = Table(tidy, wide, meanings, header, bad, has_blocs, warnings)
-    table.add_warnings([*stage_warnings, *_table_warnings(table, registry, stage)])
+    # Findings have only a row and a column, and it takes the finished table to place them in the file.
+    table.add_warnings([*stage_findings, *_table_warnings(table, registry, stage)])
     return table
+
+
+def _source_warnings(
+    source: Source, header: Sequence[str], at_stage: pl.LazyFrame, registry: UnitRegistry
+) -> Iterator[Diagnostic]:
+    """Yield the warnings about what *source* lacks: skipped parts, digits of floats, and units *at_stage*."""
+    yield from source.warnings
+    yield from _lost_digits(source, header)
+    # Without registrations, only the rows of other stages can show that a unit is missing from this one.
+    if STAGE in header and not registry.bloc.registrations:
+        yield from warn_of_absent_units(registry, _units_left_out(source, at_stage), source.file)
 
 
 def _tidied(
@@ -458,6 +466,7 @@ def _pivot(
         cell = BadCell(rows[ROW][position] + 1, MEASURE, measure_names[measure], errors[measure])
         refusals.append((position, (cell,)))
 
+    # `positions[m, u]` is the row that gives the m-th known measure of unit u.
     is_accepted = has_figure & ~is_unknown
     positions, repeats = _first_positions(
         is_accepted,

@@ -204,10 +204,10 @@ class TaskTable:
         """
         parts = []
         for rules, own in self._by_rules(lists):
-            # To keep the sums whole, each task was counted *factor* times. `each_fault` is in per cent: at 25, a task
-            # counted as 100, and one with a defect as 75. At 25/2, they counted as 200 and 175.
+            # The sums are still too large by this factor, which kept them whole: where a defect costs 25 %, a task
+            # counted as 100, and one with a defect as 75. At 25/2 %, they counted as 200 and 175.
             factor = 100 * rules.each_fault.denominator
-            # `SUM_BOUND` counted each task once. A sum must be a valid figure, and must not have overflowed.
+            # `SUM_BOUND` is a float that no true sum exceeds. It shows whether the integers may have overflowed.
             most_without_overflow = MAX_INT64 // 2 // factor  # half the range, to leave a margin
             is_too_large = pl.col(SUM_BOUND) > min(MOST_SUMMED, most_without_overflow)
             needs_more_decimals = pl.any_horizontal(pl.col(*SUMS) % factor != 0)
