@@ -650,10 +650,10 @@ def _of_truths(op: Op, left: object, right: object, *, used: str, word: str) -> 
 
 
 def _quotient(part: object, whole: object) -> Expression:
-    """Return *part* / *whole*.
+    """Return *part* / *whole*, and raise Python's error on a path where the divisor is zero.
 
-    A divisor that is never zero gives a `DIVIDE`. Any other raises Python's error on a path where it is zero, and
-    gives a `RATIO` on the others. That is 0 for a divisor of zero, since a formula computes both sides of every choice.
+    A formula computes both sides of every choice, even the division under `if whole > 0`. So a divisor that may be
+    zero needs a `RATIO`, which gives 0 where a `DIVIDE` would fail.
     """
     quotient = Apply(Op.DIVIDE, (node_of(part), node_of(whole)), None, author_place())
     divisor = quotient.args[1]

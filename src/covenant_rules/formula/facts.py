@@ -365,6 +365,7 @@ class Facts:
 
     def _divided(self, part: Quotient, whole: Quotient) -> Quotient | None:
         """Return *part* / *whole* with a positive bottom, or None if the sign of *whole* is not known."""
+        # A divisor of zero gets None. It has no variable, so no fact bears on it, even if the facts contradict.
         may_be_zero_or_less = self._allows(Inequality.of(negate(whole.top)))
         if not may_be_zero_or_less:
             return part.times(Quotient(whole.bottom, whole.top))

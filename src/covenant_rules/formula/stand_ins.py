@@ -77,9 +77,7 @@ def _int(*arguments: Any, **base: int) -> Any:
     if trace.int_paths is IntPaths.ALWAYS or (
         trace.int_paths is IntPaths.WHERE_FEW and _has_few_values(value)
     ):
-        trace.has_int_paths = (
-            True  # if the paths get too many, the rule is traced again without these
-        )
+        trace.has_int_paths = True  # if the paths get too many, it may be traced again without
         return int(value)
     return Expression(value.node, Kind.INTEGER) if value.is_whole else math.trunc(value)
 

@@ -142,9 +142,8 @@ def _choose_reading(
     if not quantity.range.contains(thousands * factor):
         is_count_or_money = quantity.unit in (Unit.COUNT, Unit.MONEY)
         if is_count_or_money and quantity.decimals == 0 and not allows_three_decimals:
-            return (
-                None  # nobody pads a count with zeros: `2.000` is rather two thousand, and too much
-            )
+            # Nobody writes a count of 2 as `2.000`, so it is rather two thousand, and too much.
+            return None
         return decimal
 
     # Then the file's mark decides, if it states one.
