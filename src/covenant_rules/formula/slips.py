@@ -9,7 +9,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
 
-from covenant_rules.formula import tree
 from covenant_rules.formula.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
 from covenant_rules.formula.paths import NoneTest
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -78,16 +77,15 @@ def _idle_figures(
 
 
 def _constant_if_fixed(node: Node) -> Node:
-    """Return *node* as a constant if it has only one value, as `share > 100` has; else an equal node.
+    """Return an operation directly on figures and numbers as a constant, if it has only one value; else *node*.
 
-    It is applied to a formula from the leaves up, so the arguments have had their turn. A table is never replaced.
+    So a per cent drops out of `share > 100`, and shows as idle if the formula has it nowhere else.
     """
     if not isinstance(node, Apply) or node.op is Op.TABLE:
         return node
+    if any(isinstance(arg, Apply) for arg in node.args):
+        return node
     with suppress(CovenantError, ZeroDivisionError):  # the proofs report a zero divisor
-        # Only an operation directly on figures and numbers is judged by its range.
-        if any(isinstance(arg, Apply) for arg in node.args):
-            return tree.apply(node.op, *node.args, data=node.data)
         limits = range_of(node)
         if limits.low is not None and limits.low == limits.high:
             return Constant(limits.low)
