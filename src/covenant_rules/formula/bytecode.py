@@ -58,8 +58,8 @@ def _loaded(
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
         return last.argval, 1
     if last.opname == "LOAD_COMMON_CONSTANT":
-        # Python 3.14 gives only the index of a built-in such as `AssertionError`. None stands in for it, since
-        # `_UNKNOWN` would mean that it may be a figure.
+        # Python 3.14 gives only the index of a built-in such as `AssertionError`. Callers take `_UNKNOWN` for a
+        # possible figure, so None is returned instead.
         has_only_index = last.argval == last.arg
         return (None if has_only_index else last.argval), 1
     if last.opname in _GLOBAL_LOADS:
@@ -72,7 +72,8 @@ def _loaded(
     if last.opname in _ATTRIBUTE_LOADS and not last.is_jump_target:
         owner, length = _loaded(instructions[:-1], global_names, variables)
         if isinstance(owner, ModuleType):
-            module = vars(owner).get("__wrapped__", owner)  # a rule's copy sees a proxy of it
+            # While a rule is traced, each module that it names is a wrapper around the real one.
+            module = vars(owner).get("__wrapped__", owner)
             return vars(module).get(last.argval, _UNKNOWN), length + 1
         if isinstance(owner, type) and issubclass(owner, Enum):
             return owner.__members__.get(last.argval, _UNKNOWN), length + 1
@@ -278,11 +279,12 @@ def _identity_test(
 ) -> IdentityTest | None:
     """Return the finding for the `is` at instruction *index* of *code*; None if it cannot test a figure.
 
-    An operand may be a figure if it is `_UNKNOWN`, or if a jump may bring it from elsewhere.
+    Python loads the left operand, then the right one, and then runs `is`. An operand may be a figure if it is
+    `_UNKNOWN`, or if the next instruction is the target of a jump, as after `(x if ready else 0)`.
     """
     instructions = _instructions(code)
     right, instruction_count = _loaded(instructions[:index], global_names, cells)
-    if right is _UNKNOWN:  # as in `True is x` or `x is y`
+    if right is _UNKNOWN:  # as in `True is x`, where a variable takes one instruction
         left, _ = _loaded(instructions[: index - 1], global_names, cells)
         constant = None if left is _UNKNOWN else left
         may_test_figure = True
@@ -290,11 +292,13 @@ def _identity_test(
         right_start = index - instruction_count
         left, _ = _loaded(instructions[:right_start], global_names, cells)
         constant = right
-        may_test_figure = left is _UNKNOWN or instructions[right_start].is_jump_target
+        may_have_other_left = instructions[right_start].is_jump_target
+        may_test_figure = left is _UNKNOWN or may_have_other_left
     else:  # as in `x is None`, which no figure ever is
         constant = right
         may_test_figure = False
-    if not may_test_figure and not instructions[index].is_jump_target:
+    may_have_other_right = instructions[index].is_jump_target
+    if not may_test_figure and not may_have_other_right:
         return None
     place = instruction_place(code, instructions[index].offset)
     return IdentityTest(code, diagnostic(IDENTITY_TEST, place, used="is"), constant)

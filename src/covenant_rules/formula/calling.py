@@ -86,7 +86,8 @@ class _Caller:
         except Exception:
             if not self._loads_only_without_copy:
                 raise
-            # The engine cannot use the copy of this rule either, and reads the function itself.
+            # The copy fails if the rule hands a library a fraction where it needs a float, for example. The engine
+            # then uses the function itself, and so does this call.
             return self._function(*args, **kwargs)
         finally:
             copier.write_back()  # the globals that the copy has assigned
@@ -95,12 +96,12 @@ class _Caller:
         """Return the reader for the choices in *kwargs*, which knows how the rule spells its levels."""
         parameters, result = self._signature
         choices = (p for p in parameters if p.kind is ParameterKind.CHOICE)
-        words = {choice.name: kwargs.get(choice.name, choice.default) for choice in choices}
-        key = tuple(words.items())
+        chosen = {choice.name: kwargs.get(choice.name, choice.default) for choice in choices}
+        key = tuple(chosen.items())
         if key not in self._readers:
-            # Loading tries two proofs, of which the second rules out more impossible paths. With the first, such a
-            # path might end the trace of a sound rule before it has met all its levels.
-            reader = Reader(self._function, parameters, words, result, second_proof=True)
+            # `second_proof` skips more of the branches that no figures can reach. An error in such a branch would
+            # end the trace of a sound rule before it has met all its levels.
+            reader = Reader(self._function, parameters, chosen, result, second_proof=True)
             # Only levels have names, so a rule without any need not be traced.
             if any(parameter.quantity.names for parameter in parameters):
                 _learn_spellings(reader, parameters)
@@ -185,9 +186,10 @@ def _argument(value: object, parameter: Parameter | None, reader: Reader) -> obj
     value = as_written(value)
     if not isinstance(value, int | Fraction):
         return value
-    # The reader hands the number over as this rule uses it: a level by name, for example. All of `*values` share one
-    # name there.
-    name = EVERY if parameter.kind is ParameterKind.EVERY_EVIDENCE else parameter.name
+    # The reader knows how the rule uses each parameter: a level by name, for example. It calls a variadic parameter,
+    # as in `def rule(*values)`, `EVERY`.
+    is_variadic = parameter.kind is ParameterKind.EVERY_EVIDENCE
+    name = EVERY if is_variadic else parameter.name
     return reader.figure(name, quantity, Fraction(value))
 
 

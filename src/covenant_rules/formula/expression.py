@@ -116,7 +116,7 @@ def note_unknown_type(name: str) -> None:
 def note_none_test(value: object) -> None:
     """Record that the rule tests *value* for None, so that a branch which is never taken can get a warning.
 
-    Only a parameter or None itself is recorded. The latter shows that the test at this place can hold.
+    A parameter is never None. But a place that once tests a real None gets no warning, so that is recorded too.
     """
     trace = current_trace()
     frame = None if trace is None else author_frame()
@@ -279,7 +279,8 @@ class Expression(MayBeDays):
             return NotImplemented  # Python then asks the other object
         trace = current_trace()
         if trace is not None:
-            # A dict or a set compares a figure only with a key of the same hash, so a lookup here has found its key.
+            # This matters only in a lookup such as `POINTS[level]`, which calls `==` once a key has the same hash.
+            # If no key is ever found, the rule is traced again with the level's name.
             trace.spellings.note_key_found(key_is_figure=isinstance(other, Expression | Level))
         return Expression(build_expression(Op.EQUAL, self, other).node, Kind.TRUTH)
 
@@ -501,8 +502,8 @@ class Expression(MayBeDays):
     def __getattr__(self, name: str) -> object:
         """Give an attribute of the date, duration or `int` that it stands for, or refuse with advice.
 
-        Python calls this for each name that the class lacks. One that a real number has is refused as having no
-        formula. Any other raises the `AttributeError` that the real value would.
+        Python calls this for each name that the class lacks. On a level, one such as `.lower` ends the trace, to start
+        again with its name. One that a real number has is refused, and any other raises the usual `AttributeError`.
         """
         if not name.startswith("_") and self.stands_for and hasattr(self.stands_for, name):
             attribute = day_attribute(self, name)
@@ -511,7 +512,7 @@ class Expression(MayBeDays):
             return attribute
         trace = current_trace()
         if trace is not None and name == "__array_interface__":
-            # The rule has given a figure to NumPy, which explains an error that follows.
+            # NumPy asks this of what it is given. The place is kept, so that an error there can be blamed on NumPy.
             trace.numpy_place = author_place()
         is_int = self.kind is not Kind.FRACTION
         if is_int and name == "as_integer_ratio":
@@ -621,7 +622,7 @@ def _is_word(value: object, level_names: tuple[str, ...]) -> bool:
         # Releases before 0.4.0 took the member of an enum for a word only if it was also a text.
         return isinstance(value, str)
     if isinstance(value, int | float):
-        # The member `GOOD = 3` of an `IntEnum` counts by its name if the level "good" has another number than 3.
+        # A plain number names no level, but `GOOD = 3` of an `IntEnum` does. It is a word unless "good" is level 3.
         level_number = number_of_level(value, level_names)
         return level_number is not None and level_number != value
     return isinstance(value, str | Enum)
@@ -661,24 +662,21 @@ def _quotient(part: object, whole: object) -> Expression:
     if trace is None or not range_of(divisor).contains(NOTHING):
         return Expression(quotient)
     is_zero = Apply(Op.EQUAL, (divisor, ZERO))
-    is_guarded = trace.facts.given(is_zero, holds=True) is None  # as under `if whole > 0`
-    range_with_zero = range_of(divisor) if is_guarded else _sampled_range_with_zero(divisor)
-    if range_with_zero is None:
-        # As in `x / points`. Each line is proved again with its own standard points, so the division is allowed.
+    is_guarded = trace.facts.given(is_zero, holds=True) is None
+    # Without a guard, `x / points` is still allowed: the standard points are not known yet, so a small and a large
+    # sample stand in for them. Each line is later proved again with its own.
+    divisor_ranges = [range_of(divisor)] if is_guarded else _ranges_for_sample_points(divisor)
+    ranges_with_zero = [limits for limits in divisor_ranges if limits.contains(NOTHING)]
+    if not ranges_with_zero:
         return Expression(quotient)
     # The trace forks here, unless a guard has decided it already.
     if trace.decide(is_zero):
-        raise GuardlessDivisionError(may_be_zero(quotient, divisor, range_with_zero))
+        raise GuardlessDivisionError(may_be_zero(quotient, divisor, ranges_with_zero[0]))
     return build_expression(Op.RATIO, part, whole, 0)
 
 
-def _sampled_range_with_zero(divisor: Node) -> Interval | None:
-    """Return the range of *divisor* for the first sample of standard points at which it may be zero, if any."""
-    sampled = [
-        range_of(divisor, {POINTS_SETTING: Interval.point(standard)})
-        for standard in SAMPLE_STANDARDS
-    ]
-    return next((limits for limits in sampled if limits.contains(NOTHING)), None)
+def _ranges_for_sample_points(node: Node) -> list[Interval]:
+    return [range_of(node, {POINTS_SETTING: Interval.point(points)}) for points in SAMPLE_STANDARDS]
 
 
 def _remainder(part: object, whole: object) -> Expression:

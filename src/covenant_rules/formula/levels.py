@@ -175,8 +175,8 @@ class Spellings:
         if untried:
             spelling = untried[0]
         else:
-            # No spelling finds a key, as when the rule only builds a set, such as `{first, second}`. It may then look
-            # for "good" in that set, so it gets names if it mentions one, or if it has failed.
+            # No spelling finds a key, as when the rule only builds a set: `"good" in {first, second}`. The levels then
+            # keep their names if the rule mentions a name, or if the last trace failed; else they are numbers again.
             self._exhausted_searches.add(place)
             mentions_a_name = not self.texts.isdisjoint(names)
             spelling = str if has_failed or mentions_a_name else int
@@ -287,10 +287,10 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
             is_same = number == self.number
         else:
             is_same = self.number == other
-        # A dict or a set compares its keys with this level, so equality tells a search that it has found one.
-        # A symbol is not asked for its truth, which would fork the trace.
-        if is_same is True:
-            self.spellings.note_key_found(key_is_figure=isinstance(other, Level))
+        # A dict or a set calls this on its keys, so a search learns here that it has found one.
+        if is_same is True:  # a symbol is not asked for its truth, which would fork the trace
+            is_another_figure = isinstance(other, Level)  # as in `{first, second}`
+            self.spellings.note_key_found(key_is_figure=is_another_figure)
         return is_same
 
     def __ne__(self, other: object) -> bool:
@@ -305,14 +305,14 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
         known_keys = searched_constants(author_frame())
         if known_keys is not None:
             equal_key = next((key for key in known_keys if self == key), None)
-            return hash(equal_key)
+            return hash(equal_key)  # if no key is equal, any hash will do
         spelling = self.spellings.note_search(self.parameter, self.names)
         if spelling is int:
             return hash(self.number)
         if issubclass(spelling, Enum):
             member = self._member_of(spelling)
             if isinstance(member, str):
-                # A key of a `StrEnum` compares itself as a text, so our `__eq__` will not run and note the match.
+                # `__eq__` usually notes that a key was found, but a key of a `StrEnum` compares without calling it.
                 self.spellings.note_key_found(key_is_figure=False)
             return hash(member)
         return str.__hash__(self)

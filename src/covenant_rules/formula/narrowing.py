@@ -28,7 +28,7 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
     """Return *formula* with the evidence in each branch held to the thresholds that lead there.
 
     Of the nodes that the rule compares on its *paths*, those that depend on *evidence* are figures, and the others
-    thresholds. The formula is rebuilt from the top, and each branch passes its bounds down to the figures in it.
+    thresholds. On the way down each branch adds its bounds, and on the way up each figure is clamped to its own.
     """
     compared = _compared_on(paths)
     figures = {node for node in compared if any(s.name in evidence for s in symbols(node))}
@@ -47,7 +47,8 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
         # Bounds on figures that do not occur here are dropped, so that more branches share a cached result.
         known = tuple(bound for bound in known if bound.value in figures_under[node])
         if (node, known) not in cache:
-            cache[node, known] = _clamped(visit_arguments(node, known), node, known)
+            rebuilt = visit_arguments(node, known)
+            cache[node, known] = _clamped(rebuilt, node, known)
         return cache[node, known]
 
     def visit_arguments(node: Node, known: tuple[_Bound, ...]) -> Node:
@@ -55,9 +56,11 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
             return node
         args = list(node.args)
         for position, arg in _narrowable_arguments(node):
-            # The arguments of WHEN are its condition, the branch where that holds, and the other.
-            added = useful_bounds(args[0], holds=position == 1) if node.op is Op.WHEN else ()
-            args[position] = visit(arg, (*known, *added))
+            bounds = known
+            if node.op is Op.WHEN:  # its arguments are the condition, `then` and `otherwise`
+                is_then = position == 1
+                bounds = (*known, *useful_bounds(args[0], holds=is_then))
+            args[position] = visit(arg, bounds)
         return Apply(node.op, tuple(args), node.data, node.place)
 
     return visit(formula, ())

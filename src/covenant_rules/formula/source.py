@@ -202,7 +202,7 @@ class _AsWritten(ast.NodeTransformer):
         if node not in self.in_guards or not _is_none_test(node):
             return comparison
         # A guard against None needs no warning that its branch is never taken (W350). So it becomes
-        # `None is None and …`, which marks this place as one that has met None.
+        # `is_same(None, None) and …`: that helper records its place, and one that has seen a real None gets no warning.
         meets_none = _helper_call(
             "is_same", ast.Constant(None), ast.Constant(None), located_at=node
         )
@@ -210,12 +210,12 @@ class _AsWritten(ast.NodeTransformer):
 
     def _comparison(self, node: ast.Compare) -> ast.expr:
         """Rewrite each `is` and `in` of a comparison as a call; a chain of them is joined by `and`."""
-        # Python would answer `is` and `in` without asking a symbol; the helpers ask it. In a container that is named,
-        # or is a set of literals, they compare the figure with each member instead of hashing it.
-        last = node.comparators[-1]
-        is_named = isinstance(last, ast.Name | ast.Attribute)
-        is_literal = isinstance(last, ast.Set) and not any(
-            isinstance(part, ast.Name) for part in ast.walk(last)
+        # Python would answer `is` and `in` without asking a symbol; the helpers ask it. In `x in GOOD` or `x in {1, 2}`
+        # they compare it with each member. In a computed set or dict they use its hash, if it has one.
+        container = node.comparators[-1]  # of a chain, only the last operand is examined
+        is_named = isinstance(container, ast.Name | ast.Attribute)
+        is_literal = isinstance(container, ast.Set) and not any(
+            isinstance(part, ast.Name) for part in ast.walk(container)
         )
         in_helper = "is_in_named_or_literal" if is_named or is_literal else "is_in"
         self.generic_visit(node)

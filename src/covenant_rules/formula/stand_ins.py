@@ -4,7 +4,8 @@ The real ones insist on a real `int` or `float`, which a symbol cannot give. The
 work alike on symbols and on numbers. On anything else they call the real one.
 
 In a rule, a number is an `Expression` (a symbol, while the rule is traced) or a `Written` (an exact fraction, whose
-`source` is the float or decimal that the author wrote). A `Level` is a level given by its name.
+`source` is the float or decimal that the author wrote). A level first comes as a symbol for its number. If the rule
+uses it as a text, an error has the rule *retraced*: traced again with a `Level`, which is the level's name.
 To turn a symbol into a real `int`, the trace must take one *path* for each of its values.
 """
 
@@ -176,8 +177,7 @@ def _type(*arguments: Any) -> Any:
     real_type: type = type(*arguments)
     if real_type is Expression:
         symbol = arguments[0]
-        # A level would be a `str`, so this ends the trace, to start again with its name.
-        symbol.retrace_if_level()
+        symbol.retrace_if_level()  # a level would be a `str`
         if symbol.is_truth:
             return bool
         note_fault(TYPE_TEST, used="type()")  # a number has no one type
@@ -230,7 +230,10 @@ class _AcceptedTypes(NamedTuple):
 
 
 def _is_symbol_instance(symbol: Expression, kinds: Any, accepts: _AcceptedTypes) -> bool:
-    """Answer `isinstance` for a *symbol*, and note a fault if the answer depends on how its number is held."""
+    """Answer `isinstance` for a *symbol*, and note a fault if the answer depends on how its number is held.
+
+    *accepts* says which types of number are among *kinds*.
+    """
     if symbol.names and isinstance("", kinds):  # a level is tested as a text
         raise symbol.retrace_error()
     if symbol.is_truth:

@@ -114,12 +114,13 @@ def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node
     if isinstance(value, Expression):
         is_level_of_other_scale = levels and value.names and value.names != tuple(levels)
         if is_level_of_other_scale:
-            value.retrace_if_level()  # its number would mean another level here, so its name is needed
+            # Its number would mean another level here. This raises, and the rule is traced again with its name.
+            value.retrace_if_level()
         return _node_of_returned_number(value, traced)
     # `str(figure)` gives a placeholder, which is a `str` but no word.
     is_word = isinstance(value, str | Enum) and not isinstance(value, FigureText)
     level = number_of_level(value, levels) if is_word else None
-    # A level's name counts as its rank, but not in a trace as releases before 0.4.0 made it.
+    # A level's name counts as its rank; a literal trace knows no level by name.
     if level is not None and not traced.is_literal:
         return Constant(Fraction(level))
     if isinstance(value, Level | Number):
@@ -174,20 +175,23 @@ def note_identity_tests(
     for test in survey.identity_tests:
         if test.code in rewritten:
             continue
-        if isinstance(test.constant, Number):  # as in `passed is True`
-            traced.hazards.append(test.hazard)
-        # A literal trace gives no level by name, and reads the rule as releases before 0.4.0 did.
+        problem = test.hazard
+        has_constant = test.constant is not None
+        if not has_constant:  # as in `a is b`
+            traced.suspicions.append(problem)
+        elif isinstance(test.constant, Number):  # as in `passed is True`
+            traced.hazards.append(problem)
+        # A literal trace knows no level by name.
         elif number_of_level(test.constant, levels) is not None and not traced.is_literal:
-            raise FormulaError(test.hazard)
-        elif test.constant is None:  # as in `a is b`, where neither operand is known
-            traced.suspicions.append(test.hazard)
+            raise FormulaError(problem)
 
 
 def check_agreement(traced: Trace, trial: Trial, trace_again: Callable[[], Trace]) -> None:
     """Refuse a formula that may differ from its function, which the *trial* compares with it on samples.
 
     A hazard refuses a rule with branches, since samples may miss the path on which it matters. Without branches it
-    only calls for many more samples, as a suspicion always does. Chance is harmless if it changes no trace.
+    only calls for many more samples, as a suspicion always does. The hazard of *chance*, such as a call of `random`,
+    is harmless if further traces give the same formula.
 
     Raises:
         FormulaError: at the first hazard, or with values on which the two differ.
