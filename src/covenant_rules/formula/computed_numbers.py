@@ -44,7 +44,8 @@ def meant_fraction(number: Fraction, *, is_rate: bool = False) -> Fraction:
     """Return the simple fraction that lies within the noise of *number*, or else *number*.
 
     With *is_rate*, as for a per cent of two large counts, the fraction may have a larger denominator.
-    The result never passes a number that a person could type, since that could put a better result behind a worse one.
+    The correction never crosses a typed number, since that could put a better result behind a worse one.
+    So 0.0000845380001 stops at 0.000084538, on its way down to 1/11829.
 
     >>> meant_fraction(Fraction(9.35 - 8.55)), meant_fraction(Fraction("0.799999999"))
     (Fraction(4, 5), Fraction(799999999, 1000000000))
@@ -70,15 +71,16 @@ def meant_fraction(number: Fraction, *, is_rate: bool = False) -> Fraction:
 def _simple_fraction(top: int, bottom: int) -> Fraction | None:
     """Return the simple fraction within the noise of *top* over *bottom*, if there is one.
 
-    Such a fraction is always a convergent of the continued fraction. Euclid's algorithm gives their denominators
-    one by one, and is several times faster in integers than `limit_denominator`.
+    Euclid's algorithm gives ever closer fractions, the *convergents*, and is several times faster in integers than
+    `limit_denominator`. Only a convergent can be both simple and within the noise. For 667/1000 the first are
+    0/1, 1/1 and 2/3, and their remainders 667, 333 and 1: the last is off by 1 / (1000 × 3).
     """
     earlier_denominator = 0
     denominator = 1
     earlier_remainder = bottom
-    remainder = top % bottom  # the distance from the convergent, times both denominators
+    remainder = top % bottom
     while denominator <= MAX_DIVISOR:
-        # This is `distance <= 1 / NOISE_DIVISOR`, with the denominators multiplied out.
+        # The convergent is off by `remainder / (bottom × denominator)`. Is that at most `1 / NOISE_DIVISOR`?
         if remainder * NOISE_DIVISOR <= bottom * denominator:
             # `top * denominator` lies the tiny remainder above or below `numerator * bottom`. With the remainder
             # added it is never below, so rounding down gives the numerator.

@@ -291,19 +291,20 @@ def _divided_by_positive(part: _Range, whole: _Range, grain: Fraction | None) ->
     """Return the range of *part* divided by those values of *whole* that are above zero.
 
     It multiplies by the range of 1 / *whole*. Where the whole reaches down to zero, its least positive value is
-    *grain*; without a grain, the reciprocal has no upper end.
+    *grain*; without a grain, the reciprocal counts as any number from 0 up.
+    The result means nothing where the whole has no positive value.
     """
-    # The condition that the whole is above zero. A known whole counts as such: callers use the result only then.
-    surely_positive = ONE if whole.low == whole.high else whole.surely_above()
+    is_known = whole.low == whole.high  # its one value is positive, or else there is no result
+    surely_positive = ONE if is_known else whole.surely_above()
     # The ends of 1 / whole: the greatest divisor gives the low end, which is 0 if there is no greatest.
     low = tree.when(whole.high.unbounded, ZERO, _inverse(whole.high.value))
     if grain:
         least_divisor = tree.when(surely_positive, whole.low.value, Constant(grain))
         reciprocal = _Range(_End(low), _End(_inverse(least_divisor)), NOT_NEGATIVE)
     else:
-        # Where the whole reaches zero, `ranges` takes all numbers from 0 up for the reciprocal, and these must agree.
         high = _End(_inverse(whole.low.value), unbounded=_not(surely_positive))
-        reciprocal = _Range(_End(tree.when(surely_positive, low, ZERO)), high, NOT_NEGATIVE)
+        low_or_zero = tree.when(surely_positive, low, ZERO)
+        reciprocal = _Range(_End(low_or_zero), high, NOT_NEGATIVE)
     return _times_not_negative(part, reciprocal)
 
 

@@ -61,13 +61,14 @@ def is_whole(node: Node) -> bool:
     if isinstance(node, Symbol):
         return node.quantity.unit in (Unit.YES_NO, Unit.LEVEL)
     if node.op is Op.ROUND and isinstance(node.data, tuple):
-        return bool(node.data[0] == 0)
-    return node.op in CONDITIONS or node.op is Op.STEPS
+        decimals, _mode = node.data
+        return bool(decimals == 0)
+    return node.op in CONDITIONS or node.op is Op.STEPS  # 1 or 0, or a count of whole steps
 
 
 @frozen(eq=False)
 class Quotient:
-    """A number as one polynomial over another. The bottom is above zero, so the top has the number's sign."""
+    """A number as one polynomial over another, which is above zero."""
 
     top: Polynomial
     bottom: Polynomial = _ONE
@@ -277,6 +278,7 @@ class Facts:
         system = self._system([Inequality.of(difference), Inequality.of(negate(difference))])
         low = None
         high = None
+        # Only the strongest limit of each side remains. Facts that contradict each other give None, and no limits.
         for inequality in eliminate(system, keep=_MEASURED) or ():
             coefficient = inequality.terms[_MEASURED]
             limit = Fraction(-inequality.constant, coefficient)
@@ -309,6 +311,7 @@ class Facts:
         variables = variables_of(goal)
         usable = set(filter(self._is_never_negative, variables))
         for fact in connected(self.inequalities, variables):
+            # The variables by which a term of the fact becomes one of the goal: None if none do, `()` if it is one.
             factors = {cofactor(term, own) for term in goal for own in fact.terms}
             for factor in sorted(filter(None, factors)):
                 if usable.issuperset(factor):

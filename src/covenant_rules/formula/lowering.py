@@ -254,17 +254,20 @@ class _Lowering:
 
     def inverse(self, value: Ratio) -> Ratio:
         """Return 1 / *value*, by swapping its top and its divisors; where it is zero, anything."""
-        divisor = value.top
+        zero_step = self.zero.top
+        one_step = self.one.top
         top = self.product(value.divisors)
         lowest, _ = self.steps.bounds[value.top]
         if lowest < 0:
             # A divisor must be positive, so it is the absolute value, and the sign goes to the top.
-            opposite = self.steps.apply(Code.SUBTRACT, self.zero.top, value.top)
-            divisor = self.steps.apply(Code.MAXIMUM, value.top, opposite)
+            opposite = self.steps.apply(Code.SUBTRACT, zero_step, value.top)
+            absolute = self.steps.apply(Code.MAXIMUM, value.top, opposite)
             is_not_negative = self.at_least(value, self.zero)
-            sign = self.select(is_not_negative, self.one, self.constant(-_ONE))
-            top = self.steps.apply(Code.MULTIPLY, sign.top, top)
-        divisor = self.steps.apply(Code.MAXIMUM, divisor, self.one.top)  # never zero
+            sign_step = self.select(is_not_negative, self.one, self.constant(-_ONE)).top
+            top = self.steps.apply(Code.MULTIPLY, sign_step, top)
+        else:
+            absolute = value.top
+        divisor = self.steps.apply(Code.MAXIMUM, absolute, one_step)  # never zero
         # A constant divisor goes into the fixed factor, where it costs no step.
         constant = self.steps.value(divisor)
         if constant is not None:
@@ -323,13 +326,16 @@ class _Lowering:
         return self.select(is_tie, even, nearest)
 
     def placeholder(self, limit: Interval, decimals: int) -> Ratio:
-        """Return a new input in place of a root or a logarithm, and mark the program as one that cannot be run."""
+        """Return a new input in place of a root or a logarithm, and mark the program as one that cannot be run.
+
+        Its bounds still tell a table's plan how large the denominators of the results may get.
+        """
         self.needs_fractions = True
         unit = Fraction(1, 10**decimals)
         low = -UNBOUNDED_LIMIT if limit.low is None else int(limit.low / unit)
         high = UNBOUNDED_LIMIT if limit.high is None else int(limit.high / unit)
-        name = f"#{len(self.steps.bounds)}"  # each is a number of its own
-        return Ratio(unit, self.steps.input(name, low, high))
+        unique_name = f"#{len(self.steps.bounds)}"
+        return Ratio(unit, self.steps.input(unique_name, low, high))
 
     # Conditions: steps that are 1 or 0
 

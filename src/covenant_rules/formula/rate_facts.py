@@ -45,13 +45,13 @@ class RateFacts(Facts):
     def _arithmetic(self, node: Node) -> Quotient | None:
         """Return a division by one of the *divisors* as its part times the variable `1 / whole`.
 
-        Its range is added to the facts. None means that the whole node has to be a variable.
+        Its range is added to the facts. None means that *node* itself has to be a variable.
         """
         if not isinstance(node, Apply) or _divisor_of(node) not in self.divisors:
             return super()._arithmetic(node)
         part, whole, *if_zero = node.args
-        # Where the whole is zero, the product is 0. It cannot stand for a ratio that has another value there.
-        if if_zero not in ([], [ZERO]):
+        # A `RATIO` states its value for a whole of zero. The product is 0 there, so it can stand for no other.
+        if if_zero and if_zero != [ZERO]:
             return None
         reciprocal = self._variable(Apply(Op.RATIO, (ONE, whole, ZERO)))
         rate = self._quotient(part).times(reciprocal)

@@ -159,7 +159,7 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
         elif type(c) is float and 0.0 <= c <= 50.0 and (n := floor(c * 10.0 + 0.5)) / 10 == c: pass
     """
     decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
-    power = 10**decimals
+    power = 10**decimals  # a float is read as a whole number over this
     # Up to this size, a number with so many decimals stays within a float's reliable digits.
     largest = 10**RELIABLE_FLOAT_DIGITS // power - 1
     least = -largest if quantity.low is None else max(-largest, ceil(quantity.low))
@@ -172,7 +172,7 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
     # Writing a number out and parsing it takes ten times as long. Within the reliable digits, a float
     # that equals a whole number over a power of ten stands for just that decimal. The test stores that number in *top*.
     is_float += f" and ({top} := floor({cell} * {power}.0 + 0.5)) / {power} == {cell}"
-    # The value must be a multiple of the step.
+    # The value must be a multiple of the step. A whole number is one of 3/2 just if it is one of 3, the numerator.
     if quantity.step is not None:
         is_int += f" and not {cell} % {quantity.step.numerator}"
         is_float += f" and not {top} % {(quantity.step * power).numerator}"
@@ -183,8 +183,7 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
         yield f"elif {is_float}: {top}, {bottom} = reduced({top}, {power})"
     else:
         scale = quantity.grain.denominator
-        is_scaled_already = scale == power
-        rescale = "pass" if is_scaled_already else f"{top} = {top} * {scale} // {power}"
+        rescale = "pass" if scale == power else f"{top} = {top} * {scale} // {power}"
         yield f"if {is_int}: {top} = {cell} * {scale}"
         yield f"elif {is_float}: {rescale}"
 

@@ -158,8 +158,9 @@ def _choose_reading(
     )
     if is_decimal_impossible:
         return thousands
-    is_documented_spelling = declares_three_decimals and separator == "." and factor == 1
-    return decimal if is_documented_spelling else None
+    if declares_three_decimals and separator == "." and factor == 1:
+        return decimal  # `1.200` km is just how a measure of three decimals is written
+    return None
 
 
 def _ambiguity_error(

@@ -217,18 +217,18 @@ def money_unit(title: str) -> str:
 def unit_affects_value(unit: str, quantity: Quantity, title: str) -> bool:
     """Say whether the *unit* that a table states can change what a number of *quantity* means.
 
-    A multiplier or đồng does so for any number. A time matters only for a duration, a per cent only for a count or
-    money, and a foreign currency only for an amount. Dates, levels and yes/no take no unit.
+    Dates, levels and yes/no take no unit. A per cent matters only for a count or money, and a time only for a
+    duration. Otherwise a multiplier or đồng matters for any number, and a foreign currency for an amount.
     """
     scale, noun = split_multiplier(unit)
     kinds = set(_nouns().matches(noun))
     if quantity.unit in UNITS_IN_WORDS:
         return False
     if quantity.unit in _DURATIONS and seconds_in(unit):
-        return True
+        return True  # this covers seconds and short forms such as `ph`, which have no kind
     if Unit.PERCENT in kinds:
         return quantity.unit in (Unit.COUNT, Unit.MONEY) or bool(money_unit(title))
-    if kinds & _DURATIONS:
+    if kinds & _DURATIONS:  # days too, which have no fixed number of seconds
         return quantity.unit in _DURATIONS
     if scale > 1 or Unit.MONEY in kinds:
         return True

@@ -45,9 +45,7 @@ def memo_of(value: Any) -> dict[object, Any]:
 def stand_in(value: Value) -> Value:
     """Return a copy of *value* that a cached result may safely refer to; it is made on the first call.
 
-    A result that referred to *value* itself would form a cycle through the cache, and keep both in memory. The copy
-    shares the cache, but only by a weak reference. A value whose cache is a plain dict, such as a criterion, has no
-    results that refer back to it, and is returned itself.
+    A value whose cache is a plain dict, such as a criterion, has no such results, and is returned itself.
     """
     memo = memo_of(value)
     if not isinstance(memo, Memo):
