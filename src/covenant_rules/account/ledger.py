@@ -535,7 +535,7 @@ class _Writer:
             reason = Text.same(self.report.notes.get(f"points:{name}", ""))
         else:
             return text
-        has_reason = bool(reason.vi)  # users' text is the same in both languages
+        has_reason = bool(reason.vi)  # it is empty in both languages, or in neither
         return Text.same("{} ({})").filled(text, reason) if has_reason else text
 
     def _reasons(self, special_rows: Mapping[str, str], name: str) -> Text:

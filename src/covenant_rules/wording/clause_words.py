@@ -310,10 +310,10 @@ class ClauseWords:
         # "6 points. Each full 10 above 100 earns 0.5 points more"
         return self._sentences(self._amount(each.base_points, gives), text)
 
-    def _steps(self, key: str, each: Each, gives: Quantity | None, threshold: str = "") -> str:
+    def _steps(self, key: str, each: Each, gives: Quantity | None, start: str = "") -> str:
         """Return the sentence *key* on what one step gives, such as "plus 2 points for each case".
 
-        Its three gaps are the gain ("plus 2 points"), the step ("case") and any *threshold* from which steps count.
+        Its gaps are the gain ("plus 2 points"), the step ("case"), and any *start*: a threshold, or the base points.
         """
         if each.rate_is_per_cent_of_base:  # "10 % of those points"
             rate = self._say("of_base", self.operand(each.rate, PERCENT))
@@ -321,15 +321,15 @@ class ClauseWords:
             rate = self._rate_or_limit(each.rate, gives)
         gain = self._say(self._verb_key(each), rate)
         if self._counts_undeclared_cases(each):
-            return self._say(key, gain, self._counted_noun(each.figure), threshold)
+            return self._say(key, gain, self._counted_noun(each.figure), start)
         step = self._step_size(each)
         if not _has_part_steps(each):
-            return self._say(key, gain, step, threshold)
+            return self._say(key, gain, step, start)
         # The figure can lie between two steps, so the words say whether a part of a step counts.
         if each.whole_steps_only:  # "… for each full 5 days"
-            return self._say(key, gain, self._say("whole_step", step), threshold)
+            return self._say(key, gain, self._say("whole_step", step), start)
         # "…, a part of a step counting in proportion"
-        return self._say("part_steps", self._say(key, gain, step, threshold))
+        return self._say("part_steps", self._say(key, gain, step, start))
 
     def _verb_key(self, each: Each) -> str:
         """Return the key of the words around the points of one step, such as "2 points less".
@@ -339,9 +339,9 @@ class ClauseWords:
         """
         if each.is_subtracted:  # "20 points, 2 points less for each case"
             return "less"
-        if each.base_points != ZERO:  # "6 points. Each 10 above 100 earns 2 points more"
+        if each.base_points != ZERO:  # "6 points. Each full 10 above 100 earns 2 points more"
             return f"more_{self.effect}"
-        if each.threshold is not None:  # "each 10 above 100 adds 2 points"
+        if each.threshold is not None:  # "each full 10 above 100 adds 2 points"
             return f"step_{self.effect}"
         # "2 points for each case", "plus 2 points for each case"
         return "earns" if self.effect is Effect.AWARD else str(self.effect)

@@ -5,7 +5,7 @@ A parameter is a node of a formula: a `Constant` where the covenant fixes it, an
 *better* is `higher` or `lower`. A case that those limits rule out is left out, so that it needs no words.
 
 A *clause* is an `Amount`, so much for `Each` step, a `Limit`, `Cases` of which the first that holds applies, or a
-`CornerCase`, which `unless(condition, usual, instead)` makes.
+`CornerCase`, which `unless(condition, usual, instead=…)` makes.
 """
 
 from __future__ import annotations

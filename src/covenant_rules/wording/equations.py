@@ -218,7 +218,7 @@ class Equations:
         return self._say("gives", operation_text(node, operands, self.language), result_text)
 
     def _operand_texts(self, node: Apply, result: Fraction, date_quantity: Quantity) -> list[str]:
-        """Return the arguments of an operator as bare numbers or dates, in enough decimals to give its *result*.
+        """Return the arguments of an operator as numbers, dates or equations, in enough decimals to give its *result*.
 
         *date_quantity* is that of any date among them, by which a constant may be a date too.
         """

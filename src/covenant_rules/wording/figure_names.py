@@ -133,7 +133,7 @@ class FigureNames:
         inline = self._inline_formula(measure)
         if inline is None or inline.making is None:
             return self._statistic_in(statistic, statistic_name, title)
-        # The rule `against_leader` makes two such formulas itself, which have fixed words, such as
+        # The compiler makes two such formulas for the rule `against_leader`. They have fixed words, such as
         # "the bloc's highest result in per cent of its unit's target".
         if inline.making.kind in LEADER_SETTINGS:
             return self._say(inline.making.kind)

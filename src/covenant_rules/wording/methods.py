@@ -126,7 +126,7 @@ class Method:
         for line in self.criterion.lines:
             rule = self._clause(line)
             if line.effect is Effect.BONUS and rule.gives_nothing_if_whole_is_zero:
-                continue  # its words name no value: "There is no bonus if the divisor is 0."
+                continue  # it is enough to say "There is no bonus if the divisor is 0."
             for source in rule.figures.values():
                 if source.making is not None and whole_can_be_zero(source.making):
                     values.update(source.making.numbers)  # a ratio's only number is that value
