@@ -206,11 +206,13 @@ class ClauseWords:
 
     def _corner(self, corner: CornerCase) -> str:
         """Return a corner case, such as "a target of 0 counts as met" or "there are no points if …"."""
-        if corner.instead != NOTHING:  # it gives the points for meeting the target
+        earns_points = corner.instead != NOTHING
+        applies_only_to_a_miss = corner.miss != ALWAYS
+        if earns_points:  # "the target counts as met if …"
             outcome = "met"
-        elif corner.miss != ALWAYS:  # it applies only to a missed target
+        elif applies_only_to_a_miss:  # "a miss earns nothing if …"
             outcome = "missed"
-        else:
+        else:  # whatever the result, "there is no bonus if …" or "there are no points if …"
             outcome = "no_bonus" if self.effect is Effect.BONUS else "nothing"
         # The commonest corner, a registered target of 0, has its own sentence. Any other states its condition.
         figure = next(simple_parts(corner.condition)).figure
@@ -231,16 +233,15 @@ class ClauseWords:
         return self.standard.name(node.value, self.effect, self.language)
 
     def _rate_or_limit(self, node: Node, gives: Quantity | None) -> str:
-        """Return a limit or a rate: "5 points", "as many points as …", or a value of what the rule *gives*."""
-        if gives is not None:
-            return self.operand(node, gives)
-        if isinstance(node, Constant):
-            return self._in_standard_points(node) or self.operand(node, POINTS)
-        is_core_rule = self.rule.is_of_core_rule
-        if is_core_rule and self.rule.registered_setting(node):
-            # The name of such a setting, such as "the registered points", says already that it is points.
-            return self.operand(node)
-        return self._say("points_of", self.operand(node))
+        """Return the size of a limit or of a rate, such as the "5 points" of "at most 5 points"."""
+        if gives is not None:  # the rule computes no points, but a figure: "100 %"
+            return self.operand(node, beside=gives)
+        if isinstance(node, Constant):  # "5 % of the standard points", or else "5 points"
+            return self._in_standard_points(node) or self.operand(node, beside=POINTS)
+        name = self.operand(node)
+        if self.rule.is_of_core_rule and self.rule.registered_setting(node):
+            return name  # "the registered points" says already that it is points
+        return self._say("points_of", name)  # "as many points as “Initiatives”"
 
     def _value(self, node: Node, gives: Quantity) -> str:
         """Return what a rule computes where that is no points; a level goes by its name."""
@@ -529,24 +530,26 @@ class ClauseWords:
                 return self._figure_in_formula(part, short_names[part], uses_titles=uses_titles)
             if isinstance(part, Constant):
                 # Only the numbers of a core rule have units. In any other rule, 90 % is just 90.
-                is_core_rule = self.rule.is_of_core_rule
-                is_per_cent = is_core_rule and part.quantity.unit is Unit.PERCENT
+                is_per_cent = self.rule.is_of_core_rule and part.quantity.unit is Unit.PERCENT
                 return self.operand(part, PERCENT if is_per_cent else ANY)
             return self._letter(part)  # an operator without a sign, or what would nest
 
         return arithmetic(node, part_text, _is_plain_division)
 
     def _figure_in_formula(self, figure: Symbol, short_name: str, *, uses_titles: bool) -> str:
-        """Return what stands for a figure in arithmetic, and note that it stands there."""
+        """Return what stands for a figure in arithmetic: a *short_name* such as "target", its title, or a letter.
+
+        The figure is also added to `_in_formulas`.
+        """
         self._in_formulas.add(figure)
-        if self._remark_is_needed(figure):
+        if self._must_say_how_it_counts(figure):
             if figure == self.rule.subject and figure.quantity.unit is Unit.PERCENT:
-                return self._say("percentage")  # "the percentage" needs no further remark
-            # A remark such as "counting no as 0, yes as 1" has room only in the meaning of a letter.
+                return self._say("percentage")  # "the percentage" says that 90 % counts as 90
+            # Only a letter leaves room for it: "Here a is “Audited”, counting no as 0, yes as 1".
             return self._letter(figure)
         if short_name:
             return short_name
-        return self.operand(figure) if uses_titles else self._letter(figure)
+        return self.operand(figure) if uses_titles else self._letter(figure)  # "“Cases”", or "a"
 
     def _short_name(self, symbol: Symbol) -> str:
         """Return the word for a figure that needs no letter in a formula, such as "target"; else ""."""
@@ -556,11 +559,10 @@ class ClauseWords:
             return self.operand(symbol).removeprefix("the ")
         return self._say("that_level") if symbol == self._just_named else ""
 
-    def _remark_is_needed(self, symbol: Symbol) -> bool:
+    def _must_say_how_it_counts(self, symbol: Symbol) -> bool:
         """Say whether a formula must explain which number a figure is: a level, a yes, or a per cent as 90 or 0.9."""
         if symbol.quantity.unit is Unit.PERCENT:
-            is_core_rule = self.rule.is_of_core_rule  # its formula prints the per cent signs
-            return not is_core_rule
+            return not self.rule.is_of_core_rule  # a core rule's formula has the per cent signs
         return symbol.quantity.unit in (Unit.LEVEL, Unit.YES_NO)
 
     def _letter(self, part: Node | Condition) -> str:
@@ -620,7 +622,7 @@ class ClauseWords:
         """Return the name of a figure, with a remark such as "counting 100 % as 100" if a formula needs it."""
         name = self.names[symbol]
         quantity = symbol.quantity
-        if symbol not in self._in_formulas or not self._remark_is_needed(symbol):
+        if symbol not in self._in_formulas or not self._must_say_how_it_counts(symbol):
             return name
         if quantity.unit is Unit.PERCENT:
             return self._say("in_per_cent", name)

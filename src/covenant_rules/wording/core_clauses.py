@@ -150,21 +150,19 @@ def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Cl
 def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clause:
     """Return the full points for meeting the target, and else points × actual / target, or its inverse for `lower`.
 
-    Missing a target of 0 or less earns nothing, of which the words say no more than is needed.
+    Missing a target of 0 or less earns nothing. The words mention only as much of that as can happen.
     """
     missed = _share(points, actual, target)
     if better == "lower":
         missed = Amount(_times(points, quotient(target, actual)))
-    is_fixed_at_zero = compared(target, Side.EQUAL, ZERO) == ALWAYS
+    target_is_zero = compared(target, Side.EQUAL, ZERO)
     if _can_be(target, Side.BELOW, ZERO):  # "a miss earns nothing if the target is 0 or less"
-        zero_target = compared(target, Side.AT_MOST, ZERO)
-    elif is_fixed_at_zero:  # the rule is then all or nothing, and has no formula
-        zero_target = ALWAYS
-    elif better == "lower":  # points × 0 / actual is nothing anyway
-        zero_target = NEVER
-    else:  # "missing a target of 0 earns nothing"
-        zero_target = compared(target, Side.EQUAL, ZERO)
-    return _met_or_missed(actual, target, better, points, missed, zero_target)
+        miss_earns_nothing_if = compared(target, Side.AT_MOST, ZERO)
+    elif better == "higher" or target_is_zero == ALWAYS:  # the target is 0 or more
+        miss_earns_nothing_if = target_is_zero
+    else:  # for a ceiling of 0, points × 0 / actual is nothing anyway, so that needs no words
+        miss_earns_nothing_if = NEVER
+    return _met_or_missed(actual, target, better, points, missed, miss_earns_nothing_if)
 
 
 def _met_or_missed(
@@ -213,20 +211,21 @@ def _against_leader(
     return first_of(cases, Limit(Amount(Apply(Op.ADD, (half, excess))), most=points))
 
 
-def without_work(
-    clause: Clause, work: Sequence[Node], actual: Node, leader: Mapping[str, Node] | None
-) -> Clause:
-    """Return *clause* with the case of a unit that had nothing to do: the figures of its *work* are all 0.
+def bonus_without_work(clause: Clause, work: Sequence[Node]) -> Clause:
+    """Return *clause*, but no bonus for a unit that had nothing to do: the figures of its *work* are all 0."""
+    has_no_work = [compared(amount, Side.EQUAL, ZERO) for amount in work]
+    return unless(joined(has_no_work, is_all=True), clause, instead=NOTHING)
 
-    *work* is its workload, such as the cases that it received. For a bonus, *leader* is None, and such a unit gets
-    nothing. For the rule `against_leader`, *leader* holds the settings; the unit then gets nothing without a target,
-    and only half the points for meeting one.
+
+def leader_without_work(
+    clause: Clause, work: Sequence[Node], actual: Node, target: Node, points: Node
+) -> Clause:
+    """Return the *clause* of `against_leader` with the cases of a unit whose figures of *work* are all 0.
+
+    Such a unit had nothing to do. It gets nothing without a target, and only half the points for meeting one.
     """
     has_no_work = [compared(amount, Side.EQUAL, ZERO) for amount in work]
-    if leader is None:
-        return unless(joined(has_no_work, is_all=True), clause, instead=NOTHING)
-    target = leader["target"]
-    half = Amount(tree.apply(Op.DIVIDE, leader["points"], TWO))
+    half = Amount(tree.apply(Op.DIVIDE, points, TWO))
     cases = [
         Case(joined([*has_no_work, compared(target, Side.AT_MOST, ZERO)], is_all=True), NOTHING),
         Case(joined([*has_no_work, _meets(actual, target, "higher")], is_all=True), half),

@@ -63,9 +63,9 @@ class Equations:
         return say(f"clauses.{key}", self.language, *values)
 
     def without_needless_parts(self, node: Node) -> Node:
-        """Return *node* without a factor of 1, a term of 0 or a limit, where that changes nothing for this unit."""
+        """Return *node* without a factor of 1, a term of 0 or a limit that would only lengthen this unit's working."""
         match node:
-            # At 1 point each, a count that is worked out is the points: "75 − 70", not "(75 − 70) × 1".
+            # "(75 − 70) × 1" becomes "75 − 70". But "3 × 1" stays, since a bare 3 would be no equation.
             case Apply(Op.MULTIPLY, (Apply(Op.SUBTRACT | Op.RATIO) as count, Constant(1))):
                 return count
         if not isinstance(node, Apply) or node.op not in (Op.MINIMUM, Op.MAXIMUM, Op.ADD):
@@ -82,8 +82,11 @@ class Equations:
             return figures[0]
         return node
 
-    def has_nonzero_divisor(self, ratio: Apply) -> bool:
-        """Return whether *ratio* is a plain division for this unit, and so is printed with a sign."""
+    def is_printed_with_signs(self, node: Node) -> bool:
+        """Say whether *node* is arithmetic. A ratio whose divisor is 0 for this unit needs words instead of a "/"."""
+        return is_arithmetic(node, self._has_nonzero_divisor)
+
+    def _has_nonzero_divisor(self, ratio: Apply) -> bool:
         return value_of(ratio.args[1], self.known) != 0
 
     def equation(self, formula: Node, rounded: Rounded) -> str:
@@ -95,7 +98,7 @@ class Equations:
             return format_number(value_of(part, self.known), self.language)
 
         # Print it once just to collect its parts. A bracket that prints too long becomes a part too.
-        arithmetic(formula, collect, self.has_nonzero_divisor)
+        arithmetic(formula, collect, self._has_nonzero_divisor)
         for part in parts:
             self.add_steps(part)
         # Print the parts with enough decimals for a reader who redoes the arithmetic to get the same result.
@@ -107,7 +110,7 @@ class Equations:
 
         sign = "=" if readers_result == result else ABOUT
         result_text = format_number(result, self.language, exactly=True)
-        return f"{arithmetic(formula, number, self.has_nonzero_divisor)} {sign} {result_text}"
+        return f"{arithmetic(formula, number, self._has_nonzero_divisor)} {sign} {result_text}"
 
     def _with_enough_decimals(
         self, parts: list[Node], formula: Node, rounded: Rounded, result: Fraction
@@ -130,7 +133,7 @@ class Equations:
             # Rounding must not turn a divisor into 0, or one that is 0 into something.
             computed = [node for node in readers_values if node not in printed]
             keeps_divisors = all(
-                self.has_nonzero_divisor(node) == (value_of(node.args[1], readers_values) != 0)
+                self._has_nonzero_divisor(node) == (value_of(node.args[1], readers_values) != 0)
                 for node in computed
                 if isinstance(node, Apply) and node.op is Op.RATIO
             )
@@ -156,7 +159,7 @@ class Equations:
             negative = format_number(self.known[signed], self.language, exactly=True)
             size = format_number(-self.known[signed], self.language, exactly=True)
             step = self._say("is", self._say("absolute", negative), size)
-        elif is_arithmetic(part, self.has_nonzero_divisor):
+        elif self.is_printed_with_signs(part):
             step = self.equation(part, shortened)
         elif part.op in BRANCHING:
             step = self.word_choice(part)
@@ -179,7 +182,7 @@ class Equations:
             """Round *count*, but not onto a whole number: 3.999 is 3 full steps, and must not read 4."""
             return shortened(count, whole, whole + 1)
 
-        if is_arithmetic(formula, self.has_nonzero_divisor):
+        if self.is_printed_with_signs(formula):
             text = self.equation(formula, rounded)
         else:  # a bare figure, or an operator such as a minimum, which is worked out before
             self.add_steps(formula)
@@ -195,33 +198,36 @@ class Equations:
         """Return an operator that has no sign with its result, such as "the least of 3 and 5, which gives 3"."""
         # Inner operators get their steps first. Arithmetic is worked out by `_operand_texts` below.
         for arg in node.args:
-            if not is_arithmetic(arg, self.has_nonzero_divisor):
+            if not self.is_printed_with_signs(arg):
                 self.add_steps(arg)
         value = value_of(node, self.known)
         result = shortened(value)
         date_quantity = next((quantity_of(arg) for arg in node.args if is_day(arg)), ANY)
-        operands = self._operand_texts(node, result, date_quantity)
+        operands = self._operand_texts(node, date_quantity)
         result_text = format_figure(result, date_quantity if is_day(node) else ANY, self.language)
-        # One figure under a fixed limit or a rounding has shorter words.
         figures = [arg for arg in node.args if not isinstance(arg, Constant)]
-        if node.op in (Op.MINIMUM, Op.MAXIMUM, Op.ROUND) and len(figures) == 1:
+        is_limit = node.op in (Op.MINIMUM, Op.MAXIMUM)
+        if len(figures) == 1 and (is_limit or node.op is Op.ROUND):
             (figure,) = figures
             operand = operands[node.args.index(figure)]
             if value_of(figure, self.known) == value:  # the limit or the rounding changes nothing
                 return operand
-            if node.op is not Op.ROUND:  # "7, counted as at most 5"
+            if is_limit:  # "7, counted as at most 5"; a rounding has no such short words
                 return self._say(f"held_{node.op}", operand, result_text)
-        # A difference comes here only if it has a date. Unless it is a date itself, it is the days between two.
-        if node.op is Op.SUBTRACT and not is_day(node):  # "FIRST to LAST is 3 days"
+        # Only a difference with a date in it has no sign, and comes here.
+        is_days_between_dates = node.op is Op.SUBTRACT and not is_day(node)
+        if is_days_between_dates:  # "FIRST to LAST is 3 days"
             days = format_figure(result, DAYS, self.language)
             return self._say("days_counted" if value >= 0 else "days_before", *operands, days)
         return self._say("gives", operation_text(node, operands, self.language), result_text)
 
-    def _operand_texts(self, node: Apply, result: Fraction, date_quantity: Quantity) -> list[str]:
-        """Return the arguments of an operator as numbers, dates or equations, in enough decimals to give its *result*.
+    def _operand_texts(self, node: Apply, date_quantity: Quantity) -> list[str]:
+        """Return each argument of an operator as a bare number, a date or an equation; this may append to `steps`.
 
         *date_quantity* is that of any date among them, by which a constant may be a date too.
         """
+        # A reader who applies the operator to the printed numbers must get its printed result.
+        result = shortened(value_of(node, self.known))
         printed_values, _ = self._with_enough_decimals(list(node.args), node, shortened, result)
         figure_count = sum(not isinstance(arg, Constant) for arg in node.args)
         operands = []
@@ -231,10 +237,10 @@ class Equations:
             if quantity.unit is not Unit.DATE:
                 quantity = ANY
             text = format_figure(value, quantity, self.language, exactly=True)
-            if is_arithmetic(arg, self.has_nonzero_divisor):
-                equation = self.equation(arg, partial(_rounded_like, value))
-                if figure_count == 1:
-                    # It is worked out in place, as in "2 × 4 = 8, counted as at most 5".
+            if self.is_printed_with_signs(arg):
+                to_same_decimals = partial(_rounded_like, value)
+                equation = self.equation(arg, rounded=to_same_decimals)
+                if figure_count == 1:  # it stands in place: "2 × 4 = 8, counted as at most 5"
                     text = equation
                 else:  # each of several is worked out in a step before
                     self.steps.append(equation)

@@ -130,23 +130,22 @@ class FigureNames:
     def _of_bloc(self, symbol: Symbol, statistic: str, measure: str, title: str) -> str:
         """Return "the bloc's mean in “Revenue”"; *statistic* is `mean`, and *title* the measure's quoted title."""
         statistic_name = bloc_figure_name(symbol, self.language)  # "the bloc's mean"
-        inline = self._inline_formula(measure)
-        if inline is None or inline.making is None:
+        computed = self.covenant.computed.get(measure)
+        # A covenant may write a formula in place of a measure: `{bloc: mean, of: {ratio: …}}`. That has no title.
+        formula = computed.source if computed and computed.id.startswith(UNNAMED) else None
+        if formula is None or formula.making is None:
             return self._statistic_in(statistic, statistic_name, title)
-        # The compiler makes two such formulas for the rule `against_leader`. They have fixed words, such as
+        # The compiler makes two formulas for the rule `against_leader`. Their kind is the key of fixed words, such as
         # "the bloc's highest result in per cent of its unit's target".
-        if inline.making.kind in LEADER_SETTINGS:
-            return self._say(inline.making.kind)
-        if self._is_subject_without_zero_wholes(inline, statistic):
-            # "the bloc's highest result among divisors other than 0"
+        is_for_leader_rule = formula.making.kind in LEADER_SETTINGS
+        if is_for_leader_rule:
+            return self._say(formula.making.kind)
+        if self._is_subject_without_zero_wholes(formula, statistic):
+            # The sentence has named this share, so it only adds that units with 0 of 0 are left out:
+            # "the bloc's highest result among divisors other than 0".
             return self._say("bloc_with_cases", statistic_name)
         # "the bloc's mean in “Solved” in per cent of “Received”"
-        return self._statistic_in(statistic, statistic_name, self.definition(inline))
-
-    def _inline_formula(self, measure: str) -> Source | None:
-        """Return the formula of *measure* if it is written inside a comparison with the bloc, and so has no title."""
-        computed = self.covenant.computed.get(measure)
-        return computed.source if computed and computed.id.startswith(UNNAMED) else None
+        return self._statistic_in(statistic, statistic_name, self.definition(formula))
 
     def _statistic_in(self, statistic: str, statistic_name: str, figure_name: str) -> str:
         """Return "the bloc's mean in FIGURE", or just "the bloc's mean" if the sentence has named that figure."""

@@ -215,10 +215,11 @@ class _Reader:
             # Only a setting that is named as a target counts, and only if the formula holds something against it.
             if target.setting not in TARGET_NAMES or target.comparison.operation is None:
                 continue
+            # Of `min(rate, 100) >= target`, the result is `rate`, and the clamped result `min(rate, 100)`.
             result = target.comparison.unclamped_result
             if result is None:
                 continue
-            # In `2 * mark >= target`, the doubled mark is only a step of the rule, and nothing that a unit achieved.
+            # In `2 * mark >= target`, no unit achieved the doubled mark. But `100 * (done / due)` is a real result.
             if _is_weighted(result) and not _divides(result):
                 continue
             setting = self.symbols[target.setting]
@@ -245,7 +246,7 @@ class _Reader:
         *figures* has the line's parameters, and these shares.
         """
         sources = self.line.sources
-        # Only pairs and targets count here, so two shares of the same measures are both yielded.
+        # These measures are in earlier indicators. The set does not grow below, so no share hides another.
         measures_told = {symbol for name in self.covered for symbol in symbols(sources[name].node)}
         for figure in figures:
             share = figure.making

@@ -42,7 +42,11 @@ from covenant_rules.wording.clauses import (
     points_of,
 )
 from covenant_rules.wording.conditions import FigureComparison, InBand, simple_parts
-from covenant_rules.wording.core_clauses import CORE_CLAUSES, without_work
+from covenant_rules.wording.core_clauses import (
+    CORE_CLAUSES,
+    bonus_without_work,
+    leader_without_work,
+)
 from covenant_rules.wording.indicators import Indicator, indicators_of
 from covenant_rules.wording.shares import with_shares_named
 
@@ -84,11 +88,12 @@ class LineClause:
     @property
     def gives_nothing_if_whole_is_zero(self) -> bool:
         """Whether the subject is a share, such as solved of received cases, that surely earns nothing at 0 of 0."""
-        share = self.subject_source.making if self.subject_source else None
-        if self.subject is None or share is None or share.kind != "ratio" or not share.numbers:
+        ratio = self.subject_source.making if self.subject_source else None  # how it is computed
+        if self.subject is None or ratio is None or ratio.kind != "ratio" or not ratio.numbers:
             return False
-        # Try the rule with what the covenant counts 0 of 0 as, which is the one number of a ratio.
-        known = {**_easiest_target(self.clause), self.subject: share.numbers[0]}
+        if_zero = ratio.numbers[0]  # what the covenant counts 0 of 0 as
+        # A target may be unknown. What earns nothing against the easiest one earns nothing against any.
+        known = {**_easiest_target(self.clause), self.subject: if_zero}
         has_unknown_figure = len(known) != len(self.figures)
         return not has_unknown_figure and points_of(self.clause, known) == 0
 
@@ -127,35 +132,37 @@ def line_clause(
 
     With *is_target_told*, the paper prints the target elsewhere, so the words only call it "the target".
     """
-    # Each figure, and each setting that is no fixed number, gets a symbol and is added to `figures`.
-    figures: dict[Symbol, Source] = {}
-    evidence = {name: _add_figure(name, source, figures) for name, source in line.sources.items()}
-    settings = _settings(line, targets, figures)
+    # Each figure, and each setting that is no fixed number, gets a symbol and is added to `inputs`.
+    inputs: dict[Symbol, Source] = {}
+    evidence = {name: _add_figure(name, source, inputs) for name, source in line.sources.items()}
+    settings = _settings(line, targets, inputs)
     if is_target_told:
-        settings[TARGET] = _as_registered_target(line, settings[TARGET], figures)
+        settings[TARGET] = _as_registered_target(line, settings[TARGET], inputs)
 
     # A core rule has clauses written by hand. Those of any other are worked out from its formula.
     core_clause = _handwritten_clause(line)
     if core_clause is None:
-        formula = with_shares_named(_simple_formula(line, evidence, settings), figures)
-        # Keep only the figures that the simplified formula still uses.
-        figures = {symbol: figures[symbol] for symbol in symbols(formula)}
-        results = [symbol for symbol in figures if symbol.name not in settings]
+        formula = with_shares_named(_simple_formula(line, evidence, settings), inputs)
+        figures = {
+            symbol: inputs[symbol] for symbol in symbols(formula)
+        }  # those that it still uses
+        measured = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
     else:
-        results = list(dict.fromkeys(evidence.values()))
+        figures = inputs
+        measured = list(dict.fromkeys(evidence.values()))
         if line.rule.takes_every_evidence:  # a table of decisions, with a figure for each column
             clause = core_clause(*settings.values(), **evidence)
         else:
             clause = core_clause(**evidence, **settings)
 
-    if line.work:  # the figures that are all 0 for a unit that had nothing to do
+    if line.work:  # figures such as the cases received, all 0 for a unit that had nothing to do
         work = [_add_figure(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
-        clause = without_work(clause, work, results[0], _settings_if_leader_rule(line, settings))
+        clause = _with_case_of_no_work(line, clause, work, measured[0], settings)
     return LineClause(
         _with_cap_of_line(line, clause),
         FrozenDict(figures),
-        subject=results[0] if len(results) == 1 else None,
+        subject=measured[0] if len(measured) == 1 else None,
         is_of_core_rule=core_clause is not None,
         line=line,
     )
@@ -168,16 +175,15 @@ def _handwritten_clause(line: Line) -> Callable[..., Clause] | None:
     return CORE_CLAUSES.get(line.rule.id)
 
 
-def _settings_if_leader_rule(
-    line: Line, settings: Mapping[str, Node | Table | str]
-) -> dict[str, Node] | None:
-    """Return the target and points that the leader's rule needs to word the case of a unit with nothing to do.
-
-    A bonus just gives nothing in that case, so any other rule gets None.
-    """
+def _with_case_of_no_work(
+    line: Line, clause: Clause, work: list[Symbol], actual: Node, settings: Mapping[str, object]
+) -> Clause:
+    """Return *clause* with what a unit gets that had nothing to do, since its figures of *work* are all 0."""
+    # Only a bonus has such figures, or the rule that compares a unit with the bloc's leader.
     if line.rule.id != LEADER_RULE:
-        return None
-    return {name: node for name, node in settings.items() if isinstance(node, Node)}
+        return bonus_without_work(clause, work)
+    numbers = {name: node for name, node in settings.items() if isinstance(node, Node)}
+    return leader_without_work(clause, work, actual, numbers[TARGET], numbers[POINTS_SETTING])
 
 
 def _with_cap_of_line(line: Line, clause: Clause) -> Clause:

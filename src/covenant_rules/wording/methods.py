@@ -184,20 +184,20 @@ class Method:
         """Return *items* in runs, each of which needs the name of its figure once."""
         runs: list[list[Item]] = []
         for item in items:
-            if runs and self._can_stand_under(item, runs[-1][0]):
+            if runs and self._can_share_heading(item, runs[-1][0]):
                 runs[-1].append(item)
             else:
                 runs.append([item])
         return runs
 
-    def _can_stand_under(self, line: Item, first: Item) -> bool:
-        """Say whether *line* can stand under the subject of the line *first*."""
+    def _can_share_heading(self, line: Item, first: Item) -> bool:
+        """Say whether *line* can be listed under the heading that names the figure of the line *first*."""
         if not (isinstance(line, Line) and isinstance(first, Line) and self._subject(first)):
             return False
         if self._subject(line) == self._subject(first):
             return True
-        # A share's full name ends in "(counted as 100 % where the divisor is 0)". A bonus may read the same share
-        # with another such value, by which it gives nothing for 0 of 0.
+        # The two may read one share, and differ only at 0 of 0: the heading counts that as 100 %, and a bonus as 0 %.
+        # They still share the heading, and `line_text` tells the difference.
         is_same_share = self._subject(line, in_full=False) == self._subject(first, in_full=False)
         return (
             is_same_share
@@ -281,10 +281,10 @@ class Method:
         text = self._authors_terms(line) or self._fixed_phrase(line, rule) or words.text()
         text = self._with_remarks(text, [*self._remarks(line), *remarks], rule)
         text = self._with_caps_on_figures(text, line, rule)
-        text = self._with_title_for_gates(text, line)
-        if under is not None and self._subject(line) != self._subject(under):
-            # The only line that is listed under another subject is a bonus on the same share that gives nothing
-            # for 0 of 0. So this is added: "There is no bonus if the divisor is 0."
+        text = self._with_title_if_a_gate_names_it(text, line)
+        # Figures under one heading differ at most in what 0 of 0 counts as, which then earns no bonus.
+        differs_from_heading = under is not None and self._subject(line) != self._subject(under)
+        if differs_from_heading:  # "There is no bonus if the divisor is 0."
             return words.completed(text, self._say("no_cases_no_bonus"))
         return words.completed(text)
 
@@ -302,7 +302,7 @@ class Method:
         cap = {Effect.BONUS: limits.bonus, Effect.PENALTY: limits.penalty}.get(line.effect)
         return cap if stands_alone(line, self.criterion) else None
 
-    def _with_title_for_gates(self, text: str, line: Line) -> str:
+    def _with_title_if_a_gate_names_it(self, text: str, line: Line) -> str:
         """Return *text* with "(this is the part “TITLE”)" if another line's gate refers to *line*."""
         if not any(other.only_if == line.id for other in self.criterion.lines):
             return text
@@ -360,10 +360,10 @@ class Method:
 
     def _remarks(self, line: Line) -> Iterator[str]:
         """Yield what is said after a rule: the limits of a mark, rounding, the gate, and the days in force."""
-        is_mark = line.rule.id == GRADED
-        # The line has the stand-in `NO_MAXIMUM` of its own, and not as the standard points of its criterion.
+        is_mark = line.rule.id == GRADED  # points that a person gives by judgement
+        # `NO_MAXIMUM` is 999, and stands for "no limit" unless the criterion really has that many points.
         has_no_maximum = line.points == NO_MAXIMUM and self.criterion.points != NO_MAXIMUM
-        if is_mark and has_no_maximum:  # no maximum is printed, but "a person enters the bonus"
+        if is_mark and has_no_maximum:  # "a person enters the bonus"
             yield say(f"reading.entered_{line.effect}", self.language)
         # A step below 0.01 is what `import` writes where the table states none.
         if is_mark and line.settings.get("step", 0) >= Fraction(1, 100):

@@ -126,15 +126,18 @@ def indicator_text(method: Method) -> str:
     scoring_line = lines[0]
     last_line = lines[-1]  # the bonus, if there is one
     texts = list(_what_is_measured(method, scoring_line))
-    # A unit with 0 of 0 is kept from the bonus in one of two ways: the bonus reads the share with another value
-    # for that case, or it has figures of the unit's `work` that must not all be 0.
-    if last_line.sources != scoring_line.sources or last_line.work:
-        # "There is no bonus if the divisor is 0."
+    if _bars_zero_of_zero(last_line, scoring_line):  # "There is no bonus if the divisor is 0."
         texts.append(_sentence("no_cases_no_bonus", language))
     if gate := method.gate_to_print(last_line):
         texts.append(say("slots.gate", language, gate))
     texts += [_own_setting_text(method, last_line, name) for name in registered]
     return " ".join(texts)
+
+
+def _bars_zero_of_zero(bonus: Line, scoring_line: Line) -> bool:
+    """Say whether a unit with nothing to do, such as 0 of 0 cases solved, is kept from the *bonus*."""
+    # Either the bonus reads a share that counts 0 of 0 as its worst, or it needs `work`, such as cases, above 0.
+    return bonus.sources != scoring_line.sources or bool(bonus.work)
 
 
 def _what_is_measured(method: Method, line: Line) -> Iterator[str]:

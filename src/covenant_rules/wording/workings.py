@@ -25,7 +25,7 @@ from covenant_rules.formula.quantity import ANY, POINTS, UNITS_IN_WORDS, Quantit
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
 from covenant_rules.text.language import Language, decimal_places, say
-from covenant_rules.wording.arithmetic import is_arithmetic, listed
+from covenant_rules.wording.arithmetic import listed
 from covenant_rules.wording.branches import BRANCHING, branches
 from covenant_rules.wording.clause_words import amount_text, band_words, figure_is
 from covenant_rules.wording.clauses import (
@@ -181,8 +181,8 @@ class Working:
         if computes_a_figure and isinstance(simplified, Symbol) and simplified in self.divisions:
             # That figure is just a share, so "38/858 ≈ 4.43 %" is its whole working.
             return self._division(simplified)
-        self._add_steps_for_unseen_shares(simplified)
-        if is_arithmetic(simplified, self._equations.has_nonzero_divisor):
+        self._add_steps_for_shares_not_yet_printed(simplified)
+        if self._equations.is_printed_with_signs(simplified):  # "30 × 82.5 / 90 = 27.5"
             return self._equations.equation(simplified, rounded)
         # A number of the covenant is printed as it is. Anything else gets its steps, if it has any, and is rounded.
         value = value_of(simplified, self.known)
@@ -193,7 +193,7 @@ class Working:
             return amount_text(value, self.effect, self.language)
         return format_figure(value, gives, self.language, exactly=True)
 
-    def _add_steps_for_unseen_shares(self, formula: Node) -> None:
+    def _add_steps_for_shares_not_yet_printed(self, formula: Node) -> None:
         for share in symbols(formula):
             if share in self.divisions and share not in self.printed and share not in self._shown:
                 self._equations.steps.append(self._division(share))
@@ -281,7 +281,7 @@ class Working:
             """Keep enough decimals for *number* to stay on its side of the band's limits."""
             return shortened(number, *band.limits)
 
-        if is_arithmetic(formula, self._equations.has_nonzero_divisor):  # it is worked out in place
+        if self._equations.is_printed_with_signs(formula):  # it is worked out in place
             figure = self._equations.equation(formula, rounded)
         else:
             # An operator such as a minimum is worked out in a step before, in full as the rule writes it.
@@ -311,11 +311,14 @@ class Working:
         return band_words(band, quantity, self.language)
 
     def _fact_of_figure(self, fact: InBand | FigureComparison, band: Band, predicate: str) -> str:
-        """Return "FIGURE is PREDICATE", with the figure's value unless the reader has it already."""
+        """Return "“Cases” is 12, which is more than 10", but without the 12 if the reader has it already.
+
+        Here the *predicate* is "more than 10", and the *band* has the same in numbers.
+        """
         assert isinstance(fact.figure, Symbol)
         quantity = fact.figure.quantity
         name = self.names.get(fact.figure)
-        if name is None:  # the working follows right after this figure
+        if name is None:  # the caller has just printed it, as in "“Debts”: 4 (3 or more: vetoed)"
             return predicate
         self._shown.add(fact.figure)
         value = self.known[fact.figure]
