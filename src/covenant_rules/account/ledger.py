@@ -271,7 +271,7 @@ class _Steps:
     Attributes:
         steps: by `("line", ID)`, by `("node", ID)`, and under `OVERALL` for the whole covenant.
         line_nodes: the nodes of each line's own formula, in the order in which they are computed.
-        blank_figures: for each line, the figures that it rests on, without a unit's values.
+        figures_without_values: for each line, the figures that it rests on.
     """
 
     def __init__(self, covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> None:
@@ -289,8 +289,8 @@ class _Steps:
             if sort == "line"
         }
         used = {symbol.name for symbol in self.symbols}
-        self.blank_figures = {
-            line.id: tuple(self._blank_figures(line, used)) for line in covenant.lines
+        self.figures_without_values = {
+            line.id: tuple(self._figures_without_values(line, used)) for line in covenant.lines
         }
         self.titles = {
             line.id: _entry_title(line, criterion)
@@ -301,7 +301,7 @@ class _Steps:
         self.arithmetic = lru_cache(MOST_KEPT)(self._arithmetic)
         self.value_text = lru_cache(MOST_KEPT)(_value_text)
 
-    def _blank_figures(
+    def _figures_without_values(
         self, line: Line, used: set[str]
     ) -> Iterator[tuple[Symbol, Role | None, Figure]]:
         """Yield the numbers that the account lists under a line: the unit's figures, its targets, and the bloc's.
@@ -481,10 +481,8 @@ class _Writer:
 
     def _figures(self, line: Line) -> Iterator[Figure]:
         """Yield the figures that a line rests on, with the unit's values and the places where these are written."""
-        # The symbol is the figure in the line's formula, `late`. The blank has its title, and its name in one
-        # period, `late@h1`.
-        for symbol, role, blank in self.prepared.blank_figures[line.id]:
-            name = blank.name
+        for symbol, role, figure in self.prepared.figures_without_values[line.id]:
+            name = figure.name  # with its period, such as `late@h1`; the symbol is just `late`
             if name.endswith(self.uncounted_period_suffixes):
                 continue  # it is of a period that does not count for this unit
             period = name.partition("@")[2] or None
@@ -500,7 +498,7 @@ class _Writer:
                 _, (line_id, setting) = split_variable_name(name)
                 place = self.registration.places.get((line_id, setting))
             value = self.prepared.value_text(self.known[name], symbol)
-            yield Figure(name, blank.title, value, place, blank.target)
+            yield Figure(name, figure.title, value, place, figure.target)
 
     def _step_entry(self, path: tuple[str, ...], kind: str, points: Interval) -> Entry:
         """Return the entry of what a step did to the points of a line, of a node, or of the covenant."""

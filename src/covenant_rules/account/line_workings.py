@@ -210,13 +210,17 @@ def _figures_in_sentence(
     """
     results = [indicator.result for indicator in rule.indicators]
     for symbol, source in rule.figures.items():
-        if source.node not in results:
-            continue  # the sentence tells only the results
-        capped = rule.nodes[symbol]
-        if capped is source.node or (
-            value_at(capped, evidence, period) == value_at(source.node, evidence, period)
-        ):
+        if source.node in results and not _is_changed_by_cap(rule, symbol, evidence, period):
             yield symbol
+
+
+def _is_changed_by_cap(
+    rule: LineClause, figure: Symbol, evidence: UnitEvidence, period: str | None
+) -> bool:
+    capped, uncapped = rule.nodes[figure], rule.figures[figure].node
+    if capped is uncapped:
+        return False
+    return value_at(capped, evidence, period) != value_at(uncapped, evidence, period)
 
 
 def _values(
@@ -246,17 +250,16 @@ def _working(
     """Return how *line* gives the unit its points, such as "30 × 4,000 / 5,000 = 24"; "" if that needs no telling.
 
     For a line that computes a figure rather than points, *gives* is the kind of that figure.
-    The two flags decide what the working calls the line's only figure: "the result", or nothing at all.
+    The line's only figure is "the result" with *may_say_result*, and goes unnamed with *figures_just_printed*.
     """
     covenant = evidence.covenant
     rule = line_clause_of(covenant, line)
     values = _values(rule, evidence, period)
-    if values is None and value_at(line.formula, evidence, period) is None:
-        # The points are open, so all that can be told is which figures of the bloc they wait for.
-        return "; ".join(_awaited_bloc_figures(rule, evidence, period, language))
-    if not values:  # the rule has no figures, or one is open or outside its limits
-        return ""
-    if _goes_without_saying(line, rule, values):
+    if values is None:  # a figure is missing, or outside its limits
+        is_open = value_at(line.formula, evidence, period) is None
+        # Of open points, all that can be told is which figures of the bloc they wait for.
+        return "; ".join(_awaited_bloc_figures(rule, evidence, period, language)) if is_open else ""
+    if not rule.figures or _goes_without_saying(line, rule, values):
         return ""
     is_bonus_per_cent_of_target = line.rule.id == RELATIVE_BONUS and line.effect is Effect.BONUS
     if is_bonus_per_cent_of_target and line.settings.get(TARGET) == 0:
@@ -271,14 +274,7 @@ def _working(
         may_say_result=may_say_result,
         figures_just_printed=figures_just_printed,
     )
-    # Find the shares that can be printed as an equation, such as "38/858 ≈ 4.43 %".
-    divisions = []
-    for symbol, source in rule.figures.items():
-        in_numbers = _share_in_numbers(source, evidence, period, language)
-        is_named_by_numbers = names.get(symbol) == in_numbers
-        # Where a cap changes the share, that equation would be false.
-        if is_named_by_numbers and values[symbol] == value_at(source.node, evidence, period):
-            divisions.append(symbol)
+    divisions = list(_shares_named_by_division(rule, names, evidence, period, language))
 
     # All that is left to choose is how the working rounds the number that it arrives at.
     working = partial(
@@ -303,21 +299,36 @@ def _names_and_printed_figures(
 ) -> tuple[dict[Symbol, str], list[Symbol]]:
     """Return what a working calls each figure, and the figures whose values the reader has just been given.
 
-    Usually the criterion's sentence gave them. With *may_say_result*, a rule's only figure is then "the result".
-    A veto is instead told right after a list of all its figures, which are *figures_just_printed*.
+    A working follows the criterion's sentence, which gives the results. Only that of a veto follows a list of all its
+    figures, which are then *figures_just_printed*.
     """
     names = {
         symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
     }
     only_figure = rule.subject  # None if the rule has several
-    if figures_just_printed:  # as in "“Debts”: 4 (3 or more: vetoed)"
+    if figures_just_printed:
         if only_figure is not None:
+            # A working does not repeat a figure that has no name: "“Debts”: 4 (3 or more: vetoed)".
             del names[only_figure]
         return names, list(rule.figures)
     printed = list(_figures_in_sentence(rule, evidence, period))
     if only_figure is not None and may_say_result and only_figure in printed:
         names[only_figure] = say("clauses.result", language)
     return names, printed
+
+
+def _shares_named_by_division(
+    rule: LineClause,
+    names: dict[Symbol, str],
+    evidence: UnitEvidence,
+    period: str | None,
+    language: Language,
+) -> Iterator[Symbol]:
+    """Yield the shares whose name is a division that gives their value, so that "38/858 ≈ 4.43 %" is true."""
+    for symbol, source in rule.figures.items():
+        division = _share_in_numbers(source, evidence, period, language)
+        if names.get(symbol) == division and not _is_changed_by_cap(rule, symbol, evidence, period):
+            yield symbol
 
 
 def _working_with_rounding(

@@ -135,8 +135,10 @@ def statement_rows(
     rows: list[StatementRow] = []
     for chapter in ledger.chapters(named):
         content = contents[chapter.account.id]
-        is_whole = named in (None, content.id)
-        rows += _content_rows(sentences, quotations, content, chapter, is_whole=is_whole)
+        is_shown_in_full = named in (None, content.id)
+        rows += _content_rows(
+            sentences, quotations, content, chapter, is_shown_in_full=is_shown_in_full
+        )
     reduced = reduced_standards(ledger)  # where exemptions leave less to earn
     rows = [_with_standard(row, reduced) for row in rows]
     # The whole account ends with what leads from the sum of the contents to the total, and the total.
@@ -170,16 +172,16 @@ def _content_rows(
     content: Content,
     chapter: Chapter,
     *,
-    is_whole: bool,
+    is_shown_in_full: bool,
 ) -> Iterator[StatementRow]:
     """Yield the row of a content, then its subtotals and criteria, and last its steps, such as a cap.
 
-    Unless it *is_whole*, the reader asked for just some of its criteria. The steps are then left out,
+    Unless it *is_shown_in_full*, the reader asked for just some of its criteria. The steps are then left out,
     since those rows would not add up to the content anyway.
     """
     card = sentences.card
     criterion_chapters = {part.account.id: part for part in chapter.parts}
-    yield _content_row(sentences, content, chapter, is_whole=is_whole)
+    yield _content_row(sentences, content, chapter, is_shown_in_full=is_shown_in_full)
     # A content of nothing but vetoes has neither entries nor points, and still lists its criteria.
     has_entries_or_points = chapter.entries or card.contents[content.id].points.exact != 0
     if has_entries_or_points and not criterion_chapters:
@@ -188,7 +190,7 @@ def _content_rows(
         part = criterion_chapters.get(criterion.id)
         # A veto has no entries, but its criterion is listed.
         has_only_vetoes = all(line.effect == "veto" for line in criterion.lines)
-        if part is None and not (is_whole and has_only_vetoes):
+        if part is None and not (is_shown_in_full and has_only_vetoes):
             continue
         for heading in new_headings:
             yield StatementRow(
@@ -200,13 +202,13 @@ def _content_rows(
                 depth=1 + criterion.headings.index(heading),
             )
         yield _criterion_row(sentences, quotations, criterion, part)
-    if is_whole:
+    if is_shown_in_full:
         points = [card.criteria[criterion].points for criterion in criterion_chapters]
         yield from _step_rows(sentences, content, points, chapter.entries, chapter.account.points)
 
 
 def _content_row(
-    sentences: Sentences, content: Content, chapter: Chapter, *, is_whole: bool
+    sentences: Sentences, content: Content, chapter: Chapter, *, is_shown_in_full: bool
 ) -> StatementRow:
     """Return the row of a content, with remarks such as "Does not apply (REASON)."."""
     card = sentences.card
@@ -220,7 +222,7 @@ def _content_row(
     # A content that is printed as 20 of 20 may get "19.996 before rounding, which is short of the standard."
     if shortfall := sentences.short_of_standard(content):
         remarks.append(upper_first(shortfall) + ".")
-    if is_whole and chapter.account.points.exact is None:
+    if is_shown_in_full and chapter.account.points.exact is None:
         # A range has no rows of steps, so the weights of a mean stand here.
         remarks += weights_text(card, content, sentences.language)
     return StatementRow(

@@ -108,8 +108,8 @@ class Sentences:
     def short_of_standard(self, node: Content | Criterion) -> str:
         """Return "19.996 before rounding, which is short of the standard" if *node* is printed as 20 of 20; else ""."""
         points = self.card.score(node.id).points
-        printed = printed_points(points, self.card.filled.rounding).exact
-        if points.exact is None or not points.exact < node.points == printed:
+        looks_full = printed_points(points, self.card.filled.rounding).exact == node.points
+        if not looks_full or points.exact is None or points.exact >= node.points:
             return ""
         unrounded = format_points(round_without_crossing(points.exact, node.points), self.language)
         return say("clauses.before_rounding", self.language, unrounded)
@@ -282,8 +282,9 @@ class Sentences:
         """Return what one step, such as a cap or the rounding, does to the points: "less 1 (REASON)"."""
         amount = format_points(abs(change), self.language)
         reason = self.step(kind, criterion, step_entries)
-        if kind in ("penalty", "net_low"):
-            # A cap on penalties gives points back: "plus 2 (at most 5 may be taken off)"
+        # The cap `penalty` limits the sum of the penalties, and `net_low` what is left of them after the bonuses.
+        is_cap_on_penalties = kind in ("penalty", "net_low")
+        if is_cap_on_penalties:  # it gives points back: "plus 2 (at most 5 may be taken off)"
             cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
             return self._in_each_period(self._say(f"returned_{kind}", amount, cap))
         return self._say("more" if change > 0 else "less", amount, reason)
@@ -291,10 +292,10 @@ class Sentences:
     def _amounts_by_effect(
         self, criterion: Criterion, entries: Sequence[Entry], step_entries: Sequence[Entry]
     ) -> tuple[list[tuple[Interval, str]], dict[str, Interval]]:
-        """Return the points earned, the bonus and the penalty, each with words such as "a bonus of 5 (at most 5)".
+        """Return the points earned, the bonus and the penalty with their words, and the criterion's steps left to tell.
 
-        The second result has the points of the criterion's own steps that are in none of these, by their kind.
-        The criterion's points are known, so no amount is a range.
+        For 8 points and a bonus of 7 that the criterion caps at 5, these are
+        `[(8, "earns 8 points"), (7, "a bonus of 7")]` and `{"bonus": -2}`. No amount is a range here.
         """
         untold_steps = {entry.kind: entry.points for entry in step_entries}
         combined_effects = _effects_not_simply_added(criterion)
@@ -304,9 +305,10 @@ class Sentences:
             if not line_entries:
                 continue
             points = reduce(add, (entry.points for entry in line_entries))
-            line_steps = [entry for entry in line_entries if entry.kind != effect]  # such as a cap
-            remarks = [self._remark(entry, criterion) for entry in line_steps]
-            # The ledger has one step for all means and groups. If it concerns only this effect, it joins this amount.
+            # What changed a single line, such as its own cap, is told in brackets.
+            adjustments = [entry for entry in line_entries if entry.kind != effect]
+            remarks = [self._remark(entry, criterion) for entry in adjustments]
+            # So is taking the mean or the best of lines (`combine`), if only lines of this effect are combined.
             if combined_effects == {effect} and "combine" in untold_steps:
                 points += untold_steps.pop("combine")
                 remarks += self._combination(criterion, effect)
