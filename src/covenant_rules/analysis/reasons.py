@@ -106,9 +106,8 @@ class Peers:
         points = card.contents[content.id].points.exact
         if points is None:  # yet the total is known, so these points cannot change it
             return []
-        if not _is_scored_by_criteria(
-            content, card
-        ):  # it is exempt or stated, or a criterion is still open
+        if not _is_scored_by_criteria(content, card):
+            # It is exempt or stated, or a criterion is still open.
             return [self._reason(content, content, card)]
         of_criteria = [self._reason(content, criterion, card) for criterion in content.criteria]
         # What the criteria do not explain was taken by the content's own caps and scaling.

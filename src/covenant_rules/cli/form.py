@@ -122,8 +122,8 @@ def _warn_if_overruled(bloc: Bloc, files: Files, stage: str, language: Language)
     """Warn if the figures on forms of *stage* would not count, because a later stage is reported and decides."""
     is_appraisal = stage_key(stage) not in (HALF_YEAR, SELF, FINAL)
     if is_appraisal and not bloc.reports:
-        # Blank forms are made without the reports. Those are loaded just for this warning only before an appraisal,
-        # such as `appraised`. Forms of any other stage are checked only if the reports are at hand anyway.
+        # Blank forms are made without the reports. For an appraisal, such as `appraised`, they are loaded now to see
+        # their stages. Forms of any other stage are checked only if the reports are at hand anyway.
         bloc = inspect_files(files, installed_rules()).bloc or bloc
     if deciding := _overruling_stage(bloc, stage):
         show_warnings([diagnostic(WOULD_NOT_COUNT, stage=stage, deciding=deciding)], language)

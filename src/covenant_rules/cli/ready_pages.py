@@ -167,7 +167,7 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
 def _default_or_need(ready: Ready, setting: str, language: Language) -> str:
     """Return what follows the name of a *setting*: its default, the line that it adds, or that it is required.
 
-    Nothing follows an optional `each`, since an indicator's explanation of it says that it adds a bonus.
+    Nothing follows an optional `each`. Where the criterion has an indicator, the caller explains that setting.
     """
     if setting in ready.defaults:
         return f" = {_inline_yaml(ready.defaults[setting])}"

@@ -203,15 +203,15 @@ class Space:
     @cached_property
     def default_values(self) -> Figures:
         """A value for every symbol, near to zero; it keeps the conditions unless the space `seems_empty`."""
-        plain = {
+        values = {
             name: min(values_near(symbol.quantity), key=abs)
             for name, symbol in self.symbols.items()
         }
         for cluster in dict.fromkeys(self._clusters.values()):
             conditions = self.conditions_on(cluster)
-            if not all(self._compute(condition, plain) for condition in conditions):
-                plain |= self._any_allowed(cluster, conditions)
-        return plain
+            if not all(self._compute(condition, values) for condition in conditions):
+                values |= self._any_allowed(cluster, conditions)
+        return values
 
     def _any_allowed(self, cluster: Sequence[str], conditions: Sequence[Node]) -> Figures:
         """Return values for *cluster* that keep its *conditions*: all near one round number, or else the solver's."""
