@@ -102,7 +102,7 @@ def _best_change(
 def _gains_overall(unit_values: UnitValues, moved: UnitValues) -> bool:
     """Say whether the criterion gains more than others lose that rest on the same figures."""
     # The first formula after the roots is the sum of the criterion's points and those of these others.
-    place = unit_values.formulas.calculation.results[len(unit_values.formulas.roots)]
+    place = unit_values.formulas.calculation.results[len(unit_values.formulas.root_places)]
     before = unit_values.numbers[place]
     after = moved.numbers[place]
     return before is None or after is None or Fraction(*after) > Fraction(*before)
@@ -165,11 +165,12 @@ class _CriterionAdviser:
             nodes = self._periods[period].nodes
             points = nodes[self._criterion.id].points
             with_sharing = tree.add(points, *(nodes[other].points for other in self._sharing))
-            # The search stops wherever a comparison turns, so it stops where the standard is reached.
+            # A search tries the values at which any comparison flips. This one is added so that it also tries
+            # the value that just earns the standard points.
             is_full = tree.at_least(points, tree.constant(self._criterion.points))
             lines = list(self._criterion.lines)
             self._formulas_by_period[period] = SharedFormulas(
-                self._compiled, lines, [points], [with_sharing, is_full]
+                self._compiled, lines, roots=[points], more=[with_sharing, is_full]
             )
         return self._formulas_by_period[period]
 

@@ -128,6 +128,7 @@ class SharedFormulas:
         ]
         checks_by_measure = _checks_by_measure(self.covenant, compiled)
         self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}
+        # A whole that other lines score as a result may change only if their points rise, so those are computed too.
         self._points_as_result = dict(self._points_of_scored_wholes())
 
         # One calculation holds all of these, the roots first. Each figure is in it, so that it has a place to be set.
@@ -135,7 +136,7 @@ class SharedFormulas:
         checked = [check.node for checks in self._checks.values() for check in checks]
         self.all = Formulas([*roots, *more, *checked, *self._points_as_result.values(), *figures])
         self.calculation = self.all.calculation
-        self.roots = self.calculation.results[: len(roots)]
+        self.root_places = self.calculation.results[: len(roots)]
         self.places = self.calculation.places
         self._figures: dict[str, VariedFigure] = {}
 
@@ -161,19 +162,16 @@ class SharedFormulas:
         return self._figures[name]
 
     def _describe_figure(self, name: str) -> VariedFigure:
-        """Collect all that a search needs to try other values of the figure *name* without computing everything.
-
-        Nodes are named by their places, which are indexes into the calculation's list of numbers.
-        """
+        """Collect all that a search needs to try other values of the figure *name* without computing everything."""
         quantity = self.quantity(name)
         figure_place = self.places[Symbol(name, quantity)]
         aggregates = self._aggregates.get(name, [])
         # What must be computed again: all that follows from the figure, or from the bloc's mean of it and the like.
         moving = self._with_all_users({figure_place, *(place for place, _, _ in aggregates)})
-        operator_places = sorted(moving & self._steps.keys())
+        operator_places = sorted(moving & self._operations.keys())
         checks = [(self.places[check.node], check) for check in self._checks[name]]
 
-        # Where the points may bend or jump, so that the search tries the values on both sides.
+        # Where the points may bend or jump. Each turn is a place, and the other place or the limit that it passes.
         turns = [turn for place in operator_places for turn in self._turns_at(place, moving)]
         for place, check in checks:  # beyond the limit of a check, the report is refused
             turns += [(place, limit) for limit in (check.low, check.high) if limit is not None]
@@ -188,7 +186,8 @@ class SharedFormulas:
 
         # A line may demand that the figure is a multiple of some increment, such as half a point.
         increments = [check.quantity.step for place, check in checks if place == figure_place]
-        operations = [self._steps[place] for place in operator_places]
+        operations = [self._operations[place] for place in operator_places]
+        # None unless the figure is a whole in one line, and earns points as a result in others.
         points_as_result = self._points_as_result.get(name)
         return VariedFigure(
             place=figure_place,
@@ -213,7 +212,7 @@ class SharedFormulas:
         return reached
 
     @cached_property
-    def _steps(self) -> Mapping[int, Any]:
+    def _operations(self) -> Mapping[int, Any]:
         """Each step of the calculation, by the place that it fills."""
         return {step[0]: step for step in self.calculation.steps}
 
@@ -268,7 +267,7 @@ class SharedFormulas:
 def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence[ValueCheck]]:
     """Return the checks that each measure has a part in; the first argument only owns the cache.
 
-    A veto counts as a check that its formula stays at 0, since no advice may bring a veto about.
+    No advice may bring a veto about, so each veto counts as a check that its formula does not rise above 0.
     """
     covenant = compiled.covenant
     report_checks, _formulas = checks_of(covenant)
@@ -278,11 +277,19 @@ def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence
     ]
     checks = defaultdict(list)
     for check in (*report_checks, *vetoes):
-        roles = (split_variable_name(symbol.name) for symbol in symbols(check.node))
-        names = (key[-1] for _role, key in roles)  # `late` for both `late` and `bloc:mean:late`
-        for measure in {behind for name in names for behind in underlying_measures(name, covenant)}:
+        for measure in _measures_checked_by(check, covenant):
             checks[measure].append(check)
     return checks
+
+
+def _measures_checked_by(check: ValueCheck, covenant: Covenant) -> set[str]:
+    """Return the reported measures that *check* reads, directly or through a computed figure or an aggregate."""
+    measures: set[str] = set()
+    for symbol in symbols(check.node):
+        _role, key = split_variable_name(symbol.name)
+        measure = key[-1]  # `late` for both `late` and `bloc:mean:late`
+        measures.update(underlying_measures(measure, covenant))
+    return measures
 
 
 def _tested_for_zero(op: Op, arguments: Sequence[int]) -> Sequence[int]:
@@ -353,19 +360,21 @@ class UnitValues:
     @property
     def is_known(self) -> bool:
         """Whether every root has a value; none is searched for while evidence is missing."""
-        return all(self.numbers[place] for place in self.formulas.roots)
+        return all(self.numbers[place] for place in self.formulas.root_places)
 
     @property
     def roots(self) -> list[Fraction]:
         """The values of the roots, which must be known."""
         return [
-            Fraction(*number) for place in self.formulas.roots if (number := self.numbers[place])
+            Fraction(*number)
+            for place in self.formulas.root_places
+            if (number := self.numbers[place])
         ]
 
     @cached_property
     def points(self) -> Fraction:
         """The value of the first root, which must be known."""
-        number = self.numbers[self.formulas.roots[POINTS_ROOT]]
+        number = self.numbers[self.formulas.root_places[POINTS_ROOT]]
         assert number is not None
         return Fraction(*number)
 
@@ -456,7 +465,7 @@ class UnitValues:
             return ranges[place] if number is None else Interval.point(Fraction(*number))
 
         # Each unknown node gets a range, from the figures up to the points.
-        points_place = self.formulas.roots[POINTS_ROOT]
+        points_place = self.formulas.root_places[POINTS_ROOT]
         for place, arguments in calculation.open_under([points_place], numbers):
             node = calculation.nodes[place]
             if isinstance(node, Symbol):

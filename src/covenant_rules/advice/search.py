@@ -75,7 +75,7 @@ class FigureSearch:
         self.quantity = self.figure.quantity
         self.value = unit_values.evidence.report.values[measure]
 
-        # The search counts in whole steps of the figure, called positions: at a step of 0.1, 92.5 is position 925.
+        # The reported value and the ends of the range, as positions.
         self._grain = self.figure.grain or FINEST
         self._below = floor(self.value / self._grain)
         self._above = ceil(self.value / self._grain)
@@ -91,7 +91,6 @@ class FigureSearch:
         self._may_rise = without_period not in restrictions.never_higher
         self.stride = int(self._advised_step(without_period) / self._grain)
 
-        # A caller that knows more may set these two before the first search.
         self.moves_one_way = False
         self.aim: Fraction | None = None
         self._numbers = list(unit_values.numbers)  # every trial overwrites this copy
@@ -329,7 +328,7 @@ class FigureSearch:
             ]
 
         # The points count only if they are all known, and a report with this value would be accepted.
-        root_places = unit_values.formulas.roots
+        root_places = unit_values.formulas.root_places
         known_roots = [number for place in root_places if (number := numbers[place]) is not None]
         refusals = unit_values.refusals(self.figure, numbers)
         roots = None
@@ -338,11 +337,14 @@ class FigureSearch:
 
         is_increase = position > self._below
         is_advisable = self._may_rise if is_increase else self._may_fall
-        # If one line divides by the inspections made and another rewards each, the reward must rise.
+        # A divisor may change only if that also earns more in the lines that score it as a result. So where one line
+        # divides by the inspections made and another rewards each, making fewer inspections is no advice.
         reward_place = self.figure.points_as_result
         if reward_place is not None:
             reward_gain = _difference(numbers[reward_place], unit_values.numbers[reward_place])
             is_advisable = is_advisable and reward_gain > 0
+
+        # The outcome of each comparison and table, by which the search sees that one has flipped.
         conditions = [numbers[place] for place in self.figure.conditions]
         return _Trial(roots, is_advisable, differences, conditions, refusals)
 

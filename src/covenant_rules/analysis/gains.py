@@ -209,7 +209,7 @@ def _formulas_of(unit_values: UnitValues, measure: str) -> list[Node] | None:
     check_places = [place for place, _ in unit_values.formulas.figure(measure).checks]
     # Compute everything as if the measure were missing. What stays None depends on it.
     numbers = unit_values.without([measure])
-    total_place = unit_values.formulas.roots[POINTS_ROOT]
+    total_place = unit_values.formulas.root_places[POINTS_ROOT]
     if numbers[total_place] is not None:
         return None
     open_places = [place for place in (total_place, *check_places) if numbers[place] is None]
@@ -363,9 +363,10 @@ def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> 
 
 
 def _what_stops(search: FigureSearch) -> tuple[str, str]:
-    """Return the kind of step that takes the gain when the figure is moved as far as it goes, and where that is.
+    """Return the kind of step, such as a cap, that cancels the gain of the figure at its best, and where that step is.
 
-    The kind is named as in the ledger, and the place is the id of a line or node. If nothing is taken, it is `MOST`.
+    The kind is named as in the ledger, and the place is the id of a line or node. If no step cancels anything, the
+    kind is `MOST`: the figure simply has no more to give.
     """
     unit_values = search.unit_values
     lines = _lines_by_measure(unit_values.formulas.covenant)[search.measure.partition("@")[0]]
