@@ -44,8 +44,9 @@ class Best(Enum):
 def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
     """Return which values of *figure* make *formula* greatest: the highest, the lowest, both, or those in the middle.
 
-    Where the best end depends on the other figures, it is `VARYING`. A figure that is a baseline or a workload rather
-    than a result is `CONTEXT` or `SETS_BAR`.
+    Where the best end depends on the other figures, it is `VARYING`. Two further answers say that it is no result.
+    It is `CONTEXT` if good results earn the most at either end of it, as they do whatever the baseline was.
+    It is `SETS_BAR` if it only changes what a result must reach, as a heavy workload that eases a target does.
 
     The figure is run through its values many times, each time with other fixed values for the remaining symbols.
     *is_first* says whether the figure is the first that the rule takes, which is usually its result.
@@ -104,25 +105,36 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
     # The result itself must move the points one way only.
     if not _all_move_one_way(curves):
         return False
-    # A figure whose usual value forfeits the points, whatever the result, is a result too.
+    # If even the best result earns only the least points while the figure has its usual value, then the figure
+    # decides the points itself.
     least = min(min(curve.values()) for curve in curves)
     if max(along_result.points_by_value(usual).values()) == least:
         return False
 
     has_dip = False
-    for (worse, worse_curve), (better, better_curve) in pairwise(
-        zip(backgrounds, curves, strict=True)
-    ):
-        # What the same results earn before and after one step of the figure towards its best end.
-        results = worse_curve.keys() | better_curve.keys()
-        before = [along_result.at(worse, value) for value in results]
-        after = [along_result.at(better, value) for value in results]
-        is_dip = any(new < old for old, new in zip(before, after, strict=True))
-        if is_dip:
-            if (min(before), max(before)) != (min(after), max(after)):
-                return False  # the dip changes what the result can earn
-            has_dip = True
+    for before, after in _dips(along_result, backgrounds, curves):
+        if (min(before), max(before)) != (min(after), max(after)):
+            return False  # the dip changes what the result can earn
+        has_dip = True
     return has_dip
+
+
+def _dips(
+    along_result: _Curve,
+    backgrounds: Sequence[Mapping[str, Fraction]],
+    curves: Sequence[Mapping[Fraction, Fraction]],
+) -> Iterator[tuple[list[Fraction], list[Fraction]]]:
+    """Yield what the same results earn in one background and in the next, wherever some result earns less in the next.
+
+    The results 80, 90 and 100 may earn 0, 10 and 10 in one, and 0, 0 and 10 in the next. That is a dip, since 90 loses.
+    Each of *backgrounds* has one of *curves*, whose keys are the results worth trying there.
+    """
+    for index, next_index in pairwise(range(len(backgrounds))):
+        results = curves[index].keys() | curves[next_index].keys()
+        before = [along_result.at(backgrounds[index], value) for value in results]
+        after = [along_result.at(backgrounds[next_index], value) for value in results]
+        if any(new < old for old, new in zip(before, after, strict=True)):
+            yield before, after
 
 
 def _all_move_one_way(curves: Sequence[Mapping[Fraction, Fraction]]) -> bool:
@@ -251,7 +263,8 @@ def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fract
             reaches_zero = before.numerator * after.numerator <= 0 and before != after
             if reaches_zero:
                 yield low + (high - low) * before / (before - after)  # where a straight line does
-                # A curved margin crosses elsewhere, so the midpoint is tried too, or a nearer value if that is far.
+                # A curved margin crosses elsewhere, so the midpoint is tried too. A very wide gap is crossed in
+                # bounded leaps instead: between 5 and a million, 55 comes next.
                 is_between_tried_values = before != 0 and after != 0
                 if is_between_tried_values:
                     yield min((low + high) / 2, low + LONGEST_LEAP * abs(low))

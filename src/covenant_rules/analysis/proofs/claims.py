@@ -54,8 +54,8 @@ class Claim:
         is_yardstick: whether other figures are measured against it, such as a whole. They may then lose by it.
         reason: why the sign is 0.
         is_tentative: whether any line may dispute it. The figure may be a plan, whose ambition a bonus rewards.
-        is_sampled_amid_unknowns: whether the sign was found at sample values of other figures or targets.
-        is_sampled_beside_figure: whether those include a figure, which may be the line's real result.
+        is_guessed: whether the sign was only found at sample values of other figures or targets.
+        is_guessed_beside_figure: whether those include a figure, which may be the line's real result.
         is_beside_stated_result: whether it was sampled although the rule states another figure as its result.
     """
 
@@ -64,15 +64,16 @@ class Claim:
     is_yardstick: bool = False
     reason: NoDirection | None = None
     is_tentative: bool = False
-    is_sampled_amid_unknowns: bool = False
-    is_sampled_beside_figure: bool = False
+    is_guessed: bool = False
+    is_guessed_beside_figure: bool = False
     is_beside_stated_result: bool = False
 
 
 def claimed_direction(claims: Iterable[Claim]) -> Better | None:
     """Return which way some lines call a figure better; None if they disagree, or one takes it as a yardstick.
 
-    Scoring lines decide. Bonuses and penalties count only where those have no claim, or only tentative ones.
+    The claims of scoring lines (`is_award`) decide. Bonuses and penalties count too only if those have none, or only
+    tentative ones, which come from sampling a figure that is not the rule's result, such as a plan.
     """
     claims = list(claims)
     if any(claim.is_yardstick for claim in claims):
@@ -104,8 +105,8 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     if sources and _stated_sign(line):
         # A stated result is no whole even if the rule divides by it, as in plan ÷ result.
         # But if that result is the rate `done / received`, then `received` stays one.
-        in_first_source = moves[sources[0]].keys()
-        stated_results = in_first_source - _wholes_in(sources)
+        divisors_within_sources = _wholes_in(sources)
+        stated_results = _figures_in(sources[0]) - divisors_within_sources
         wholes -= stated_results
 
     # A figure that only feeds the bloc's mean or the like keeps this claim. Those read directly get their own below.
@@ -203,8 +204,8 @@ def _sign_through_first_source(line: Line, figure: str, moves: Moves) -> int:
 def _sampled_claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
     """Return the claim on *figure* that sample values show: a direction if one end of its range earns the most."""
     is_result = _sign_through_first_source(line, figure, moves) != 0
-    # What is varied is the figure, or an input that is computed from it.
-    formula, varied, varied_sign = _formula_to_sample(line, figure, moves, covenant)
+    # What is varied is the figure, or an input computed from it; the sign is -1 if that falls as the figure rises.
+    formula, varied, sign_of_varied = _formula_to_sample(line, figure, moves, covenant)
     if varied.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
         return _undirected_claim(line, figure, NoDirection.LEVELS, covenant, is_result=is_result)
     gained = tree.multiply(tree.constant(_effect_sign(line)), formula)
@@ -217,11 +218,13 @@ def _sampled_claim(line: Line, figure: str, moves: Moves, covenant: Covenant) ->
     first_source = next(iter(line.sources.values()), None)
     is_in_first_source = first_source is not None and figure in moves[first_source.node]
     return Claim(
-        sign=varied_sign if best is Best.HIGHEST else -varied_sign,
+        sign=sign_of_varied if best is Best.HIGHEST else -sign_of_varied,
         is_award=line.effect is Effect.AWARD,
         is_tentative=not is_result,  # it may be a plan, say, and so other lines may dispute this
-        is_sampled_amid_unknowns=len(symbols(formula)) > 1,
-        is_sampled_beside_figure=bool(other_figures(formula, varied)),
+        # Other values of the remaining symbols might have shown another direction.
+        is_guessed=len(symbols(formula)) > 1,
+        # Another figure may be the line's real result; or the rule even states that it is.
+        is_guessed_beside_figure=bool(other_figures(formula, varied)),
         is_beside_stated_result=bool(_stated_sign(line)) and not is_in_first_source,
     )
 
@@ -238,8 +241,8 @@ def _undirected_claim(
     is_declared_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
     if is_declared_whole and not is_result and not _has_own_threshold(line.formula, figure):
         return _yardstick(line, NoDirection.DIVISOR)
-    # If both ends earn the same, or the rule has no other input, nothing is measured against the figure.
-    # Other lines may then give it a direction.
+    # The figure is no yardstick if both its ends earn the same, or if it is the rule's only input, as in a table
+    # whose middle band earns the most. Other lines may then give it a direction.
     is_only_input = is_result and len(line.sources) == 1
     if reason is NoDirection.BOTH_ENDS or is_only_input:
         return Claim(sign=0, is_award=line.effect is Effect.AWARD, reason=reason)

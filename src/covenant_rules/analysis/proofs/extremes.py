@@ -19,7 +19,6 @@ from attrs import frozen
 from covenant_rules.analysis.proofs.solver import (
     IMPOSSIBLE,
     NARROWING_EFFORT,
-    UNKNOWN,
     VERDICT_EFFORT,
     Figures,
     NoFigures,
@@ -312,7 +311,7 @@ class Extremes:
         for attempt in range(MOST_ROUNDS):
             if value == bound:
                 break
-            is_long_shot = attempt == 1  # the second round may stay unanswered
+            is_long_shot = attempt == 1  # it asks for much, so the search goes on without an answer
             if attempt % 2 == 0:  # ask for any better value; a "no" proves the extreme
                 limit = value
                 wanted = beyond(node, limit, sign)
@@ -326,11 +325,11 @@ class Extremes:
                 limit = (value + bound) / 2
                 wanted = beyond(node, limit, sign)
             answer = self.solve(node, wanted, effort=NARROWING_EFFORT)
-            if answer is UNKNOWN and not is_long_shot:
-                break  # the solver gave up, so the gap stays
-            if answer is IMPOSSIBLE:
-                bound = limit
-            elif not isinstance(answer, NoFigures):
+            if not isinstance(answer, NoFigures):  # a report was found
                 figures = answer
                 value = self.space.value(node, figures)
+            elif answer is IMPOSSIBLE:
+                bound = limit
+            elif not is_long_shot:
+                break  # the solver gave up, so the gap stays
         return Extreme(value, figures, bound)

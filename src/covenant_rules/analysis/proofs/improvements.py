@@ -20,7 +20,11 @@ from covenant_rules.analysis.proofs.replay import peer_reports_to_try, replay
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures
-from covenant_rules.analysis.proofs.tidying import rounded_off, with_needed_figures
+from covenant_rules.analysis.proofs.tidying import (
+    rounded_off,
+    with_all_figures,
+    with_needed_figures,
+)
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.tree import Node
@@ -114,13 +118,14 @@ def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witn
 
 
 def _readable_pair(reports: Reports, node: Node, step: Step, sign: int) -> Sequence[Figures]:
-    """Return the two reports of *step* with all figures that *node* needs, as round as the loss allows."""
+    """Return the two reports of *step* with all figures that *node* needs, made as round as possible.
+
+    The better figure must still earn fewer points in *node*.
+    """
     both = (step.figures, step.after)
     if node is reports.formula.total:
-        # The total is slow to compute, so rounding must simply keep the points of every criterion.
-        return rounded_off(
-            reports, [with_needed_figures(reports, node=None, values=values) for values in both]
-        )
+        # The total is slow to compute. Without a test, `rounded_off` just keeps the points of each criterion.
+        return rounded_off(reports, [with_all_figures(reports, values) for values in both])
 
     def still_loses(pair: Sequence[Figures]) -> bool:
         formula = reports.with_signed_values(node)

@@ -22,7 +22,7 @@ from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Wi
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
 from covenant_rules.analysis.proofs.tidying import (
     rounded_off,
-    with_needed_figures,
+    with_all_figures,
     without_needless_marks,
 )
 from covenant_rules.formula.interval import Interval
@@ -35,8 +35,9 @@ from covenant_rules.text.frozen import FrozenDict
 def extreme_answers(reports: Reports) -> Iterator[Answer]:
     """Yield the least and the greatest total; each is proved if a witness reaches the bound that no report passes."""
     total = reports.formula.total
+    with_registered_values = reports.with_signed_values(total)  # such as the units' own targets
     for question, sign in ((Question.LEAST, DOWN), (Question.GREATEST, UP)):
-        extreme = reports.extremes.of(reports.with_signed_values(total), sign)
+        extreme = reports.extremes.of(with_registered_values, sign)
         # The example is easier to read without exemptions and the like that do not change its total.
         keeps_value = partial(eq, extreme.value)
         figures = without_needless_marks(reports, total, extreme.figures, keeps_value)
@@ -88,10 +89,12 @@ def _limit_answer(
     sign = DOWN if question is Question.AT_LEAST else UP
     node = reports.formula.total
     if question is Question.WITHOUT_BONUS:
+        # This side has the scoring lines and the penalties.
         points_without_bonus = reports.formula.overall.sides.with_penalty
         node = total_of(points_without_bonus, reports.party.covenant)
 
-    figures = reports.extremes.passing(reports.with_signed_values(node), limit, sign)
+    with_registered_values = reports.with_signed_values(node)  # such as the units' own targets
+    figures = reports.extremes.passing(with_registered_values, limit, sign)
     if isinstance(figures, NoFigures):  # no report passes the limit, or the solver gave up
         return evolve(undecided, verdict=Verdict.PROVED) if figures is IMPOSSIBLE else undecided
 
@@ -99,14 +102,13 @@ def _limit_answer(
         return sign * points > sign * limit
 
     def still_passes(candidates: Sequence[Figures]) -> bool:
-        return passes(reports.space.value(reports.with_signed_values(node), candidates[0]))
+        return passes(reports.space.value(with_registered_values, candidates[0]))
 
     # A report passes it. That is made easy to read, and refutes the limit only if the real engine agrees.
     figures = without_needless_marks(reports, node, figures, passes)
     if any(abs(value) >= UNBOUNDED_FIGURE for value in figures.values()):
         # Such a huge figure only stands for "no limit", so figures that somebody might report are shown.
-        whole_report = with_needed_figures(reports, node=None, values=figures)
-        (figures,) = rounded_off(reports, [whole_report], still_passes)
+        (figures,) = rounded_off(reports, [with_all_figures(reports, figures)], still_passes)
     witness = _scored_witness(reports, node, figures, sign)
     if witness is not None and passes(witness.points):
         return evolve(undecided, verdict=Verdict.REFUTED, witnesses=(witness,))
@@ -115,6 +117,6 @@ def _limit_answer(
 
 def _scored_witness(reports: Reports, node: Node, figures: Figures, sign: int) -> Witness | None:
     """Score *figures* with the real engine, beside those reports of other units with which *node* goes farthest."""
-    (values,) = rounded_off(reports, [with_needed_figures(reports, node=None, values=figures)])
+    (values,) = rounded_off(reports, [with_all_figures(reports, figures)])
     witnesses = witnesses_of(reports, node, values)
     return max(witnesses, key=lambda witness: sign * witness.points, default=None)

@@ -102,14 +102,17 @@ class Losses:
         """Return two reports between which *figure* rises and the formula *node* moves the wrong way, or why none do.
 
         The solver is slow, so the formula's proved direction is looked at first, and then its parts one by one.
+        *depth* counts the nested calls of `find`, and limits how far the formula is taken apart.
         """
         moves = self._moves(node)
         # The bloc's means, ranks and the like in this formula that change when the figure does.
         aggregates = [name for name in self._aggregates_moving_with(figure) if name in moves]
         move = moves.get(figure, Direction.STEADY)
-        if not aggregates and move in (Direction.STEADY, Direction(sign)):
-            return IMPOSSIBLE  # it is proved to stay, or to move the right way
+        right_way = Direction.RISING if sign > 0 else Direction.FALLING
+        if not aggregates and move in (Direction.STEADY, right_way):
+            return IMPOSSIBLE
 
+        # `a + 2 * b` has the terms `a` and `b`, while `min(a, 5)` is its own only term.
         is_single_term = node in self._factors_by_term(node)
         if not is_single_term:
             return self._search_sum(node, figure, aggregates, sign, depth)

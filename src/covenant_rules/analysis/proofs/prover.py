@@ -13,7 +13,7 @@ from functools import cached_property, partial
 
 from attrs import evolve
 
-from covenant_rules.analysis.proofs.claims import claimed_direction, is_refutable
+from covenant_rules.analysis.proofs.claims import Claim, claimed_direction, is_refutable
 from covenant_rules.analysis.proofs.improvements import claims_by_figure, improvement_answers
 from covenant_rules.analysis.proofs.limits import extreme_answers, limit_answers
 from covenant_rules.analysis.proofs.parties import Party, parties_of
@@ -80,9 +80,8 @@ class Prover:
         """Return the measures of which the rules call neither more nor less better for the total."""
         measures = (
             figure.partition("@")[0]
-            for party in self.unlinked_parties
-            for figure, by_part in claims_by_figure(self.reports(party)).items()
-            if claimed_direction(by_part[None]) is None
+            for figure, subject, claims in self._claims()
+            if subject is None and claimed_direction(claims) is None  # None is the total
         )
         return tuple(dict.fromkeys(measures))
 
@@ -95,18 +94,23 @@ class Prover:
         """
         # Each is a figure, a criterion or None for the total, and the verdict that cannot stand there.
         unfounded = set[tuple[str | None, str | None, Verdict]]()
-        for party in self.unlinked_parties:
-            for figure, by_part in claims_by_figure(self.reports(party)).items():
-                for part, claims in by_part.items():
-                    if any(claim.is_sampled_amid_unknowns for claim in claims):
-                        unfounded.add((figure, part, Verdict.UNDECIDED))
-                    if not is_refutable(claims):
-                        unfounded.add((figure, part, Verdict.REFUTED))
+        for figure, subject, claims in self._claims():
+            if any(claim.is_guessed for claim in claims):
+                unfounded.add((figure, subject, Verdict.UNDECIDED))
+            if not is_refutable(claims):  # a rule names another figure as its result
+                unfounded.add((figure, subject, Verdict.REFUTED))
         return [
             answer
             for answer in answers
             if (answer.figure, answer.subject, answer.verdict) in unfounded
         ]
+
+    def _claims(self) -> Iterator[tuple[str, str | None, list[Claim]]]:
+        """Yield each figure and subject that `improvements` looks at, for the same parties, with the lines' claims."""
+        for party in self.unlinked_parties:
+            for figure, by_subject in claims_by_figure(self.reports(party)).items():
+                for subject, claims in by_subject.items():
+                    yield figure, subject, claims
 
     def supposed(self) -> tuple[str, ...]:
         """Return what some party has not registered yet."""

@@ -17,7 +17,7 @@ from covenant_rules.analysis.proofs.replay import Replay, replay, witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures
-from covenant_rules.analysis.proofs.tidying import with_needed_figures
+from covenant_rules.analysis.proofs.tidying import with_all_figures, with_needed_figures
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Node
 from covenant_rules.model.policy import ClassRule, Policy
@@ -109,8 +109,11 @@ def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -
         return undecided
 
     # The figures are a proof only if the real engine agrees. A class needs a whole report, a criterion only its own.
-    scope = None if undecided.question is Question.CLASS else node
-    for witness in witnesses_of(reports, node, with_needed_figures(reports, scope, figures)):
+    if undecided.question is Question.CLASS:
+        values = with_all_figures(reports, figures)
+    else:
+        values = with_needed_figures(reports, node, figures)
+    for witness in witnesses_of(reports, node, values):
         if band.holds(witness.points):
             return evolve(undecided, verdict=Verdict.PROVED, witnesses=(witness,))
     return undecided

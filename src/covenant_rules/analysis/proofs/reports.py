@@ -91,8 +91,10 @@ class Reports:
         # Find the unknowns. The figures come first. Putting the party's registered values into the formulas
         # then fills `supposed`, `aggregates` and `marks` with the symbols that remain.
         self._declare_figures()
-        numbers = (number for parts in self._criteria() for number in parts.numbers)
-        self._fill_in(self.formula.total, self.formula.overall.sides.with_penalty, *numbers)
+        # Proofs ask about the total, the points without bonuses, and each criterion's award, bonus, penalty and points.
+        without_bonus = self.formula.overall.sides.with_penalty
+        of_criteria = (formula for parts in self._criteria() for formula in parts.numbers)
+        self._fill_in(self.formula.total, without_bonus, *of_criteria)
 
         # Collect the conditions that a valid report keeps.
         conditions = [
@@ -117,12 +119,9 @@ class Reports:
     @cached_property
     def allows_marks(self) -> bool:
         """Whether a mark could change the total: a rejection in an aggregate, a waiver, an absence or an exemption."""
-        roles = (split_variable_name(symbol.name) for symbol in symbols(self.formula.total))
-        return bool(self._rejectable_in_aggregates) or any(
-            role in (Role.WAIVED, Role.ABSENT)
-            or (role is Role.APPLIES and _is_content_or_criterion(subject))
-            for role, (subject, *_) in roles
-        )
+        if self._rejectable_in_aggregates:
+            return True
+        return any(map(_is_set_by_mark, symbols(self.formula.total)))
 
     @cached_property
     def formulas_using(self) -> Mapping[str, list[Node]]:
@@ -228,15 +227,15 @@ class Reports:
     def _causes_of_absence(self, absent: Symbol) -> Iterator[Node]:
         """Yield a yes-or-no unknown for each thing that can make a line give and take nothing for lack of a value.
 
-        The causes are a fact that was never registered, and a figure that is missing or rejected. Each unknown is also
-        noted in `supposed` or `marks`. The symbol *absent* names the line, as `absent:LINE` or `absent:LINE@period`.
+        The symbol *absent* names the line, as `absent:LINE` or `absent:LINE@period`, and the caller replaces it by
+        "any of these causes". They are a fact that is never registered, and a figure that is missing or rejected.
+        Each is also noted in `supposed` or `marks`.
         """
         _, (line_in_period,) = split_variable_name(absent.name)
         line_id, _, period = line_in_period.partition("@")
         evidence = self.party.evidence
         line = evidence.participation.lines[line_id]
-        # The registration may lack a fact, such as its date. Whether it will still lack it is an unknown itself,
-        # for which the symbol *absent* serves.
+        # The registration may lack a fact, such as its date. That is no mark, so this cause is named as *absent* is.
         lacks_fact = any(
             name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in line.measures
         )
@@ -255,8 +254,8 @@ class Reports:
         """Return the marks that a report may put on *figure*, each with the ids of the lines that it makes absent.
 
         The figure may be missing, or rejected (`INVALID`). A line is then absent if it counts that as zero.
-        Lines that would stay undecided instead are not listed. For them the figure keeps any value, since an exemption
-        or a cap can still settle the total.
+        A line that would be pending instead is not listed, and so is examined with every value of the figure.
+        It cannot be skipped, since an exemption or a cap may settle the total even then.
         """
         lines = self._lines_by_figure.get(figure, [])
         missing = {line.id for line in lines if line.when_missing is Unknown.ZERO}
@@ -277,8 +276,8 @@ class Reports:
             figure
             for figure in (*self.figures, *self.party.evidence.linked)
             for line in self._lines_by_figure.get(figure, [])
-            if _aggregates_figure(line, figure, self.party.covenant)
-            # A line that waits after a rejection has no points to examine.
+            if _reads_aggregate_of(line, figure, self.party.covenant)
+            # If a rejection leaves the line pending, the bloc waits for a new figure, and the unit stays in.
             and _when_rejected(line) is not Unknown.PENDING
         }
 
@@ -304,7 +303,8 @@ class Reports:
             # A grade of 12 in a criterion of 10 is only cut, with a warning, so a proof must cover such a report.
             if check.code == MARK_IS_CUT:
                 continue
-            # A single figure has its limits in its symbol, and a value with unreported figures is never checked.
+            # A single figure has its limits in its symbol. A value that even a complete report leaves open is
+            # never checked.
             if isinstance(check.node, Symbol) or not self._is_reported(check.node):
                 continue
             value = self.with_signed_values(check.node)
@@ -312,9 +312,8 @@ class Reports:
                 yield tree.at_least(value, Constant(Fraction(*check.low)))
             if check.high:
                 yield tree.at_least(Constant(Fraction(*check.high)), value)
-            # Limits also bind a value with linked or registered parts. A step is stated only if it has none.
+            # A value that is computed from the report alone, without a target or a link, must also keep its step.
             if check.step and all(symbol.name in self.figures for symbol in symbols(check.node)):
-                # The value must be a whole number of steps.
                 steps = tree.multiply(Constant(1 / Fraction(*check.step)), value)
                 yield tree.apply(Op.EQUAL, steps, tree.rounded(steps, 0, RoundingMode.FLOOR))
 
@@ -346,9 +345,10 @@ class Reports:
             bound = self._bound_of_aggregate(name, kind)
             if bound is None:
                 continue
-            if kind.startswith("rank") and self.party.most_units != 1:
-                # A rank keeps within the bloc's size even after a rejection, which puts the unit last.
-                # The exception is a unit that is alone, whose rank is then 2.
+            is_always_alone = self.party.most_units == 1
+            if kind.startswith("rank") and not is_always_alone:
+                # A rejected unit ranks behind all that are compared, which is still within the bloc's size.
+                # But a unit that is alone is compared with itself, and so would rank second of one.
                 yield bound
             else:
                 # The bound need not hold if the unit's figure is rejected, and so left out of the aggregate.
@@ -413,12 +413,20 @@ class Reports:
         )
 
 
-def _aggregates_figure(line: Line, figure: str, covenant: Covenant) -> bool:
+def _reads_aggregate_of(line: Line, figure: str, covenant: Covenant) -> bool:
     """Say whether *line* reads an aggregate over the bloc of *figure*, or of something that is computed from it."""
     measure = figure.partition("@")[0]
     # `bloc:mean:late` has the role `BLOC`, and a key that ends with the measure.
     aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
     return any(measure in underlying_measures(name, covenant) for name in aggregated)
+
+
+def _is_set_by_mark(symbol: Symbol) -> bool:
+    """Say whether a mark can switch *symbol*, as a waiver does `waived:1.2/1` and an exemption `applies:1.2`."""
+    role, key = split_variable_name(symbol.name)
+    if role is Role.APPLIES:
+        return _is_content_or_criterion(key[0])
+    return role in (Role.WAIVED, Role.ABSENT)
 
 
 def _when_rejected(line: Line) -> Unknown:

@@ -70,6 +70,8 @@ def values_near(
     """
     limits = quantity.range
     step = step_to_try(quantity)
+    # The step differs from the grain only where that is too fine to try, as for a figure without a declared measure.
+    is_undeclared = quantity.grain not in (None, step)
     ends = {
         Fraction(-FAR) if limits.low is None else limits.low,
         Fraction(FAR) if limits.high is None else limits.high,
@@ -80,9 +82,8 @@ def values_near(
         below = floor(threshold / step)
         above = ceil(threshold / step)
         values |= {count * step for count in (above - 1, below, above, below + 1)}
-        if quantity.grain not in (None, step):
-            # So fine a grain marks a figure without a declared measure, whose range is huge.
-            # For it the next power of ten is tried too: 10,000 after 4,500.
+        if is_undeclared:
+            # Its range is huge, so the next power of ten is tried too: 10,000 after 4,500.
             power_of_ten = 10 ** len(str(ceil(abs(threshold))))
             values.add(floor(power_of_ten / step) * step)
     # The list is cut short to save time, but never loses the ends.

@@ -16,16 +16,17 @@ from covenant_rules.analysis.proofs.space import Space, simplicity_key
 from covenant_rules.formula.tree import Node
 
 
-def with_needed_figures(
-    reports: Reports, node: Node | None, values: Figures
-) -> dict[str, Fraction]:
-    """Return all figures that a report needs for the formula *node*, or for the whole covenant if it is None.
+def with_all_figures(reports: Reports, values: Figures) -> dict[str, Fraction]:
+    """Return *values* as a whole report, in which each lacking figure has a valid value near zero."""
+    return {**reports.space.default_values, **values}
+
+
+def with_needed_figures(reports: Reports, node: Node, values: Figures) -> dict[str, Fraction]:
+    """Return just those figures that a report needs for the formula *node*.
 
     They come from *values*. One that is lacking there gets a valid value near zero.
     """
     space = reports.space
-    if node is None:
-        return {**space.default_values, **values}
     # The names are read before targets are filled in: a figure that a target of 0 cancels must still be reported.
     names = [name for name in space.names_in(node) if name in space.symbols]
     # For the bloc's mean or the like, the unit must report its own value in it.

@@ -141,7 +141,7 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
 
 
 def _guessing_lines(answer: Answer, covenant: Covenant) -> list[str]:
-    """Return the ids of the lines from whose sample values it was guessed that more, or less, of the figure is better.
+    """Return the ids of the lines on which the direction in *answer* rests, if all of them only guess it from samples.
 
     The list is empty if any line backs that direction by more than a guess, or if *answer* is about no direction.
     """
@@ -156,9 +156,8 @@ def _guessing_lines(answer: Answer, covenant: Covenant) -> list[str]:
         for line in criterion.lines
         if (claim := claims[line.id].get(measure)) and claim.sign == SIGNS[answer.better]
     }
-    return (
-        list(agreeing) if all(claim.is_sampled_beside_figure for claim in agreeing.values()) else []
-    )
+    is_only_guessed = all(claim.is_guessed_beside_figure for claim in agreeing.values())
+    return list(agreeing) if is_only_guessed else []
 
 
 def _uncapped_figure_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:
