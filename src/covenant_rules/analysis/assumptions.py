@@ -215,8 +215,8 @@ def _symbolic_criterion(criterion: Criterion, assumed: AssumedSymbols) -> Criter
 def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> AssumedSymbols:
     """Return *assumed* with each setting or target restated as a setting of single lines.
 
-    An assumption may name a criterion, and then means each of its lines that fixes the shared setting. A line that
-    leaves the number to each unit's registration is changed only by an assumption that names this very line.
+    The `target` of criterion `1.1` becomes that of `1.1/1` and of `1.1/2`, if the covenant writes one number in both.
+    A line that leaves the number to each unit's registration is changed only by an assumption that names this line.
     """
     symbol_by_subject = {}  # by the id of the line or criterion, and the name of the setting
     restated = {}
@@ -225,10 +225,10 @@ def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> Assum
             symbol_by_subject[assumption.where, assumption.name] = symbol
         else:
             restated[assumption] = symbol
-    fixed_settings = {line.id: line.settings for line in covenant.lines}
+    written_in_covenant = {line.id: line.settings for line in covenant.lines}
     for (line_id, setting), symbol in settings_by_line(covenant, symbol_by_subject).items():
         is_named_directly = (line_id, setting) in symbol_by_subject
-        if setting in fixed_settings[line_id] or is_named_directly:
+        if setting in written_in_covenant[line_id] or is_named_directly:
             # The key only says which number is meant, so it needs no values.
             restated[Assumption(Assumed.SETTING, line_id, values=(), name=setting)] = symbol
     return restated

@@ -201,13 +201,15 @@ class _Walk:
         differences = _formula_differences(where, old, new, is_registered=bool(unit_prefix))
         if criterion not in self.points_accepted:  # the criterion keeps its standard points
             return bool(differences) and self.accepts(tuple(differences))
-        # The criterion's new points were offered already, so they are no change of the line's own.
+        # The criterion's standard points changed, say from 5 to 8, which was offered already.
+        # A line that differs only in those follows that answer.
         own_differences = [
             difference for difference in differences if difference.about != "standard"
         ]
         if not own_differences:
             return self.points_accepted[criterion]
-        # But a rule that reads the points gets the new ones with its new formula, so there they are listed again.
+        # The line has a new target too, say. If its rule reads the points, taking the new formula also takes the 8,
+        # so this change lists them again.
         return self.accepts(tuple(differences if old.rule.takes_points else own_differences))
 
     def members(
@@ -219,24 +221,26 @@ class _Walk:
         """
         old_members = _by_key(getattr(old, name))
         new_members = _by_key(getattr(new, name))
-        about = _ABOUT_MEMBERS[name]
+        about = _ABOUT_MEMBERS[name]  # the kind of member, such as "criterion" for `criteria`
+        has_fields = about != "target"  # a target is a bare number
         chosen = {}
         for key in _merged_order(list(old_members), list(new_members)):
             before, after = old_members.get(key), new_members.get(key)
             id_, title = _id_and_title(key, about)
             where = unit_prefix + id_
             is_filling = name == "slots" and before and after
-            is_part_of_both = type(before) is type(after) and about != "target"
+            is_same_kind_in_both = type(before) is type(after)
             if before == after:
                 chosen[key] = before
             elif is_filling and key in self.rule_accepted:
+                # The covenant changed this slot's rule, which must not be listed again for each unit.
                 chosen[key] = self.filling_under_changed_rule(before, after, key, unit_prefix)
-            elif is_part_of_both:
+            elif is_same_kind_in_both and has_fields:
                 # Going into a registration or a criterion, the walk remembers which one it is in.
                 inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
                 inner_criterion = key if name in ("criteria", "slots") else criterion
                 chosen[key] = self.part(before, after, where, inner_prefix, inner_criterion)
-            else:  # it was added, removed or replaced, or is the number of a target
+            else:  # it was added, removed or replaced, or is a target
                 old_text, new_text = _member_text(before, id_), _member_text(after, id_)
                 label = title or _member_label(about)
                 difference = Difference(where, about, label, old_text, new_text)

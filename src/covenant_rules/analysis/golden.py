@@ -237,9 +237,10 @@ class Trial:
         One measure after the other is moved through its range and left at its best end. Then all go back, each to its
         worst end. Wherever that passes a limit assigned to this unit, the figures on and beside it make reports.
         """
+        # A turn is passed again and again, but its usual reports are made only amid the first such figures.
         passed: set[Turn] = set()
-        shown: set[Turn] = set()  # those that were passed before the figures last moved
-        shown_failing: set[Turn] = set()
+        shown: set[Turn] = set()  # those passed amid earlier figures, which need no more reports
+        shown_failing: set[Turn] = set()  # `_new_rows` adds those at which doubles were caught out
         extremes = []
         figures = self.least
         names = list(self.measures)
@@ -264,8 +265,9 @@ class Trial:
     ) -> Iterator[tuple[Report, Text]]:
         """Yield a report with its description for each of *crossings* whose turn is not *shown* yet.
 
-        A turn is shown again only by a report exactly on it that is the first to catch a program that computes with
-        doubles. The turns with such a report are added to *shown_failing*.
+        Some reports catch a program that computes with doubles, and their turns are added to *shown_failing*. A turn
+        that is shown already, but has no such report yet, still gets one that lies exactly on its limit.
+        The caller keeps *shown* up to date.
         """
         for turn, side, figures in crossings:
             is_new = turn not in shown

@@ -145,13 +145,14 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     old_standings = score(old, stage=matching_stage(old, new, stage))
     new_standings = score(new, stage=stage)
 
-    # Start from the old edition, prepared to take the changes. Should that move anybody, it is a step of its own.
+    # Start from the old edition, with the measures, fillings and targets that only the new one reads.
     start = with_new_inputs(old, new)
     if old_standings.stage != stage:
-        # The new edition's stage corrects an old one. Under one name, that is told as a change of figures.
+        # The new stage corrects an old one. The old reports get its name, so the correction is a change of figures.
         reports = [evolve(report, stage=stage) for report in old.at(old_standings.stage).values()]
         start = evolve(start, reports=reports)
     current = score(start, stage=stage)
+    # This start should move nobody. If it does, that is a first step, called "other changes".
     steps = list(_remainder(_moves(old_standings, current)))
 
     # Carry the changes out in order, and score after each to see whom it moved. In a large bloc, several share a step.

@@ -102,9 +102,12 @@ class Peers:
         return Reasons(unit, card.stage, (*of_parts, overall))
 
     def _content(self, content: Content, card: Scorecard) -> list[Reason]:
-        """Return the reasons of the criteria of a content, and of what the content itself changes."""
+        """Return the reasons of the criteria of a content, and of what the content itself changes.
+
+        The total of *card* must be known. A content that is still open then has no effect on it, and gets no reason.
+        """
         points = card.contents[content.id].points.exact
-        if points is None:  # yet the total is known, so these points cannot change it
+        if points is None:
             return []
         if not _is_scored_by_criteria(content, card):
             # It is exempt or stated, or a criterion is still open.

@@ -253,12 +253,15 @@ class ScenarioTotals:
     def _build_roots(
         self, covenant: Covenant, stated: frozenset[str], targets: Mapping[Key, int]
     ) -> tuple[Node, ...]:
-        """Return the formulas of `Totals`, with symbols for what is assumed of *covenant* and of a unit's *targets*."""
-        assumed = dict(self._symbols)
-        for (line, setting), number in targets.items():
+        """Return the formulas of the unrounded total, the printed one, the one that ranks compare, and tie-breakers.
+
+        Assumed numbers are symbols in them. *targets* has, for each assumed target of a unit, its assumption's index.
+        """
+        assumed = dict(self._symbols)  # those of the covenant; the unit's targets are added
+        for (line, setting), index in targets.items():
             # The key only says which number is meant, so it needs no values.
             target = Assumption(Assumed.TARGET, line, values=(), name=setting)
-            assumed[target] = symbol_of(number, self._assumptions[number])
+            assumed[target] = symbol_of(index, self._assumptions[index])
         formula = build_whole_formula(
             symbolic(covenant, assumed), stated, factors(covenant, self._symbols)
         )
@@ -273,13 +276,14 @@ class ScenarioTotals:
         """Yield what may differ between scenarios for one unit, as parts of the names of symbols.
 
         `late` stands for that figure, `1.1/1` for `target:1.1/1:…`, and `bloc:` for every number over the bloc.
+        `BELOW_FLOOR` names the built-in figure that counts the targets registered below their floor.
         """
         for assumption in self._unit_assumptions:
             yield f"{Role.BLOC}:"  # any unit's figure may move the bloc's mean and the like
             if assumption.unit in (None, registration.unit, *registration.merged_from):
                 yield assumption.where
                 if assumption.kind is Assumed.TARGET:
-                    yield BELOW_FLOOR  # another target may lie below the least that is allowed
+                    yield BELOW_FLOOR  # the assumed value may lie on the other side of the floor
 
     def _assuming(self, values: Sequence[Fraction]) -> Bloc:
         """Return the bloc with one scenario's figures in its reports, and its targets in the registrations.

@@ -154,9 +154,10 @@ def _target_names(filling: Filling) -> set[str]:
     for line in filling.lines:
         names.update(target.setting for target in targets_of(line))
     if filling.ready is not None:
-        # A ready criterion fills those settings from placeholders, whose names are what the unit writes.
+        # A ready criterion may have `target: $plan`. The unit then writes its target under the name `plan`.
         mappings = _mappings_in([filling.ready.definition, filling.ready.optional])
-        names.update(placeholders([mapping.get(name) for mapping in mappings for name in names]))
+        target_values = [mapping.get(name) for mapping in mappings for name in names]
+        names.update(placeholders(target_values))
     return names
 
 

@@ -236,10 +236,10 @@ def _stage_of_movement(movement: Bloc, wanted: str | None, blocs: list[Bloc]) ->
     """
     if wanted is None or find_stage(wanted, movement.stages) is None:
         return None  # it has its own calendar, and may be over at mid-year
-    year = next((bloc.covenant for bloc in blocs if not bloc.covenant.themed), None)
+    year_covenant = next((bloc.covenant for bloc in blocs if not bloc.covenant.themed), None)
     # The stages of a movement that began earlier are not those of this year, whatever their names.
-    if year is not None and began_before(movement.covenant, year):
-        # Where the order of its last stages is open, none decides, and the user's choice settles it.
+    if year_covenant is not None and began_before(movement.covenant, year_covenant):
+        # It has no deciding stage if it is unclear which of its stages is the last. Then the user's choice holds.
         return movement.deciding_stage or wanted
     return wanted
 

@@ -215,7 +215,8 @@ def _formula_in_words(rule: Rule, choices: tuple[str, ...], language: Language) 
         return node
 
     formula = simplify_formula(rewrite(rule.reading.formulas[choices], table_as_name))
-    # The wording is made for a line of a covenant, so the rule is dressed as a scoring line without values.
+    # The wording is made for the lines of a covenant, so the rule is treated as a scoring line without figures.
+    # Every rule, even a plugin's, is worded here in the style of the core rules.
     clause = LineClause(clause_of_rule(formula), figures={}, subject=None, is_of_core_rule=True)
     # Each parameter is called by its name, but the standard points get their usual words.
     titles = {POINTS_SETTING: say("clauses.the_standard", language)}
@@ -223,6 +224,7 @@ def _formula_in_words(rule: Rule, choices: tuple[str, ...], language: Language) 
     words = ClauseWords(
         clause, names, Effect.AWARD, language, rule.reading.result, has_short_names=True
     )
+    # The main sentence is followed by the corner cases, and by the meaning of any letters in it.
     return words.completed(words.text())
 
 
