@@ -34,7 +34,7 @@ SHORTCUTS = {
     "_numbers_of_slots",
     "computed_card",
     "OpenRanges.ranges_at",
-    "_KeptLines.placed",
+    "_CachedLines.copy_for",
     "plain_document",
     "cells_of_figures",
     "is_suspect",
