@@ -309,3 +309,14 @@ def test_a_right_choice_in_a_profile_is_not_named(caplog, settings):
     tourism().ready("tourism.pleased").filling(**settings)
 
     assert caplog.messages == []
+
+
+def test_an_own_setting_that_is_called_like_a_choice_is_not_named(caplog):
+    sector = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+    guests = sector.measure("guests", Quantity("count", low=0, high=1000), vi="Số khách", en="Guests")
+    line = {"award": "core.target_met@1", "with": {"target": "$below", "better": "lower"}, "from": {"actual": guests}}
+    source = Citation("Kế hoạch 1", read="text")
+    quiet = sector.criterion("quiet", vi="Yên tĩnh", en="Quiet", source=source, lines=[line])
+
+    assert quiet.filling(below=500)["lines"][0]["with"]["target"] == 500
+    assert caplog.messages == []

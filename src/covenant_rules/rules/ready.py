@@ -265,7 +265,8 @@ class Ready(AddedFields):
         if missing or unknown:
             known = ", ".join(all_settings(self))
             raise RuleError(diagnostic(WRONG_SETTING, name=self.id, settings=known))
-        for name in sorted(selecting):
+        # A setting that fills a placeholder is the author's own, even if it is called `below`.
+        for name in sorted(selecting.difference(adapted.settings)):
             _log_unknown_choice(self.id, name, str(settings[name]))
         title = {"vi": self.title.vi, "en": self.title.en}
         return {"title": title, **_filled(template, values)}
