@@ -326,7 +326,7 @@ def _compile(use: _Use, ready: Ready, target_name: str) -> _Entry | None:
     # The entry is valid only as long as the sectors of its measures and rules stay the same.
     sectors = _sectors_used(scope)
     lines = _lines_to_cache(items, shape.lines or (), target=settings.get(target_name))
-    # A later use gets only the reported measures of this scope, so its lines may need no computed one.
+    # A later use gets only the reported measures of this scope, so lines with a computed one are not cached.
     if lines is None or scope.computed or not _is_target_replaceable(lines, target_name, scope):
         return _Entry(lines=None, sectors=sectors)
     return _Entry(_CachedLines(lines, shape.combine or Combine.SUM, fitted_ready, scope), sectors)
