@@ -134,9 +134,9 @@ def _cell(
     if gives is None or gives.unit not in UNITS_IN_WORDS or isinstance(value, dict | list):
         before = len(problems.diagnostics)
         number = problems.number(value, path)
-        has_warning = len(problems.diagnostics) > before
+        has_warning = len(problems.diagnostics) > before  # such as for 1.000, perhaps a thousand
         if number is not None and has_warning and undone("table-keeps-doubted-number"):
-            # In an old record, 1.000 gets another warning, for which `compile_table` drops the whole table.
+            # A record is replayed whose release left such a table out. This warning replaces the usual one to do so.
             del problems.diagnostics[before:]
             problems.add(TABLE_LEFT_OUT, path, decimal=unambiguous_text(number))
         return number

@@ -94,8 +94,8 @@ def with_one_award(
 def with_declared_figure(ready: Ready, indicator: Indicator) -> Ready:
     """Return *ready* with the indicator's figure as declared, in a scoring line that compares with the bloc's leader.
 
-    That line was built with a figure that counts 0 of 0 as the worst value. But a unit without work may still meet
-    its target, and the compiled line itself keeps such a unit from exceeding it.
+    That line was built to count 0 of 0 as the worst value, so a court without cases would miss its target. With the
+    declared figure, such as 100 % for no cases, it meets it. `line_formula` later keeps it from exceeding it.
     """
     lines: list[Any] = list(ready.definition["lines"])
     line = lines[indicator.line]

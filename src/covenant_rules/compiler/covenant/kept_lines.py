@@ -140,24 +140,25 @@ class _CachedLine:
 
 @frozen
 class _CachedLines:
-    """The *lines* of a ready criterion for one set of settings, and what compiling them added to an empty *scope*."""
+    """The *lines* of a ready criterion for one set of settings, and what compiling them added to an empty scope."""
 
     lines: Sequence[_CachedLine]
     combine: Combine
     ready: Ready
-    scope: LineScope
+    cached_scope: LineScope
 
-    def fit_covenant(self, scope: LineScope) -> bool:
-        """Say whether these lines fit the covenant of *scope*: it must not define any of their figures itself."""
-        for name in self.scope.used:
-            measure = self.scope.measures.get(name)
-            if scope.measures.get(name, measure) is not measure:  # it declares this id anew
-                return False
-            if name in scope.computed or name in scope.jurors or name in scope.failed:
+    def fit_covenant(self, covenant: LineScope) -> bool:
+        """Say whether these lines fit the scope of a *covenant*: it must not define any of their figures itself."""
+        for name in self.cached_scope.used:
+            of_sector = self.cached_scope.measures.get(name)
+            is_redeclared = name in covenant.measures and covenant.measures[name] is not of_sector
+            is_computed = name in covenant.computed or name in covenant.failed
+            is_mark_of_juror = name in covenant.jurors
+            if is_redeclared or is_computed or is_mark_of_juror:
                 return False
         # Nor may it compute the same figure under a title of its own. That title may state a scale, such as
         # millions, and so change how a typed setting is read.
-        computed = [figure.source for figure in scope.computed.values()]
+        computed = [figure.source for figure in covenant.computed.values()]
         return not computed or not any(source in computed for source in self._sources())
 
     def _sources(self) -> list[Source]:
@@ -165,7 +166,9 @@ class _CachedLines:
 
     def copy_for(self, use: _Use, target: Scalar | None) -> Filling | None:
         """Return the lines for *use*, and note in its scope what they use; None if that would give a diagnostic."""
-        trial_scope = evolve(self.scope, problems=Problems(self.scope.problems.places))
+        trial_scope = evolve(
+            self.cached_scope, problems=Problems(self.cached_scope.problems.places)
+        )
         title = title_of(use.shape, self.ready)
         line_title = title or use.criterion.title
         lines = [line.copy_for(use, line_title, target, trial_scope) for line in self.lines]
@@ -179,12 +182,12 @@ class _CachedLines:
         scope = use.scope
         path = use.path
         use_ready(self.ready.id, Kind.CRITERION, (*path, "use"), scope)  # this notes its use
-        for name, measure in self.scope.measures.items():
+        for name, measure in self.cached_scope.measures.items():
             scope.measures.setdefault(name, measure)
-        scope.used.update(self.scope.used)
-        scope.rules_and_profiles.update(self.scope.rules_and_profiles)
+        scope.used.update(self.cached_scope.used)
+        scope.rules_and_profiles.update(self.cached_scope.rules_and_profiles)
         places = scope.problems.places
-        cached_places = self.scope.problems.places
+        cached_places = self.cached_scope.problems.places
         # The first step of each cached path is the stand-in, which the real path replaces.
         for line_id, place in cached_places.items.items():
             places.items[line_id.replace(_ANY_ID, use.criterion.id)] = path + place[1:]
@@ -283,12 +286,14 @@ def _name_of_target(settings: Mapping[str, Scalar], ready: Ready, rule: SlotRule
 
 def _cache_key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -> Hashable:
     """Return all that the lines of *ready* depend on."""
+    prescribed_settings = None if use.slot_rule is None else tuple(use.slot_rule.items())
+    # A legal source may fix the standard points, and then other points need other lines.
+    has_allowed_points = ready.points is None or ready.points == use.criterion.points
     return (
         type(use.shape),  # unlike a criterion, a unit's filling may not compare with the bloc
-        None if use.slot_rule is None else tuple(use.slot_rule.items()),
+        prescribed_settings,  # by the slot, for all units
         tuple(settings.items()),
-        # Points other than those that the legal source fixes need other lines.
-        ready.points is None or ready.points == use.criterion.points,
+        has_allowed_points,
         use.criterion.not_applicable,
         use.shape.when_missing or use.scope.when_missing,
         use.shape.when_invalid or use.scope.when_invalid,
@@ -298,8 +303,8 @@ def _cache_key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -
 def _compile(use: _Use, ready: Ready, target_name: str) -> _Entry | None:
     """Compile the lines of *use* in an empty scope, and return them as an entry for the cache.
 
-    *target_name* is the setting whose value later uses replace, or "". None means that compiling found a problem;
-    this is not remembered, since another target may not have it.
+    *target_name* is the setting whose value later uses replace, or "". An entry without lines remembers that they
+    cannot be reused. None means a problem, which is not remembered, since another target may not have it.
     """
     scope = LineScope(
         use.scope.registry,
@@ -318,18 +323,20 @@ def _compile(use: _Use, ready: Ready, target_name: str) -> _Entry | None:
     expanded = expand(shape, stand_in.points, _ANY_PATH, scope, use.slot_rule, stand_in.id)  # type: ignore[type-var]
     if expanded is None:
         return None
-    shape, fitted_ready = expanded
-    items = scope.lines(shape, stand_in, _ANY_PATH)
-    if scope.problems.diagnostics or fitted_ready is None:
+    written_out, adapted = (
+        expanded  # the use as ordinary lines, and *ready* as its settings adapt it
+    )
+    items = scope.lines(written_out, stand_in, _ANY_PATH)
+    if scope.problems.diagnostics or adapted is None:
         return None
 
     # The entry is valid only as long as the sectors of its measures and rules stay the same.
     sectors = _sectors_used(scope)
-    lines = _lines_to_cache(items, shape.lines or (), target=settings.get(target_name))
+    lines = _lines_to_cache(items, written_out.lines or (), target=settings.get(target_name))
     # A later use gets only the reported measures of this scope, so lines with a computed one are not cached.
     if lines is None or scope.computed or not _is_target_replaceable(lines, target_name, scope):
         return _Entry(lines=None, sectors=sectors)
-    return _Entry(_CachedLines(lines, shape.combine or Combine.SUM, fitted_ready, scope), sectors)
+    return _Entry(_CachedLines(lines, written_out.combine or Combine.SUM, adapted, scope), sectors)
 
 
 def _sectors_used(scope: LineScope) -> dict[str, LoadedSector | None]:

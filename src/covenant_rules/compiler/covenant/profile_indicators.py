@@ -61,7 +61,11 @@ def _possible_definitions(entry: Any, ready: Ready) -> list[Mapping[str, Any]]:
 def _settings_left_to_units(
     entry: Any, definitions: Sequence[Mapping[str, Any]], ready: Ready, rule: SlotRule
 ) -> dict[str, object]:
-    """Return what *entry* has for placeholders such as `$target`, except for settings that the slot's *rule* fixes."""
+    """Return the settings with which *entry* was filled in, except for those that the slot's *rule* fixes.
+
+    The *definitions* are the lines of *ready* with placeholders. If one has `$ceiling` where *entry* has 5, the
+    result is `{"target": 5}`, by the name that is common to all indicators.
+    """
     allowed = left_to_units(rule, ready)
     settings = {}
     for definition in definitions:  # where two have a setting, the later wins

@@ -59,7 +59,10 @@ def _read_plain(
     problems: Problems,
     rounded_as: Callable[[], Quantity] | None,
 ) -> Fraction | None:
-    """Return a plain number within the limits of *quantity*, fitted if it is computed; None with the problem added."""
+    """Return a plain number within the limits of *quantity*, fitted if it is computed; None with the problem added.
+
+    *rounded_as* gives the quantity of the figure that it is compared with. A slot's rule has no figure, and gives None.
+    """
     number = problems.amount(text, quantity, path)
     if number is None:
         return None

@@ -52,15 +52,18 @@ def _each(written: Plain, path: PathKey) -> list[tuple[PathKey, Plain]]:
 
 
 def part_whole_pairs(scope: LineScope) -> Iterator[PartOf]:
-    """Yield each measure of the covenant with each of its measures that it lies within, directly or not."""
+    """Yield each measure of the covenant with each of its measures that it lies within, directly or not.
+
+    Both need one unit of measure to be compared, which they may lack if the covenant declares a sector's id anew.
+    """
     for part in (*scope.measures, *scope.computed):
-        wholes = wholes_above(part, partial(_wholes_of, scope))
+        wholes = wholes_above(part, partial(_wholes_of, scope))  # by the covenant or by a sector
         if not wholes:
             continue
         # What the covenant declares itself is binding; what only a sector declares gives a warning.
         binding = wholes_above(part, lambda name: scope.wholes.get(name, ()))
         for whole in wholes:
-            if whole != part and _are_alike(part, whole, scope):
+            if whole != part and _have_same_unit(part, whole, scope):
                 is_binding = whole in binding
                 between = _between(part, whole, binding if is_binding else wholes)
                 yield PartOf(part, whole, between, is_binding)
@@ -87,8 +90,8 @@ def _wholes_of(scope: LineScope, name: str) -> tuple[str, ...]:
     return () if measure is None else measure.part_of
 
 
-def _are_alike(part: str, whole: str, scope: LineScope) -> bool:
-    """Say whether the covenant has both measures, in one unit; it may declare a sector's id anew."""
+def _have_same_unit(part: str, whole: str, scope: LineScope) -> bool:
+    """Say whether the covenant has both measures, in one unit of measure."""
     of_part = _quantity_of(part, scope)
     of_whole = _quantity_of(whole, scope)
     return of_part is not None and of_whole is not None and of_part.unit is of_whole.unit
