@@ -47,7 +47,7 @@ def check_plugins(scope: LineScope, scorecard: str | None) -> None:
                 package=plugin.origin.package,
                 version=plugin.origin.version,
                 sector=plugin.sector,
-                # In backticks, the server would take `rule@1` for a measure and its period.
+                # The names get no backticks, in which the server's pages would take rule@1 for a measure and period.
                 names=", ".join(sorted(changed)),
             )
 

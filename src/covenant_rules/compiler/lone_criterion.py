@@ -86,7 +86,7 @@ class Declarer:
     def declare_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Return *criterion* with figures that are named after it, so that two criteria with one rule share none.
 
-        An only figure gets the criterion's id, and several get `ID_PARAMETER`. They are added to the measures.
+        Each parameter that `from_` leaves out gets a new measure: `ID_PARAMETER`, or the criterion's id if it is alone.
         """
         _check_types(criterion)
         if criterion.criteria is not None:  # a heading
@@ -95,12 +95,7 @@ class Declarer:
         if criterion.like is not None:
             return self._declare_figures_of_copy(criterion)
 
-        # A trial run on an empty declarer shows what the criterion reads.
-        trial = Declarer(self.registry, measures={})
-        trial.criterion(criterion)
-        without_source = list(trial.measure_by_parameter)  # the parameters that `from_` leaves out
-        has_several_figures = len(trial.measures) > 1  # also counting those that `from_` names
-
+        without_source, figure_count = self._figures_read_by(criterion)
         own_id = key_text(criterion.id)
         names = {parameter: f"{own_id}_{parameter}" for parameter in without_source}
         if len(names) == 1:
@@ -113,9 +108,15 @@ class Declarer:
         # The new measures take the criterion's title; several of them are told apart by their names.
         added = [name for name in self.measures if name not in earlier]
         for name in added:
-            title = _figure_title(criterion, name) if has_several_figures else criterion.title
+            title = _figure_title(criterion, name) if figure_count > 1 else criterion.title
             self.measures[name] = evolve(self.measures[name], title=title)
         return criterion
+
+    def _figures_read_by(self, criterion: model.Criterion) -> tuple[list[str], int]:
+        """Return the parameters that `from_` leaves out, and the number of all figures that need a measure."""
+        empty = Declarer(self.registry, measures={})
+        empty.criterion(criterion)  # this declares them there
+        return list(empty.measure_by_parameter), len(empty.measures)
 
     def criterion(self, criterion: model.Criterion) -> model.Criterion:
         """Return *criterion* with a source for each figure that its rules take, and declare the new measures."""

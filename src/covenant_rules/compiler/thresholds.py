@@ -25,7 +25,7 @@ FAR_BELOW_FACTOR = 12
 LEAST_SUSPECT_FRACTION = Fraction(7, 10)
 FRACTION_ALONE = "W503"
 FRACTION_AMONG_PERCENTS = "W504"
-WHOLE = Fraction(100)
+HUNDRED = Fraction(100)
 
 Share = tuple[Fraction, str, Span]  # a per cent, whose it is, and where it stands
 
@@ -42,9 +42,9 @@ def highest_threshold(covenant: Covenant, key: str, unit: Registration | None = 
         registered = all_targets(unit)
     measure = key.partition("@")[0]
     lines = [line for line in covenant.lines if measure in line.measures]
-    highest = [max(_thresholds(line, measure, registered), default=WHOLE) for line in lines]
+    highest = [max(_thresholds(line, measure, registered), default=HUNDRED) for line in lines]
     if not highest or min(highest) <= 0:
-        return WHOLE  # a threshold of 0 says nothing about the scale
+        return HUNDRED  # a threshold of 0 says nothing about the scale
     return max(highest)
 
 
@@ -78,12 +78,12 @@ def fraction_scale_warnings(
     high: Fraction | None,
     small: Sequence[Share],
     large: Iterable[Fraction],
-    threshold: Fraction = WHOLE,
+    threshold: Fraction = HUNDRED,
 ) -> Iterator[Diagnostic]:
     """Yield one warning if per cents of a measure are likely fractions: 0.95 for 95 %.
 
-    Such a value lies far below all others, and times a hundred among them. Without others, it lies far below the
-    threshold, and the greatest such value reaches a half.
+    Beside others of 85 and 95, a value of 0.9 is suspect, since 90 would fit them; beside others of 2 it is not.
+    Without others, it must be far below the threshold, and stand for 50 % or more: 0.9 is suspect, but 0.3 is not.
 
     Args:
         measure: its id.
@@ -98,8 +98,8 @@ def fraction_scale_warnings(
         usual = others[0]
         least_plausible, most_plausible = others[0] / 2, 2 * others[-1]
     else:
-        usual = min(WHOLE, threshold)
-        least_plausible, most_plausible = WHOLE / 2, WHOLE
+        usual = min(HUNDRED, threshold)
+        least_plausible, most_plausible = HUNDRED / 2, HUNDRED
 
     # A value is suspect if it is far below the usual, and the greatest suspect times 100 fits that range.
     suspects = [
@@ -108,7 +108,7 @@ def fraction_scale_warnings(
     if not suspects:
         return
     greatest_meant = max(value * 100 for value, _, _ in suspects)
-    if least_plausible <= greatest_meant <= min(most_plausible, WHOLE if high is None else high):
+    if least_plausible <= greatest_meant <= min(most_plausible, HUNDRED if high is None else high):
         (value, unit, span), *rest = suspects
         yield diagnostic(
             FRACTION_AMONG_PERCENTS if others else FRACTION_ALONE,

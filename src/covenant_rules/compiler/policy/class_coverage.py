@@ -86,9 +86,9 @@ def _simplest_unit_missing_all(
 ) -> tuple[Condition, ...] | None:
     """Find a made-up unit that gets no class, and return conditions that describe it; None if there is none.
 
-    Each combination of *samples* is one unit. It must meet *has_points*, must not meet *excluded*, and must miss
-    a condition of each class in *requirements*. Of those units, the one with the shortest description is taken,
-    since the warning prints it.
+    Each combination of *samples* is one unit. It must meet *has_points*, must not be *excluded* by a higher class or
+    a veto, and must miss a condition of each class in *requirements*. Of those units, the one with the shortest
+    description is taken, since the warning prints it.
     """
     simplest = None
     fewest_variables = 0
@@ -112,7 +112,7 @@ def _simplest_unit_missing_all(
             simplest = tuple(
                 _describe(variable, unit[variable])
                 for variable in (_variable_of(has_points), *variables)
-                if not _is_veto_line(variable)
+                if not _is_veto_line(variable)  # needless to say: no vetoed unit is tried
             )
     return simplest
 

@@ -37,8 +37,9 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
     own = awards.get("conditions", [])
     if not isinstance(own, list):
         return document
-    defined = {getattr(entry.get("id"), "text", "") for entry in own if isinstance(entry, dict)}
-    ready_conditions: dict[str, PathKey] = {}  # those in use, with where each is first named
+    defined = {_text_under("id", condition) for condition in own}
+    # `_expand_rule` adds each ready condition that it meets, with where that is first named.
+    ready_conditions: dict[str, PathKey] = {}
     for section in SECTIONS:
         rules = awards.get(section)
         if isinstance(rules, list):
@@ -46,7 +47,7 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
                 _expand_rule(rule, (section, number), defined, ready_conditions, scope)
                 for number, rule in enumerate(rules)
             ]
-    # Each of them becomes a named condition of the file.
+    # Each of them joins the file's own named conditions, whose list the loop above has replaced too.
     conditions = awards.get("conditions", [])
     assert isinstance(conditions, list)
     for name, path in ready_conditions.items():
@@ -73,7 +74,7 @@ def _expand_rule(
     if not isinstance(rule, dict):
         return rule
     rule = dict(rule)
-    _use_measures(rule.get("when"), (*path, "when"), scope)
+    _declare_sector_measures(rule.get("when"), (*path, "when"), scope)
     cited: list[Ready] = []
 
     # Ready conditions, such as `holds: SECTOR.NAME`.
@@ -83,7 +84,7 @@ def _expand_rule(
             continue
         ready = use_ready(name, Kind.CONDITION, at, scope)
         if ready is not None:
-            _use_measures(to_plain(ready.definition), at, scope)
+            _declare_sector_measures(to_plain(ready.definition), at, scope)
             ready_conditions.setdefault(name, at)
             cited.append(ready)
 
@@ -111,14 +112,19 @@ def _expand_quota(quota: dict[str, Plain], ready: Ready, path: PathKey, scope: L
     return {**quota, **{key: to_plain(value) for key, value in ready.definition.items()}}
 
 
-def _use_measures(when: Plain | None, path: PathKey, scope: LineScope) -> None:
+def _declare_sector_measures(when: Plain | None, path: PathKey, scope: LineScope) -> None:
     """Add the measures of sectors that conditions look at to those that units report."""
     for value, _ in _under("measure", when, ()):
-        name = getattr(value.get("of"), "text", "") if isinstance(value, dict) else ""
-        name = name.partition("@")[0]
+        name = _text_under("of", value).partition("@")[0]
         is_new = name not in scope.measures and name not in scope.computed
         if is_new and scope.registry.measure(name) is not None:
             compile_source(Scalar(name), path, scope)  # this adds it to the scope
+
+
+def _text_under(key: str, mapping: Plain) -> str:
+    """Return the text under *key*; "" if there is none, or *mapping* is malformed."""
+    value = mapping.get(key) if isinstance(mapping, dict) else None
+    return value.text if isinstance(value, Scalar) else ""
 
 
 def _held_conditions(when: Plain | None, path: PathKey) -> Iterator[tuple[str, PathKey]]:

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 # The sort that a kind of condition refers to, where it is not called like the kind itself.
 _SORT_BY_CONDITION = {"reported": "report", "passed": "ballot", "holds": "condition"}
-# What `of` names in a condition on a number; for the other kinds it is a "node", a content or criterion.
+# What `of` names in a condition on a number, unless that is a content or criterion.
 _SORT_BY_NUMBER = {"weakest": "level", "measure": "measure"}
 
 
@@ -71,10 +71,11 @@ def _references_in_condition(condition: conditions.Condition, path: PathKey) -> 
         match part:
             case conditions.Marked(kind, names) if kind != "leader":  # `leader` names nothing
                 sort = _SORT_BY_CONDITION.get(kind, kind)
-                yield from (Reference(sort, name, path, kind) for name in names)
+                yield from (Reference(sort, name, path, key=kind) for name in names)
             case conditions.Held(award):  # an award of earlier years
-                yield Reference("earlier", award, path, "award")
+                yield Reference(sort="earlier", name=award, path=path, key="award")
             case conditions.Measured("months"):  # it has no name, but needs the dates of the year
-                yield Reference("months", "", path)
+                yield Reference(sort="months", name="", path=path)
             case conditions.Measured(kind, _, str(name)):
-                yield Reference(_SORT_BY_NUMBER.get(kind, "node"), name, path, "of")
+                sort = _SORT_BY_NUMBER.get(kind, "node")  # a node is a content or criterion
+                yield Reference(sort, name, path, key="of")
