@@ -90,15 +90,16 @@ class Comparison:
     def _is_late_indicator(self, name: str) -> bool:
         """Say whether *name* is a new indicator that changes how an already published criterion scores.
 
-        It does so if the criterion's line implied an indicator already, or if the criterion has a bonus under `each`.
+        It does so if one was inferred from the criterion's only line, since the declared one takes its place. It does
+        so too beside a bonus under `each`, which a declared indicator withholds from units without work.
         """
         if not name.startswith(INDICATOR) or self.is_published(name):
             return False
         ready_id = name.removeprefix(INDICATOR)
         if not self.is_published(USE + ready_id) or self.definition(name) is None:
             return False
-        before = evolve(self.sector.ready[ready_id], indicator={})
-        return indicator_of(before) is not None or EACH_SETTING in before.optional
+        undeclared = evolve(self.sector.ready[ready_id], indicator={})  # as it was published
+        return indicator_of(undeclared) is not None or EACH_SETTING in undeclared.optional
 
 
 def changed_formula(name: str) -> str:

@@ -240,7 +240,7 @@ class Ready(AddedFields):
         return {**self.definition, "lines": [*self.definition["lines"], *extra]}
 
     def filling(self, **settings: object) -> dict[str, Any]:
-        """Return the criterion with these settings as a slot of a profile.
+        """Return the criterion with these settings as an entry of a profile, a sector's list of fillings for slots.
 
         Raises:
             RuleError: a setting is unknown or missing.
@@ -249,27 +249,31 @@ class Ready(AddedFields):
         >>> clearance.filling(target=75)["lines"][0]["with"]
         {'target': 75, 'below': 'nothing'}
         """
-        if is_scored_from_indicator(self, settings):  # its own lines cannot take these settings
-            settings = {common_setting_name(self, name): value for name, value in settings.items()}
-            settings_as_text = {name: str(value) for name, value in settings.items()}
-            adapted = with_indicator_lines(self, settings_as_text)
-        else:  # its own lines stay, but a unit without work gets no bonus from them
-            adapted = with_bonus_for_work(self)
+        adapted, given = _adapted_to(self, settings)
 
         # Every `$name` in the lines needs a value. Every given setting must fill one, or choose a rule as `below` does.
-        values = {**adapted.defaults, **settings}
-        template = adapted.template(settings)
+        values = {**adapted.defaults, **given}
+        template = adapted.template(given)
         missing = set(placeholders(template)) - values.keys()
-        selecting = rule_selecting_settings(adapted, settings)
-        unknown = settings.keys() - {*adapted.settings, *selecting}
+        selecting = rule_selecting_settings(adapted, given)
+        unknown = given.keys() - {*adapted.settings, *selecting}
         if missing or unknown:
             known = ", ".join(all_settings(self))
             raise RuleError(diagnostic(WRONG_SETTING, name=self.id, settings=known))
         # A setting that fills a placeholder is the author's own, even if it is called `below`.
         for name in sorted(selecting.difference(adapted.settings)):
-            _log_unknown_choice(self.id, name, str(settings[name]))
+            _log_unknown_choice(self.id, name, str(given[name]))
         title = {"vi": self.title.vi, "en": self.title.en}
         return {"title": title, **_filled(template, values)}
+
+
+def _adapted_to(ready: Ready, settings: Mapping[str, object]) -> tuple[Ready, Mapping[str, object]]:
+    """Return *ready* with lines that can take the *settings*, and the settings by their names in those lines."""
+    if not is_scored_from_indicator(ready, settings):
+        return with_bonus_for_work(ready), settings
+    renamed = {common_setting_name(ready, name): value for name, value in settings.items()}
+    texts = {name: str(value) for name, value in renamed.items()}
+    return with_indicator_lines(ready, texts), renamed
 
 
 def _log_unknown_choice(criterion_id: str, setting: str, choice: str) -> None:
@@ -356,15 +360,17 @@ def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
         common_setting_name(ready, name): value for name, value in ready.defaults.items()
     }
     indicator = evolve(indicator, defaults={**indicator.defaults, **own_defaults})
-    # Each placeholder is filled with another: that of its common name.
-    common = {name: PLACEHOLDER + common_setting_name(ready, name) for name in ready.settings}
+    new_placeholders = {
+        name: PLACEHOLDER + common_setting_name(ready, name) for name in ready.settings
+    }
 
     # A criterion without lines gets an empty one, for the scoring line to replace.
-    lines = _filled(ready.definition.get("lines") or [{}], common)
+    lines = _filled(ready.definition.get("lines") or [{}], new_placeholders)
     lines[indicator.line] = indicator.award(settings)
 
-    optional = _filled(ready.optional, common)
-    # Where the author declared no indicator, and it was only inferred, the criterion keeps a bonus line of its own.
+    # `optional` holds lines by the setting that brings each of them, so the line under `each` is the bonus.
+    optional = _filled(ready.optional, new_placeholders)
+    # The author's own bonus stays only if the indicator is not declared, but inferred from the scoring line.
     keeps_own_bonus = EACH_SETTING in optional and not indicator.is_declared
     if settings.get(AGAINST) == indicators.LEADER:
         # Against the bloc's leader, an excess earns part of the standard points, and no bonus.
