@@ -352,7 +352,7 @@ def test_columns_suspect_every_name_that_a_folder_doubts(last_code):
     ]
     names = [name for name in names if ord(max(name)) <= last_code]
     is_suspect = spellings.bare_names(pl.Series(names)).str.contains(
-        f"{labels.NO_UNIT}|{labels.SIGNER}"
+        f"{labels.NON_UNIT_PATTERN}|{labels.SIGNER}"
     )
     doubted = [
         name
