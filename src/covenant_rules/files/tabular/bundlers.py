@@ -168,6 +168,7 @@ class TaskBundler:
         self.list_columns = [roles[role] for role in self._list_roles]
         self._number_columns = [roles[name] for name in TASK_NUMBERS]
         self._note_column = roles.get(NOTE)
+        self._may_be_decimals_by_note = MemoizedFunction(_may_be_decimals)
         self._name_by_text = MemoizedFunction(_task_name)
         self._coefficient_by_text = MemoizedFunction(
             partial(_whole_number, COEFFICIENT, WEIGHT_SCALE)
@@ -199,8 +200,8 @@ class TaskBundler:
         names = map(name_of, columns[self.column - 1][rows])
         unit.tasks.extend(map(hash, zip(repeat(task_list), names, weights)))
         if self._note_column is not None:  # the notes of tasks are checked, but not kept
-            notes = set(columns[self._note_column - 1][rows])
-            if any(map(_may_be_decimals, notes)):
+            notes = columns[self._note_column - 1][rows]
+            if any(map(self._may_be_decimals_by_note.__getitem__, notes)):
                 raise NotPlainError
         # Diagnostics about a sum point at the first task of its list.
         if task_list not in unit.sums:
