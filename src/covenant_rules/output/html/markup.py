@@ -116,9 +116,8 @@ def environment(standings: Standings) -> Environment:
         "both_strings": _both_strings,
         "columns_of": _columns,
         "stage": stage_name(standings.stage),
-        "file_and_line": lambda span: (
-            f"{PurePath(span.file).name}:{span.line}"
-        ),  # no folder is told
+        # The file is named without its folder.
+        "file_and_line": lambda span: f"{PurePath(span.file).name}:{span.line}",
         "palette": PALETTE,
         "draw_bar": lambda unit: _drawing(_bar(segments[unit], scale)),
         "draw_spread": lambda *arguments: _drawing(_strokes(*arguments)),

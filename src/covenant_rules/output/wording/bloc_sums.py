@@ -149,7 +149,7 @@ def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
         is_bare = subject.against is Against.NOTHING
         if is_bare and by_unit.keys() <= units_with_goal[subject.figure]:
             continue  # the same figures are printed beside their plans, which says more
-        # Where covenants disagree, a stated mean goes before a sum, and a sum before a mean by default.
+        # Where covenants disagree, a stated mean wins over a sum, and a sum over a mean that is only the default.
         pooling = max(addend.pooling for addend in by_unit.values())
         total = Sum(subject, list(by_unit.values()), pooling)
         # A sum of nothing but zeros, in both years, is not worth a sentence.
