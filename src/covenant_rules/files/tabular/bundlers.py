@@ -177,8 +177,9 @@ class TaskBundler:
         # A list may be spelt in several ways, which all lead to one entry under its id and period.
         self._list_by_texts = MemoizedFunction(self._list)
         self._list_by_id_and_period: dict[tuple[str, str], _List] = {}
-        # The caches of a `_List` are shared: its weights by all its periods, and its figures by all like sums.
+        # All periods of a list share one cache of weights.
         self._weights_by_list_id: dict[str, MemoizedFunction[tuple[str, ...], int]] = {}
+        # All sums with the same quantity and scale share one cache of figures.
         self._figures_by_quantity_and_scale: dict[
             tuple[Quantity, int], MemoizedFunction[int, Fraction]
         ] = {}
@@ -223,17 +224,19 @@ class TaskBundler:
 
     def _list(self, texts: tuple[str, ...]) -> _List:
         """Return the list that a row names by its *texts* in the columns of the list and the period."""
-        written: dict[str, object] = dict(zip(self._list_roles, texts, strict=True))
+        written = dict(zip(self._list_roles, texts, strict=True))
         lists = self._vocabulary.covenant.tasks
-        name = resolve_list_id(cell_text(written.pop(LIST, "")), lists)
-        facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
+        name = resolve_list_id(cell_text(written.get(LIST, "")), lists)
+        # Resolve just the period. The ordinary reader reports a bad one, so the problem and its row do not matter here.
+        period_cell: dict[str, object] = {PERIOD: written[PERIOD]} if PERIOD in written else {}
+        any_row = self._table.header_end
+        facts = read_facts(self._table, any_row, period_cell, self._vocabulary, problems=[])
         if name is None or facts is None:  # an unknown list or period
             raise NotPlainError
-        if (name, facts.period) not in self._list_by_id_and_period:
-            self._list_by_id_and_period[name, facts.period] = self._new_list(
-                name, facts.period, lists[name]
-            )
-        return self._list_by_id_and_period[name, facts.period]
+        period = facts.period
+        if (name, period) not in self._list_by_id_and_period:
+            self._list_by_id_and_period[name, period] = self._new_list(name, period, lists[name])
+        return self._list_by_id_and_period[name, period]
 
     def _new_list(self, name: str, period: str, rules: TaskList) -> _List:
         """Return the list *name* in a *period*, sharing what other lists and periods have parsed already."""

@@ -168,18 +168,19 @@ class _ColumnSearch:
         self._texts = texts
         self._sample = sample
         self._vocabulary = vocabulary
-        # A program's own headers are decided already. A column that is headed by a measure holds figures.
+        # The ids `unit`, `measure` and `task` need no search, and a measure's title heads figures.
         self._role_by_column = {
             column: column_role(text)
             for column, text in texts.items()
             if text not in (UNIT, MEASURE, TASK) and vocabulary.key_for(text) is None
         }
-        # In an office's table, names may also stand under a label that does not announce them, such as `Mã` (code).
         self._unannounced: list[int] = []
-        if UNIT not in texts.values():
+        is_programs_table = UNIT in texts.values()  # a column is headed by the id `unit`
+        if not is_programs_table:
             self._sample = [row for row in sample if not _is_like_header(grid, row, vocabulary)]
-            unknown_label = None
-            other_columns = self._labelled(ASIDE, TASK, unknown_label)
+            # An office may put names under a label that does not announce them: one that is usually set aside,
+            # such as `Mã` (code), that of the tasks, or an unknown one, whose role is None.
+            other_columns = self._labelled(ASIDE, TASK, None)
             self._unannounced = list(filter(self._may_hold_names, other_columns))
 
     def registered_units(self) -> int | None:
@@ -323,7 +324,14 @@ def _continues_header(
 
 
 def _labels(grid: Grid, rows: Sequence[int]) -> dict[int, tuple[str, ...]]:
-    """Return the distinct labels of each column in the header's *rows*, from the top: `("Quý I", "Thực hiện")`."""
+    """Return the distinct labels of each column in the header's *rows*, from the top.
+
+    A CSV file has no merged cells, so a group stands above its first column only. The third column of this header
+    takes `Quý I` from its left, and has the labels `("Quý I", "Thực hiện")`.
+
+    Đơn vị  | Quý I    |
+            | Kế hoạch | Thực hiện
+    """
     labels = {}
     texts_to_left: list[str] = []
     for column in range(1, max(len(grid.values[row]) for row in rows) + 1):
@@ -332,13 +340,11 @@ def _labels(grid: Grid, rows: Sequence[int]) -> dict[int, tuple[str, ...]]:
         if merged_from_column != column:
             continue  # the right half of a wide column
         texts = [clean_name(grid.merged_text(row, column)) for row in rows]
-        # A CSV file has no merged cells, so a group stands above its first column only.
-        # The blank cells at the top of a column therefore take the texts to their left, if these are a group.
-        # They are if further labels stand under them, unlike `Đơn vị` (unit) above a blank.
-        blank_count = next((level for level, text in enumerate(texts) if text), 0)
-        has_group_to_left = any(texts_to_left[blank_count:])
+        blanks_on_top = next((depth for depth, text in enumerate(texts) if text), 0)
+        # A group has further labels under it, as `Quý I` has and `Đơn vị` has not.
+        has_group_to_left = any(texts_to_left[blanks_on_top:])
         if has_group_to_left:
-            texts[:blank_count] = texts_to_left[:blank_count]
+            texts = texts_to_left[:blanks_on_top] + texts[blanks_on_top:]
         texts_to_left = texts
         if any(texts):
             labels[column] = tuple(dict.fromkeys(filter(None, texts)))

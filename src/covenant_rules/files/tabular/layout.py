@@ -16,7 +16,6 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 from functools import cached_property
-from itertools import pairwise
 from typing import NamedTuple
 
 from attrs import evolve, field, frozen
@@ -163,18 +162,20 @@ def _known_columns(header: Header, vocabulary: Vocabulary) -> _KnownColumns:
         # A program's header such as `note` or `stage` never means a measure, and may stand only once.
         is_reserved = labels[-1] in _RESERVED_HEADERS
         # A list of tasks has counts, which are roles, and no figures.
-        figures = None if is_reserved or TASK in roles else _figures(labels, header, vocabulary)
-        role = None if figures else _role(labels, header, vocabulary)
-        if figures:
+        may_hold_figures = not is_reserved and TASK not in roles
+        if may_hold_figures and (figures := _figures(labels, header, vocabulary)):
             first_column = column_by_figures.setdefault(figures, column)
             if first_column != column:
                 repeated[column] = first_column
-        elif role and role not in roles:
+            continue
+        role = _role(labels, header, vocabulary)
+        if role and role not in roles:
             roles[role] = column
-        elif is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD):
+        elif role and (is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD)):
             # A second stage, period or count leaves open which one holds, while a second `Ghi chú` (note) is skipped.
-            # A surplus `unit` or `measure` has no role by which to find the first, so the error names only itself.
-            repeated[column] = roles[role] if role else column
+            repeated[column] = roles[role]
+        elif is_reserved:  # a surplus `unit` or `measure`, whose error names only this column
+            repeated[column] = column
         else:
             others.append(column)
     figures_by_column = {column: figures for figures, column in column_by_figures.items()}
@@ -192,8 +193,8 @@ def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> L
     # `Thống nhất` (agreed) was read as the commune Thống Nhất, but heads a stage.
     if stages := stages_named_like_units(header.labels.values(), vocabulary, caption.unit):
         return layout_of(evolve(header, stages=stages), vocabulary)
-    # A registered unit is no mere label, and only a line such as `Đơn vị: …` can overrule a header. Old records
-    # always kept the label as a unit.
+    # The label stays a unit if units are registered, if no line `Đơn vị: …` above the table names the unit,
+    # or if an old record is replayed.
     if vocabulary.unit_titles or not caption.is_unit_stated or undone("only-column-is-no-unit"):
         return layout
     # No units are registered, so an unknown label such as `Kết quả rà soát` (result of the review) was read as one.
@@ -210,17 +211,17 @@ def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> L
 
 
 def _reworded_results(
-    others: Sequence[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
+    unknown: Sequence[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
 ) -> dict[Figures, list[int]]:
-    """Return the *others* that hold results under a rarer wording, such as `Ước thực hiện` (estimated), by meaning.
+    """Return the *unknown* columns that hold results under a rarer wording, such as `Ước thực hiện` (estimated).
 
-    A column is left out if one of the *known* columns has the same unit and measure.
+    They are grouped by what they hold. One is left out if a *known* column has the same unit and measure.
     """
     columns: dict[Figures, list[int]] = {}
-    if TASK in header.names or not others:
+    if TASK in header.names or not unknown:  # a list of tasks has no figures
         return columns
     taken = {(figures.unit, figures.measure) for figures in known}
-    for column in others:
+    for column in unknown:
         reworded = with_usual_wording(header.labels[column], vocabulary)
         if reworded == header.labels[column]:
             continue  # the column is as unknown as before
@@ -235,15 +236,17 @@ def _reworded_results(
 
 
 def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> str | None:
-    """Return the role of a column by its lowest known label; None if that has no use in this table."""
+    """Return the role of a column that holds no names, by its lowest known label; None if it has no use here."""
     role = next(filter(None, map(column_role, reversed(labels))), None)
     if TASK in header.names and role in (*TASK_NUMBERS, LIST, PERIOD):
         return role  # a task's numbers, and the list and the period that it belongs to
     if role == UNIT:
-        # This column was not chosen for the units' names, so it may hold `%` or `ha`. Beside a column that was,
-        # it does so only if it is headed just `Đơn vị` (unit) and the rows name measures; `Mã đơn vị` holds codes.
-        is_unit_of_measures = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
-        return UNIT_OF_MEASURE if UNIT not in header.names or is_unit_of_measures else None
+        # `Đơn vị` (unit) also heads units of measure, such as `%` or `ha`.
+        if UNIT not in header.names:
+            return UNIT_OF_MEASURE
+        # Another column names the units, so this one may hold just their codes, as under `Mã đơn vị`.
+        is_beside_measures = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
+        return UNIT_OF_MEASURE if is_beside_measures else None
     # `Tháng` (month) counts only if the covenant has periods, while a program's `period` always does.
     if role == PERIOD and (vocabulary.covenant.periods or labels[-1] == PERIOD):
         return role
@@ -294,11 +297,15 @@ def _with_name(
 def _with_groups(
     figures: Figures, labels: tuple[str, ...], header: Header, vocabulary: Vocabulary
 ) -> Figures | None:
-    """Return *figures* with what the labels above the last one add; None if they make it a plan or another year's."""
-    for depth, (label, below) in reversed(list(enumerate(pairwise(labels)))):
+    """Return the *figures* of a column with what the labels of its groups add, which are all *labels* but the last.
+
+    Above `Thu` (revenue), `Quý I` adds a period. `Kế hoạch` (plan) gives None, since the column then holds no results.
+    """
+    for depth in reversed(range(len(labels) - 1)):
+        label = labels[depth]
         if qualified := _with_qualifier_at(figures, depth, label, header, vocabulary):
             figures = qualified
-        elif _heads_other_figures(label, below, vocabulary):
+        elif _heads_other_figures(label, below=labels[depth + 1], vocabulary=vocabulary):
             return None
         elif not figures.unit_of_measure:  # a group may state one: `Ngân sách (tỷ đồng)`
             figures = evolve(figures, unit_of_measure=money_unit(label))
@@ -424,18 +431,23 @@ def new_unit(
         elif names_other_figures(label, vocabulary.covenant.edition):  # a plan, or another year
             return None
         elif not figures.unit:
-            is_no_new_unit = (
-                column_role(label)  # `Xếp hạng` (rank)
-                or label_kind(label) is not kind
-                or (vocabulary.unit_titles and is_total(label))
-                or "%" in label  # `% so với kế hoạch` (per cent of the plan)
-                or any(map(vocabulary.unit, labels))  # a further column of a registered unit
-            )
-            if is_no_new_unit:
+            if not _may_name_new_unit(label, kind, vocabulary):
                 return None
+            if any(map(vocabulary.unit, labels)):
+                return None  # it is a further column of a registered unit
             figures = evolve(figures, unit=label)
-    is_only_wording_for_results = reworded != labels and not figures.unit
-    return None if is_only_wording_for_results else figures
+    if reworded != labels and not figures.unit:
+        return None  # it is headed by nothing but such a wording of results
+    return figures
+
+
+def _may_name_new_unit(label: str, kind: Label, vocabulary: Vocabulary) -> bool:
+    if column_role(label) or "%" in label:  # `Xếp hạng` (rank), `% so với kế hoạch` (of the plan)
+        return False
+    # `Tổng hợp` may be a summary or a department. Where units are registered, such a department would be among them.
+    if vocabulary.unit_titles and is_total(label):
+        return False
+    return label_kind(label) is kind
 
 
 def is_unknown_id(label: str, header: Header) -> bool:

@@ -151,8 +151,8 @@ class LongTable:
     def _fills_unlabelled_column(self, columns: Columns, rows: slice) -> bool:
         """Say whether *rows* have something in a column without a label, which the ordinary reader must see.
 
-        That reader warns only once of such a column within the header, so the column is then no longer watched.
-        It refuses each row that goes beyond the header, so those columns stay watched.
+        A filled column within the header's width is then no longer watched, since that reader warns of it only once.
+        One to the right of the header stays watched, since each row that fills it is refused.
         """
         filled = {
             column
@@ -166,18 +166,18 @@ class LongTable:
 
     def _set_aside_uneven(self, rows_by_line: Mapping[int, Sequence[str]]) -> None:
         """Leave rows that are too short or too long to the ordinary reader, unless one heads another table."""
+        unit_column = self._table.layout.roles[UNIT]
         for line, row in rows_by_line.items():
             if line > self._table.header_end:
-                unit_column = self._table.layout.roles[UNIT]
-                unit_cell = row[unit_column - 1 : unit_column]  # none if the row is too short
-                self._give_up_at_header(unit_cell)
+                if len(row) >= unit_column:
+                    self._give_up_if_header(cell_text(row[unit_column - 1]))
                 self._odd_lines.append(line)
 
-    def _give_up_at_header(self, names: Sequence[str]) -> None:
-        """Give up if one of *names* in the units' column is a label: another table may begin, with other columns."""
+    def _give_up_if_header(self, name: str) -> None:
+        """Give up if a *name* in the units' column is a label: another table may begin, with other columns."""
         layout = self._table.layout
         labels = layout.header.labels.get(layout.roles[UNIT], ())
-        if any(column_role(name) or name in labels for name in map(cell_text, names)):
+        if column_role(name) or name in labels:
             raise IrregularError
 
     def _add_owner(self, owner: tuple[str, ...]) -> UnitRows:
@@ -210,11 +210,12 @@ class LongTable:
         """Say whether a *name* needs no closer look; give up on the file if only the whole table can tell."""
         if self._vocabulary.units(name):
             return True
-        self._give_up_at_header([name])
+        self._give_up_if_header(name)
         # Only all the figures tell whether `Tổng hợp` is a summary or the department of that name.
+        # In a file that is too large to compare them, the ordinary reader takes it for a summary.
         if label_kind(name) is Label.DOUBTFUL and len(self._file) <= MAX_COMPARED_ROWS:
             raise IrregularError
-        # In a program's table without registered units, any name is one but a total or a signer.
+        # A program's table without registered units may name any unit, but not a total or a signer.
         takes_new_units = not self._vocabulary.unit_titles and self._table.layout.header.uses_ids
         return takes_new_units and not may_be_no_unit(name)
 

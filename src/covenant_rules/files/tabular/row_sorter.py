@@ -231,11 +231,13 @@ def is_merged_label(table: Table, row: int) -> bool:
     if corner is None:
         return False
     _, leftmost_column = corner
-    # Look at the columns on either side that the merged name may cover, such as the serial number on its left. If the
-    # rows nearby have a number there, this row lacks what each unit has.
-    neighbours = {leftmost_column, column + 1} - {column, *table.layout.value_columns}
-    nearby_rows = [*table.rows[-1:], *range(row + 1, row + SAMPLE_ROWS)]
-    for neighbour in neighbours:
+    latest_report = table.rows[-1:]  # of those found so far, if there is any
+    nearby_rows = [*latest_report, *range(row + 1, row + SAMPLE_ROWS)]
+    # The merged name may cover a column on either side, such as that of the serial numbers on its left.
+    # If the rows nearby have a number there, this row lacks what each unit has.
+    for neighbour in (leftmost_column, column + 1):
+        if neighbour == column or neighbour in table.layout.value_columns:
+            continue
         is_covered = grid.merged_area_corners.get((row, neighbour)) == corner
         if is_covered and any(is_figure(grid.value(near, neighbour)) for near in nearby_rows):
             return True

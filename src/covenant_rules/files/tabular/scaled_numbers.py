@@ -39,14 +39,15 @@ class ScaledNumber(CellNumber):
     def reading(self, stated_unit: str, quantity: Quantity, title: str) -> CellNumber:
         """Return the reading that counts for the measure with this *title*, under a header that states *stated_unit*.
 
-        The scaled one counts where the header or the title asks for thousands or millions. It also counts where
-        the format names its scale, and the measure has a unit to convert that into. Else the stored one counts.
+        The scaled one counts where thousands or millions are asked for: by the header's unit, or without one by
+        the title. It also counts where the format names its scale, and the measure has a unit to convert that into.
         """
         if not unit_affects_value(stated_unit, quantity, title):
             stated_unit = ""
         scale = multiplier_of(stated_unit) if stated_unit else title_scale(title)
         if scale > 1:
             return self.scaled
+        # The title may still have a scale here, if the header overruled it with a unit that has none.
         has_known_unit = quantity.unit is Unit.MONEY or money_unit(title) or title_scale(title) > 1
         if has_known_unit and multiplier_of(self.scaled.unit) > 1:
             return self.scaled

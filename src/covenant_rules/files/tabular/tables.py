@@ -279,10 +279,12 @@ def _layout_at(
     if header.uses_ids:
         return layout
     if any(_is_labelled(grid, rows[index], column) for column in header.names.values()):
-        return layout if layout.is_recognised or (loosely and layout.figures) else None
-    # Without a known label only the last row above the names is their header; others are titles.
-    below = [row for row in rows[index : index + MAX_TITLE_ROWS] if row > header.rows[-1]]
-    is_header = _reaches_known_name(grid, below, layout, vocabulary) and layout.is_recognised
+        is_header = layout.is_recognised or (loosely and bool(layout.figures))
+    else:
+        # Without such a label the row may be a mere title. It is a header only if a known unit or measure
+        # follows soon, with no further row of labels in between.
+        below = [row for row in rows[index : index + MAX_TITLE_ROWS] if row > header.rows[-1]]
+        is_header = _reaches_known_name(grid, below, layout, vocabulary) and layout.is_recognised
     return layout if is_header else None
 
 

@@ -189,10 +189,12 @@ def task_list_figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fract
     sums = [0] * len(SUMS)
     for (numerator, denominator), task in weighted:
         weight = numerator * common_denominator // denominator
-        for place, count in enumerate(task_counts(*task[1:], rules=rules)):
+        counts = task_counts(task.assigned, task.done, task.defects, task.late, rules=rules)
+        for place, count in enumerate(counts):
             sums[place] += weight * count
-    # `task_counts` has scaled its counts by the last two factors.
-    scale = common_denominator * rules.each_fault.denominator * 100
+    # `task_counts` counts each task as so many parts that a fault takes a whole number of them.
+    parts_of_task = 100 * rules.each_fault.denominator
+    scale = common_denominator * parts_of_task
     return {name: Fraction(total, scale) for name, total in zip(SUMS, sums, strict=True)}
 
 

@@ -24,7 +24,7 @@ from covenant_rules.text.unit_names import place_name
 _TITLE_COLUMN = re.compile(r"(noi dung|(ten |cac |nhom )?tieu (chi|chuan)|linh vuc|nhiem vu)\b")
 # Words of labels that are in no name: `Điểm chuẩn` (standard points), `Hội đồng chấm` (the council's score).
 # These are matched with their diacritics, which tell `Điểm Trừ` from the commune Điềm He.
-_SURE_HEADER = re.compile(
+_WORDS_OF_LABELS = re.compile(
     r"^((thang|biểu|khung|mức|số|tổng( số)?) )?điểm\b"
     r"|\b(tối đa|(hệ|trọng) số|t[ỷỉ] lệ|chấm|đánh giá|thẩm (định|tra)|phúc tra|hội đồng|chính thức"
     r"|kế hoạch|thực hiện|kết quả|sơ kết|thường trực|(cụm|khối) trưởng)\b"
@@ -115,7 +115,7 @@ def stages_named_like_units(
 def is_written_as_name(text: str) -> bool:
     """Say whether a header reads as a proper name: `XÃ AN BÌNH` and `Sở Nội vụ` do, `Kết quả rà soát` does not."""
     name = clean_name(text)
-    if _SURE_HEADER.match(name.casefold()):
+    if _WORDS_OF_LABELS.match(name.casefold()):  # `Điểm Chuẩn` (standard points)
         return False
     names_kind_of_place = place_name(name) != name  # such as `xã` (commune)
     later_words = name.partition("(")[0].split()[1:]
@@ -147,4 +147,4 @@ def _may_be_name(text: str, vocabulary: Vocabulary) -> bool:
     if " " not in name or not is_capitalised(place_name(name)):
         return False
     is_known = column_role(name) or is_total(name) or vocabulary.period(name)
-    return not is_known and not _SURE_HEADER.search(name.casefold())
+    return not is_known and not _WORDS_OF_LABELS.search(name.casefold())

@@ -4,6 +4,7 @@ A measure's *quantity* says which values it takes, and its *title* may state a s
 (revenue in millions). A *unit* is here always a unit of measure; `InUnit` is a cell with the unit that its table
 states, and a *factor* converts from that unit to the measure's. A `CellNumber` is a spreadsheet's number: `shown` has
 all its digits, `rounded` is as its format rounds it, and `unit` is the word that its format adds.
+A `ScaledNumber` is one that stores 1500000 but shows `1.5 triệu` (million); its `reading` picks one of the two.
 `UNITS_IN_WORDS` are the kinds of measures that are no numbers: levels, dates, and yes or no.
 """
 
@@ -96,30 +97,28 @@ def parse_value(
     """
     if type(value) is Fraction:
         return quantity.accept(value)
-    # Find the unit of measure that the value is in: its table may state one, and so may its cell's format.
-    unit = ""
-    if isinstance(value, InUnit):
-        unit = value.unit
-        value = value.value
-    if isinstance(value, ScaledNumber):  # it stores 1500000 and shows `1.5 triệu`
-        value = value.reading(unit, quantity, title)
+    # Unwrap the cell, and find its unit of measure: its table may state one, and so may its format.
+    cell, unit = (value.value, value.unit) if isinstance(value, InUnit) else (value, "")
+    if isinstance(cell, ScaledNumber):
+        cell = cell.reading(unit, quantity, title)
     if quantity.unit is Unit.DATE:
-        _refuse_day_number(value)
-    if isinstance(value, CellNumber):
-        unit = _unit_of(value, unit, quantity, title)
-    elif isinstance(value, CellDuration):
-        return _parse_duration(value, quantity)
+        _refuse_day_number(cell)
+    if isinstance(cell, CellNumber):
+        unit = _unit_of(cell, unit, quantity, title)
+    elif isinstance(cell, CellDuration):
+        return _parse_duration(cell, quantity)
+
     try:
-        if not isinstance(value, str):
-            return _parse_non_text(value, quantity, _factor(value, unit, quantity, title))
-        return quantity.accept(parse_typed_number(value, quantity, title, unit, decimal_mark))
+        if not isinstance(cell, str):
+            return _parse_non_text(cell, quantity, _factor(cell, unit, quantity, title))
+        return quantity.accept(parse_typed_number(cell, quantity, title, unit, decimal_mark))
     except NumberError:
         # A program may have written a yes or a level as `1.0`, which gets a second try as a float.
-        if quantity.unit is Unit.DATE or not isinstance(value, str | Decimal):
+        if quantity.unit is Unit.DATE or not isinstance(cell, str | Decimal):
             raise
-        if not is_written_float(str(value)):
+        if not is_written_float(str(cell)):
             raise
-        return _parse_non_text(float(value), quantity, _factor(value, unit, quantity, title))
+        return _parse_non_text(float(cell), quantity, _factor(cell, unit, quantity, title))
 
 
 def is_written_float(text: str) -> bool:
@@ -133,11 +132,12 @@ def is_written_float(text: str) -> bool:
     if not _FLOAT.fullmatch(text) or repr(float(text)) != text:
         return False
     if not undone("computed-number-is-its-fraction"):
+        # Fitting drops the rounding error, after which a whole number must remain.
         return fit_to_quantity(Fraction(text), Quantity(Unit.NUMBER)).denominator == 1
     # An old record is replayed, in which any short number with a rounding error counts.
     meant = shortest_decimal(float(text))
-    has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= DIGITS_BEFORE_TRACE
-    return has_trace or text.endswith(".0")
+    is_misrounded = meant != Decimal(text) and len(meant.as_tuple().digits) <= DIGITS_BEFORE_TRACE
+    return is_misrounded or text.endswith(".0")
 
 
 def _parse_duration(value: CellDuration, quantity: Quantity) -> Fraction:
@@ -169,27 +169,27 @@ def _unit_of(value: CellNumber, stated: str, quantity: Quantity, title: str) -> 
 def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic | None:
     """Return a warning if `parse_value` took a spreadsheet's number otherwise than its cell may suggest.
 
-    Either the unit in the cell's format was not applied, or the number was rounded to what the cell displays.
+    Either the word in the cell's format was not applied, as when `1500 ₫` in a table of millions is read as millions.
+    Or the number was rounded to what the cell displays, as 66.666 to 66.7.
     """
-    cell = value.value if isinstance(value, InUnit) else value
-    table_unit = value.unit if isinstance(value, InUnit) else ""
+    cell, table_unit = (value.value, value.unit) if isinstance(value, InUnit) else (value, "")
     if not isinstance(cell, CellNumber) or quantity.unit in UNITS_IN_WORDS:
         return None
     number = cell
     if isinstance(cell, ScaledNumber):
-        # It stores 1500000 and shows `1.5 triệu` (million), and one of the two is read. To drop the format's word
-        # does no harm if both are the same amount.
         number = cell.reading(table_unit, quantity, title)
-        if number.unit != cell.unit and not cell.is_one_amount:
+        # To read 1500000 for `1.5 triệu` drops the word, but does no harm since both are one amount.
+        drops_word = number.unit != cell.unit
+        if drops_word and not cell.is_one_amount:
             return diagnostic(UNIT_NOT_APPLIED, value=cell, written=cell.unit)
-    applied_factor = _factor(number, _unit_of(number, table_unit, quantity, title), quantity, title)
-    # The word in the cell's format may ask for another conversion than the one that was applied.
-    if number.unit and conversion_factor(number.unit, quantity, title) != applied_factor:
-        # A word such as `người` (people) only says what is counted, unless the table states a unit too.
-        is_plain_noun = is_unit_of_measure(number.unit) and not is_currency(number.unit)
-        is_harmless = is_plain_noun and not table_unit
-        if not is_harmless:
-            return diagnostic(UNIT_NOT_APPLIED, value=number, written=number.unit)
+    applied_unit = _unit_of(number, table_unit, quantity, title)
+    applied_factor = _factor(number, applied_unit, quantity, title)
+    word = number.unit
+    if word and conversion_factor(word, quantity, title) != applied_factor:
+        # A word such as `người` (people) asks for no conversion. It is harmless unless the table states a unit too.
+        only_says_what_is_counted = is_unit_of_measure(word) and not is_currency(word)
+        if table_unit or not only_says_what_is_counted:
+            return diagnostic(UNIT_NOT_APPLIED, value=number, written=word)
     # Only a number that is not converted is rounded as it is displayed.
     if applied_factor == 1 and is_read_as_displayed(number, quantity):
         return diagnostic(READ_AS_DISPLAYED, value=number.shown, shown=number.rounded)
@@ -315,7 +315,7 @@ def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
         return None
     digits, unit = split_amount(text)
     readings = numbers_by_decimal_mark(digits)
-    has_unit = unit or text is not value  # in millions, even a count may have decimals
+    has_unit = unit or isinstance(value, InUnit)  # in millions, even a count may have decimals
     # Of two readings of a whole number, drop the one that the measure cannot take.
     if len(readings) > 1 and quantity.decimals == 0 and not has_unit:
         readings = {
