@@ -218,7 +218,7 @@ class Office:
         for unit in self.year.units:
             for criterion in self.year.criteria:
                 measure = measure_of(standings[unit.id].card.filled, criterion)
-                found = last_year.figure(unit.id, Symbol(measure.id, measure.quantity), None)
+                found = last_year.earlier_value(unit.id, Symbol(measure.id, measure.quantity), None)
                 # The question of entered points is the title that the criterion had when it was imported.
                 is_retitled = criterion.titles != criterion.last_titles or criterion.kind == JUDGED
                 if found is None and (is_retitled or unit.id not in last_year.predecessors):

@@ -89,8 +89,7 @@ WHOLE = Scope()
 def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) -> bytes:
     """Return the results as an HTML page; *language* is shown first, the other is one choice away.
 
-    It is about the whole bloc, unless the *scope* names one unit. A large bloc has only its standings here,
-    and the account of each unit on a page of its own.
+    It is about the whole bloc, unless the *scope* names one unit.
     """
     bloc = standings.bloc
     conclusions = conclude(standings) if bloc.awards is not None and bloc.awards.decisions else None
@@ -104,19 +103,20 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     unranked = {name: part for name, part in blocs.items() if is_progress_review(part)}
     reviewed = {who for part in unranked.values() for who in units_and_people(part)}
     verdicts = _printed_verdicts(conclusions, reviewed) if conclusions else []
-    with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
-    units = _unit_sections(standings, scope, stages, verdicts, reviewed) if with_accounts else ()
+    is_all_unranked = bool(unranked) and len(unranked) == len(blocs)
 
-    listed = {} if scope.unit else blocs  # one unit's page has no standings
+    # One unit's page has no standings.
+    only_card = None if scope.unit is None else standings[scope.unit].card
+    listed = {} if scope.unit else blocs
     tables = [
         (name, part, ranking_table(part)) for name, part in listed.items() if name not in unranked
     ]
     progress = [bloc_progress(name, part) for name, part in listed.items() if name in unranked]
-    is_all_unranked = bool(unranked) and len(unranked) == len(blocs)
-    only_card = None if scope.unit is None else standings[scope.unit].card
-    accounts_apart = (
-        None if with_accounts else word("standings.accounts_apart").filled(MAX_ACCOUNTS)
-    )
+
+    # A large bloc's page has no accounts, but a note on where they are.
+    is_large = scope.unit is None and len(standings) > MAX_ACCOUNTS
+    units = () if is_large else _unit_sections(standings, scope, stages, verdicts, reviewed)
+    accounts_apart = word("standings.accounts_apart").filled(MAX_ACCOUNTS) if is_large else None
 
     template = environment(standings).get_template("page.html.jinja")
     parts = template.generate(

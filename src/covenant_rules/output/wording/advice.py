@@ -195,11 +195,11 @@ def _gain_text(covenant: Covenant, gain: Gain, total: Fraction) -> Text:
     gained = _say("gained_about" if is_endless_decimal else "gained", _points(gain.exact))
     # `exact` is the gain before rounding, and `printed` by how much the rounded total rises.
     if not gain.printed:
-        total_key = "same_total"  # "the total as rounded stays 91"
+        total_key = "same_total"
     elif gain.printed == gain.exact:
-        total_key = "total"  # "the total goes from 91 to 92"
+        total_key = "total"
     else:
-        total_key = "rounded_total"  # says "as rounded", since the two differ
+        total_key = "rounded_total"
     return _say(
         "gain",
         _figure_title(covenant, gain.measure, gain.title),

@@ -235,27 +235,26 @@ class UnitFigures:
             return  # the figure is missing, or has neither a sum nor a mean
         assert isinstance(measure, Symbol)
         figure = self._figure(measure)
+        # By mid-year only a share of the plan may be due, such as a half.
         goal_formula, due_share = indicator.reference_and_due_share
-        # Only a figure of the whole bloc, such as its mean, has such a name.
-        is_against_bloc = bool(bloc_figure_name(goal_formula, "vi"))
-        if is_against_bloc or indicator.is_index:
+        if _is_figure_of_bloc(goal_formula) or indicator.is_index:
             return  # each unit is compared with the bloc's mean or a base of 100, and adding these gives no plan
         # A count that starts at 1 may be a place in a ranking, and places are not added.
-        # It is surely none if it is compared with a figure that can be added.
+        # But it is an amount if it is compared with a figure that can be added.
         can_add_goals = self._pooling(goal_formula) is not None
-        is_no_rank = can_add_goals or not may_be_rank(self._measure(measure))
-        has_goal = indicator.basis not in (None, Basis.BEFORE)
-        if has_goal:
-            # Where more is better it is no rank either, since a better rank is a smaller number.
-            if outcome.reference is not None and (is_no_rank or indicator.more_is_better):
-                subject = Subject(figure, GOAL_BY_DIRECTION[indicator.direction], pace=due_share)
-                yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
+        is_amount = can_add_goals or not may_be_rank(self._measure(measure))
+
+        if indicator.basis in (None, Basis.BEFORE):  # it has no target or plan
+            # What only costs points, and is compared with nothing, is no result of the bloc.
+            is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
+            if is_amount and not is_bare_penalty:
+                no_goal = Fraction(0)
+                yield Addend(Subject(figure), self.unit, outcome.result, no_goal, before, pooling)
             return
-        # What only costs points, and is compared with nothing, is no result of the bloc.
-        is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
-        if is_no_rank and not is_bare_penalty:
-            no_goal = Fraction(0)
-            yield Addend(Subject(figure), self.unit, outcome.result, no_goal, before, pooling)
+        # A better place is a smaller number, so a count of which more is better is an amount too.
+        if outcome.reference is not None and (is_amount or indicator.more_is_better):
+            subject = Subject(figure, GOAL_BY_DIRECTION[indicator.direction], pace=due_share)
+            yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 
     def _figure(self, symbol: Symbol) -> Figure:
         """Return the measure behind a symbol of a formula, in this period, titled as inside a sentence."""
@@ -281,3 +280,7 @@ class UnitFigures:
         if isinstance(node, Symbol) and node.name in self._standings.covenant.measures:
             return pooling_of(self._measure(node))
         return None
+
+
+def _is_figure_of_bloc(node: Node | None) -> bool:
+    return bool(bloc_figure_name(node, "vi"))  # any other figure has no such name

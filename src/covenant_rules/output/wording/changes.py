@@ -150,14 +150,15 @@ class ChangeWording:
 
 
 def _subject_of(difference: Difference) -> Text:
-    """Return what differs. A name that would not say what it is follows its kind, as "KIND: NAME"."""
+    """Return the name of what differs, after its kind where the name alone is unclear: "setting: a step"."""
     kind = _say(f"about_{difference.about}")
     if difference.about not in _KINDS_BEFORE_NAME:
         return difference.name
     # A rule's figures stand under `from` in a file, and its settings under `with`. The catalogue has them so too.
     is_figure = difference.about == "source"
     name = _in_words(("from",) if is_figure else ("with",), difference.name)
-    return kind if name.vi == kind.vi else Text.joined(": ", [kind, name])
+    is_named_like_kind = name.vi == kind.vi  # it would read "target: the target"
+    return kind if is_named_like_kind else Text.joined(": ", [kind, name])
 
 
 def _varied_number(covenant: Covenant, assumption: Assumption) -> Text:

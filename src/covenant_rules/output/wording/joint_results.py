@@ -1,7 +1,7 @@
 """The results of several blocs together, for a summary: each target with its sum, or with how many units met it.
 
 A *target* is here a criterion that has something to meet. Units of any bloc share it if its title and figures agree.
-An *entry* is one unit's part in a target. Its *outcomes* are the results that the criterion's lines measure.
+It is a list of *entries*, one for each unit, whose *outcomes* are the results that the criterion's lines measure.
 The *subject* of a sum is what is added, such as revenue beside its plan. A unit goes by a *key*, which is
 the same in every bloc in which it sits.
 """
@@ -122,22 +122,21 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
     # Word the targets that have no sum.
     targets = _targets(blocs)
     entries_by_sum, without_sum = _assign_to_sums(targets, sums)
-    title_counts = Counter(entries[0].title for entries in targets)
+    title_counts = Counter(target[0].title for target in targets)
     results = [
-        _counted(entries, is_ambiguous=title_counts[entries[0].title] > 1)
-        for entries in without_sum
+        _counted(target, is_ambiguous=title_counts[target[0].title] > 1) for target in without_sum
     ]
 
     # Word the sums. A target that only one unit has was worded above with all its figures.
-    worded_above = {
-        subject for entries in without_sum if len(entries) == 1 for subject in entries[0].subjects
-    }
+    lone_entries = [target[0] for target in without_sum if len(target) == 1]
+    worded_above = {subject for entry in lone_entries for subject in entry.subjects}
     positions = _positions(blocs, targets)
     for subject, total in sums.items():
         entries = list(entries_by_sum[subject].values())
-        is_lone_figure = len(total.addends) == 1 and not any(total.with_earlier_sums())
-        if is_lone_figure and not entries and subject in worded_above:
-            continue  # it has no other unit, earlier year or target to add
+        # Such a figure is told again only with something new: a target, further units or an earlier year.
+        says_more = entries or len(total.addends) > 1 or any(total.with_earlier_sums())
+        if subject in worded_above and not says_more:
+            continue
         overview, _ = blocs[0]  # any will do, since all have one language and the same months
         results.append(_summed(overview, total, entries, _position_of_sum(total, positions)))
     return sorted(results, key=lambda result: result.position)
@@ -193,14 +192,16 @@ def _positions(
     The id None stands for the measures of no target, which come at the end of the unit's bloc.
     """
     positions: dict[tuple[str, str | None], Position] = {}
-    for number, (overview, keys) in enumerate(blocs):
-        end = sum(len(content.criteria) for content in overview.standings.covenant.contents)
-        for key in keys.values():
-            positions.setdefault((key, None), (number, end))
-    for entries in targets:
-        for entry in entries:
+    for bloc_number, (overview, key_by_unit) in enumerate(blocs):
+        contents = overview.standings.covenant.contents
+        after_last_criterion = sum(len(content.criteria) for content in contents)
+        for unit_key in key_by_unit.values():
+            positions.setdefault((unit_key, None), (bloc_number, after_last_criterion))
+    for target in targets:
+        position = target[0].position  # a target is told once, where its first unit has it
+        for entry in target:
             for measure in entry.measures:
-                positions.setdefault((entry.key, measure.id), entries[0].position)
+                positions.setdefault((entry.key, measure.id), position)
     return positions
 
 

@@ -76,7 +76,7 @@ class LastYear:
             bloc: pair_measures(self.standings.covenant, old) for bloc, old in covenants.items()
         }
 
-    def figure(
+    def earlier_value(
         self, unit: str, measure: Symbol, period: str | None, *, in_rate: bool = False
     ) -> Fraction | None:
         """Return last year's value of a unit's figure for the same months; None if there is none to compare with.
@@ -105,8 +105,8 @@ class LastYear:
         self, unit: str, share: tuple[Symbol, Symbol], period: str | None
     ) -> tuple[Fraction, Fraction] | None:
         """Return last year's part and whole, if both are known."""
-        part = self.figure(unit, share[0], period, in_rate=True)
-        whole = self.figure(unit, share[1], period, in_rate=True)
+        part = self.earlier_value(unit, share[0], period, in_rate=True)
+        whole = self.earlier_value(unit, share[1], period, in_rate=True)
         return None if part is None or whole is None else (part, whole)
 
     def _baseline_symbol(self, measure: Symbol) -> Symbol | None:
@@ -217,7 +217,9 @@ class LastYear:
             if is_wanted or _is_result_in_own_right(figure, outcome.indicator):
                 is_baseline_reported = self._reported_baseline(unit, figure) is not None
                 baseline = self._baseline_symbol(figure) if is_baseline_reported else None
-                yield _change_of(outcome, figure, baseline, self.figure(unit, figure, period))
+                yield _change_of(
+                    outcome, figure, baseline, self.earlier_value(unit, figure, period)
+                )
 
     def _has_unscored_baseline(self, unit: str, measure: Symbol) -> bool:
         """Say whether a unit gave an `x_before` that none of its rules uses."""

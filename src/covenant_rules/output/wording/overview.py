@@ -168,25 +168,29 @@ class Overview:
         if not has_goals and _is_titled_by_rules(covenant, criterion):
             # An imported table may title a figure by its rule, as "2 points for each initiative".
             # That title with a number would not read as a result, so only the points are told.
-            points = list(self._points_of_units(cards, criterion))
-            if not criterion.points:  # a bonus or penalty, which names only those that had one
-                return CriterionTexts(" ".join([*sentences, *points]))
-            return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
+            return self._with_points_only(sentences, cards, criterion)
 
         # The usual case: the bloc's sums, and a line with each unit's result.
         totals = self.sums([criterion])
         heading = bare_title(criterion.title.in_(self.language))
-        sums = [self.sum_words(total).sentence(heading) for total in totals]
-        # A year's few sums join the paragraph. With periods there are many, which stay a list of their own.
-        if not covenant.periods:
-            sentences += sums
-            sums = []
+        sum_sentences = [self.sum_words(total).sentence(heading) for total in totals]
+        # A year's few sums join the paragraph. With periods there are many, which are a list of their own.
+        listed_sums = sum_sentences if covenant.periods else []
+        paragraph = sentences if covenant.periods else [*sentences, *sum_sentences]
         # Beside a target, a result speaks for itself; otherwise its points follow it.
         with_points = not _all_have_goals(list(outcomes.values()))
         results = self._result_lines(cards, outcomes, criterion, with_points=with_points)
-        # A mark's figure is just its points, unless there is one for each period.
+        # A table shows figures beside the points, but a mark's figure is just its points, unless it has periods.
         has_figures = bool(covenant.periods) or not _is_mark(criterion)
-        return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
+        return CriterionTexts(" ".join(paragraph), listed_sums, results, has_figures, totals)
+
+    def _with_points_only(
+        self, sentences: Sequence[str], cards: Sequence[Scorecard], criterion: Criterion
+    ) -> CriterionTexts:
+        points = list(self._points_of_units(cards, criterion))
+        if not criterion.points:  # a bonus or penalty, which names only those that had one
+            return CriterionTexts(" ".join([*sentences, *points]))
+        return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
 
     def _unit_counts(
         self,

@@ -23,13 +23,13 @@ class OwnReasons:
     grounds: Grounds
 
     def of(self, unit: str) -> list[Text]:
-        """Return the sentences of one unit, without their full stops."""
+        """Return a unit's sentences without full stops: on its ties, its class, its awards and those that it missed."""
         sentences = list(self._ties.get(unit, ()))
-        if not self.grounds.conclusions.policy.decisions:
+        if not self.grounds.conclusions.policy.decisions:  # there are no classes or awards
             return sentences
         sentences += self._passed_over.class_reasons(unit, is_shared=False)
         sentences += self._awards(unit)
-        sentences += self._passed_over.of_unit(unit)
+        sentences += self._passed_over.of_unit(unit)  # why it missed an award
         return sentences
 
     def _awards(self, unit: str) -> Iterator[Text]:

@@ -138,6 +138,7 @@ class SumWords:
         count = len(total.addends)
         mean = added / count
         other_sums = {Fraction(0), total.value, total.reference} - {added}
+        # The other mean is rounded too, so each must stay on its side of the point halfway between them.
         midpoints = [(mean + other / count) / 2 for other in other_sums]
         return round_without_crossing(mean, *midpoints)
 

@@ -73,6 +73,7 @@ class Winners:
 
     @cached_property
     def _holders(self) -> Mapping[tuple[str, str, str | None], _Holders]:
+        """The winners' count and ranks, by "class" or "award", its id, and their bloc."""
         standings = self.conclusions.standings
         positions: dict[tuple[str, str, str | None], list[Position]] = defaultdict(list)
         for verdict in self.conclusions.verdicts:
