@@ -36,15 +36,25 @@ def versions_of(record: Record, registry: Registry) -> tuple[str, str]:
     return ", ".join(dict.fromkeys(recorded)), ", ".join(dict.fromkeys(installed))
 
 
+def _versions_to_name(record: Record, registry: Registry, sector: str) -> tuple[str, str | None]:
+    """Return the recorded and the installed version of a sector's package; of all packages if only others differ."""
+    recorded = record.parts["plugins"].get(sector, "?")
+    installed = package_of(registry, sector)
+    all_recorded, all_installed = versions_of(record, registry)
+    if recorded == installed and all_recorded != all_installed:
+        return all_recorded, all_installed
+    return recorded, installed
+
+
 def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> Iterator[Diagnostic]:
     """Yield a diagnostic for each difference between the *embedded* sectors of *record* and those of *registry*.
 
     An edition of a rule never changes its formula. All else may change with the version of a plugin, or of a package
     that it builds on, so it is an error only where the record names the very versions that are installed.
     """
-    recorded_versions, installed_versions = versions_of(record, registry)
+    all_recorded, all_installed = versions_of(record, registry)
     # With the same versions a difference is an error, and with others only a warning.
-    code = NOT_OF_THIS_VERSION if recorded_versions == installed_versions else CHANGED_SINCE
+    code = NOT_OF_THIS_VERSION if all_recorded == all_installed else CHANGED_SINCE
     absent = [name for name in embedded.sectors if registry.sector(name) is None]
     if absent:
         yield diagnostic(NOT_INSTALLED, sectors=cut(", ".join(absent)))
@@ -52,12 +62,7 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
         installed_sector = registry.sector(sector.id)
         if installed_sector is None:
             continue
-        recorded_version = record.parts["plugins"].get(sector.id, "?")
-        installed_version = package_of(registry, sector.id)
-        if recorded_version == installed_version and code == CHANGED_SINCE:
-            # Its own version explains no difference, so the message names all of them.
-            recorded_version = recorded_versions
-            installed_version = installed_versions
+        recorded_version, installed_version = _versions_to_name(record, registry, sector.id)
         # A definition may name a rule with or without its edition, so both sides are first spelt alike. That takes
         # the installed rules too: a profile may name rules that no unit applied, and which the record therefore lacks.
         known_rules = {**installed_sector.rules, **sector.rules}

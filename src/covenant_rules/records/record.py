@@ -211,12 +211,13 @@ def _file(given: bytes | Mapping[str, Json]) -> bytes:
 
 def _read(data: bytes, shown: str) -> Record:
     """Check a file's shape, its hashes, what its parts hold and its exact bytes, in this order; return its record."""
-    is_too_large = len(data) > LARGEST  # it is not examined here, but refused by `_parsed`
+    if len(data) > LARGEST:
+        raise _NoRecordError("large", str(LARGEST // MEGABYTE))
     # In a good file each line has one value, properly indented, up to the closing brace.
-    end = 0 if is_too_large else _end_of_layout(data)
+    end = _end_of_layout(data)
     is_laid_out = data[end:] == b"\n}\n"
     # That layout limits what parsing may cost, so only a small file is parsed without it.
-    if not is_laid_out and not is_too_large and len(data) > ALWAYS_PARSED:
+    if not is_laid_out and len(data) > ALWAYS_PARSED:
         raise RecordError(diagnostic("E704", _span_at(data, end + 1, shown)))
     document = _parsed(data)
     _check_shape(document)
@@ -290,9 +291,7 @@ class _NoRecordError(Exception):
 
 
 def _parsed(data: bytes) -> Json:
-    """Return the JSON in *data*; refuse it if it is too large or too deep, repeats a key, or holds a number."""
-    if len(data) > LARGEST:
-        raise _NoRecordError("large", str(LARGEST // MEGABYTE))
+    """Return the JSON in *data*; refuse it if it is too deep, repeats a key, or holds a number."""
     try:
         document = json.loads(
             data.decode(),

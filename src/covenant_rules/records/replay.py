@@ -189,15 +189,21 @@ def _faithful_texts(
     # Third case: an earlier release loaded them otherwise. They are loaded with the whole registry, since today they
     # may name rules that the bloc does not apply.
     reloaded = load_texts(texts, registry)
-    # The earlier loading is tried with the bloc's own copies of the ready criteria, and then with today's. A sector's
-    # profile, which is a set of filled slots, finds its indicators only among today's if their titles have changed.
-    with_todays_ready = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
-    registries = (needed, needed_registry(with_todays_ready, registry))
+    registries = (needed, _needed_with_todays_titles(bloc, reloaded, registry))
     if any(_is_of_an_earlier_release(bloc, texts, sectors) for sectors in registries):
         kept_results = results_of(score(bloc, stage=stage))
         if kept_results == results_of(score(reloaded, stage=stage)):
             return texts, reloaded
     raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
+
+
+def _needed_with_todays_titles(kept: Bloc, reloaded: Bloc, registry: Registry) -> Registry:
+    """Return the sectors that *kept* needs, but with the ready criteria of today's loading in place of its own.
+
+    A plugin may have retitled a slot of a profile since. The profile then finds its indicator only among today's.
+    """
+    covenant = evolve(kept.covenant, ready=reloaded.covenant.ready)
+    return needed_registry(evolve(kept, covenant=covenant), registry)
 
 
 def _load_alike(bloc: Bloc, texts: dict[str, Json], registry: Registry) -> Bloc | None:
