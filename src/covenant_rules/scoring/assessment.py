@@ -183,14 +183,14 @@ def _former_portion(participation: Participation, part: str) -> Fraction:
     by an exemption such as `drop`, and a criterion also while its content was exempt or had stated points.
     """
     covenant = participation.covenant
-    exemption_keeps_standard = covenant.nodes[part].not_applicable in KEEPS_STANDARD_POINTS
-    lost_with_content = participation.overridden_by_content.get(part, ())
+    node = covenant.nodes[part]
     counting = [period for period in covenant.periods if period.id in participation.counted_periods]
     kept = Fraction(0)
     for period in counting:
-        if period.id in lost_with_content:
-            continue
-        if exemption_keeps_standard or not participation.is_exempt(part, period.id):
+        is_removed = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
+            part, period.id
+        )
+        if not is_removed and period.id not in participation.overridden_by_content.get(part, ()):
             kept += period.weight
     # A part that was removed in every period kept the portion 1, since points are divided by it.
     return kept / sum(period.weight for period in counting) if kept else Fraction(1)
