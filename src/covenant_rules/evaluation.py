@@ -284,10 +284,11 @@ def _evaluation(
     if card is not None:
         # Bypass the constructor of the frozen class: it wants the bloc with the report, which has not been read.
         evaluation = object.__new__(Evaluation)
-        object.__setattr__(evaluation, "card", card)
-        object.__setattr__(evaluation, "warnings", prepared.warnings)
-        object.__setattr__(evaluation, "_is_criterion", is_criterion)
-        object.__setattr__(evaluation, "_report", report)
+        set_field = object.__setattr__.__get__(evaluation)  # bound once, which is quicker
+        set_field("card", card)
+        set_field("warnings", prepared.warnings)
+        set_field("_is_criterion", is_criterion)
+        set_field("_report", report)
         return evaluation
 
     # None is a missing figure. Try again without those names, since the others may have a shortcut.

@@ -64,7 +64,8 @@ def computed_card(
     # Bypass the constructor of the frozen class: a field that is left unset is asked of `_details` when it is read.
     # `lazy_card` does the same, but its keywords and its loop cost as much as a small formula.
     card = object.__new__(Scorecard)
-    object.__setattr__(card, "_details", _ComputedDetails(numbers, applies_by_content, score))
-    object.__setattr__(card, "status", status)
-    object.__setattr__(card, "total", point_interval(numbers[0]))
+    set_field = object.__setattr__.__get__(card)  # bound once, which is quicker
+    set_field("_details", _ComputedDetails(numbers, applies_by_content, score))
+    set_field("status", status)
+    set_field("total", point_interval(numbers[0]))
     return card
