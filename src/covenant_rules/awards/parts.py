@@ -109,18 +109,22 @@ def _group_names(groups: Mapping[str, list[str]], who: str, unit: str) -> list[s
 
 
 def _awaited_parts(
-    facts: Facts, quota: Quota, groups: Mapping[str, list[str]], part_of: Mapping[str, Part]
+    facts: Facts, quota: Quota, known_groups: Mapping[str, list[str]], part_of: Mapping[str, Part]
 ) -> set[Part]:
-    """Return the parts whose members are not known, since a linked result may still put a unit into a group."""
+    """Return the parts whose members are not known, since a linked result may still put a unit into a group.
+
+    A unit without a group that may join "north" leaves two parts open: "north", and "" for those without a group.
+    """
     undecided_groups: dict[str, list[str]] = {}
     for unit, name in _linked_members(facts.standings.bloc.links, quota, MAYBE):
         undecided_groups.setdefault(unit, []).append(name)
     awaited: set[Part] = set()
-    for who, unit in facts.units.items():
-        is_person_with_own_group = who != unit and who in groups
+    for who, unit in facts.units.items():  # each person with their unit, and each unit with itself
+        is_person_with_own_group = who != unit and who in known_groups
         if unit not in undecided_groups or is_person_with_own_group:
             continue
-        possible_groups = {*_group_names(groups, who, unit), *undecided_groups[unit]}
+        # Its present group is among these. If that is the only one, the result changes nothing.
+        possible_groups = {*_group_names(known_groups, who, unit), *undecided_groups[unit]}
         if len(possible_groups) > 1 and unit not in facts.numbers.unassessed_units:
             awaited |= {Part(part_of[who].bloc, name) for name in possible_groups}
     return awaited
