@@ -49,14 +49,13 @@ def _common_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
     If the scoring line `1.1/1` and its bonus `1.1/2` have one target, it can be given once under `1.1`. For an
     indicator, it can also be given under either line.
     """
-    with_setting = [other for other in criterion.lines if setting in other.bound]
-    sharing = [other for other in with_setting if _share_setting(line, other, setting)]
-    left_to_units = [other for other in with_setting if setting not in other.settings]
-    # The criterion's id stands for the lines that leave the number to units; if none does, for all with the setting.
-    meant_by_criterion_id = left_to_units or with_setting
-    is_left_open_by_ready_criterion = criterion.ready is not None and line in left_to_units
+    sharing = [other for other in criterion.lines if _share_setting(line, other, setting)]
+    meant = _lines_meant_by_id(criterion, setting)
+    # As in registrations, a ready criterion takes a unit's number once, even if its lines read different figures.
+    is_registered_for_ready_criterion = criterion.ready is not None and setting not in line.settings
     ids = []
-    if meant_by_criterion_id == sharing or is_left_open_by_ready_criterion:
+    # Any other criterion's id may be used only if it means just the lines that share this number.
+    if is_registered_for_ready_criterion or meant == sharing:
         ids.append(criterion.id)
     # Only the lines of an indicator surely have one target. Hand-written ones may compare a figure with two.
     if line.is_of_indicator and any(target.setting == setting for target in targets_of(line)):
@@ -64,7 +63,15 @@ def _common_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
     return ids
 
 
+def _lines_meant_by_id(criterion: Criterion, setting: str) -> list[Line]:
+    """Return the lines of *criterion* that leave *setting* to units; if none does, all that fix it."""
+    with_setting = [line for line in criterion.lines if setting in line.bound]
+    return [line for line in with_setting if setting not in line.settings] or with_setting
+
+
 def _share_setting(line: Line, other: Line, setting: str) -> bool:
     """Say whether two lines have the same measures, and both leave *setting* to units or fix it at one number."""
+    if setting not in other.bound:
+        return False
     has_same_measures = set(other.measures) == set(line.measures)
     return has_same_measures and other.settings.get(setting) == line.settings.get(setting)

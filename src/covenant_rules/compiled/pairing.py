@@ -150,8 +150,8 @@ def _without_year_and_threshold(title: str, unit: str) -> str:
 def _own_unit_pattern(unit: str) -> str:
     """Return a pattern for what follows a threshold in a title, so that it can be removed; the *unit* may be empty.
 
-    A threshold is a number in the measure's own unit, such as the 800 of “800 ha”. “5 tỷ” (5 billion) or “80%” is one
-    only for a measure of money or per cents, or without a unit. Where projects are counted, it says which ones count.
+    For a measure of money, “Thu 5 tỷ” (collect 5 billion) becomes “Thu”. But for one that counts projects,
+    “Dự án trên 5 tỷ” (projects above 5 billion) stays whole, since the sum says which projects count.
     """
     # The alternatives: a word of scale such as "tỷ" (billion), a per cent sign, or the unit itself.
     # The last two are only looked ahead at, so that they stay in the title when the number is removed.
@@ -231,7 +231,7 @@ def _without_ambiguous(
     for description, unpaired_ids in unpaired.items():
         # Things count as different only if their longer descriptions differ.
         is_ambiguous = len({longer_descriptions[key] for key in all_ids[description]}) > 1
-        # Even an ambiguous description stays if it is the longest that the unpaired things have.
+        # A measure that is only `("Cases",)` keeps that description, since nothing else could pair it.
         has_longer_description = any(longer_descriptions[key] for key in unpaired_ids)
         if not (is_ambiguous and has_longer_description):
             kept[description] = unpaired_ids

@@ -54,6 +54,7 @@ class SettingUnit:
     """The unit of measure of a setting, and the *title* that states its scale, such as "(triệu đồng)", if any.
 
     *figure* is the quantity of the evidence that a target is held against, if the target has one of its own.
+    `rounding_quantity` is that one, or else the setting's *quantity*.
     """
 
     quantity: Quantity
@@ -93,7 +94,8 @@ class SettingUnit:
             or _has_float_precision(quantity)
             or _has_float_precision(self.rounding_quantity)
         )
-        # Such a ratio, or a number whose decimal mark is known, is read without the figure's limit on decimals.
+        # A target may have more decimals than its figure. So lift that limit where the text has only one reading:
+        # for such a ratio, and for "1,234" once the comma is known to be the decimal mark.
         if decimal_mark is not None or is_computed_ratio:
             quantity = evolve(quantity, decimals=None)
         value = parse_typed_number(
@@ -140,22 +142,24 @@ def _unit_of_step(
 ) -> SettingUnit | None:
     """Return the unit of a step, such as `per` in "1 point per 100 million above the target"; None if it is no step.
 
-    A step has the unit of the figure that is compared with the target.
+    A step has the unit of the figure that is compared with the target. A *comparison* names that figure, and the
+    settings that are its steps.
     """
     for target, comparison in _comparisons(setting, sources):
         if setting.name == comparison.relative_step:  # "1 point per 5 % of the target"
+            # It is a per cent whatever the figure is, so it needs no `is_step` to check a per cent sign.
             return SettingUnit(evolve(quantity, unit=Unit.PERCENT), title="")
         if setting.name != comparison.step:
             continue
         compared = comparison.unclamped_result
         if isinstance(compared, Symbol):  # it is one of the line's figures
-            counted = sources[compared.name].quantity
+            of_figure = sources[compared.name].quantity
             title = _scale_title(sources[compared.name], figures)
         else:  # the rule computes the figure, in the unit of its target
-            counted = next(each.quantity for each in setting.rule.settings if each.name == target)
-            title = _scale_title_of_unit(counted, sources, figures)
+            of_figure = next(each.quantity for each in setting.rule.settings if each.name == target)
+            title = _scale_title_of_unit(of_figure, sources, figures)
         # A step between dates or levels stays a bare number.
-        unit = quantity.unit if counted.unit in UNITS_IN_WORDS else counted.unit
+        unit = quantity.unit if of_figure.unit in UNITS_IN_WORDS else of_figure.unit
         return SettingUnit(evolve(quantity, unit=unit), title, is_step=True)
     return None
 

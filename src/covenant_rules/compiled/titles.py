@@ -36,17 +36,17 @@ def is_made_up(node: str) -> bool:
 
 
 def content_number(covenant: Covenant, content: str) -> str:
-    """Return the number to print for a content: its id if that is a number, and else its position.
-
-    The id stays if another content has that position as its id.
-    """
+    """Return the number to print for a content: its id if that is a number, and else its position."""
     ids: list[str] = [other.id for other in covenant.contents]
     criteria = covenant.contents[ids.index(content)].criteria
     position = str(ids.index(content) + 1)
     # `import` wraps a section without rows in a content `muc-ID`, and its one criterion keeps the number.
     if len(criteria) == 1 and content == f"muc-{criteria[0].id}":
         return printed_number(criteria[0].id) or position
-    return content if printed_number(content) or position in ids else position
+    if printed_number(content):
+        return content
+    # Another content may have this position as its id, and no number must be printed twice.
+    return content if position in ids else position
 
 
 def bare_title(title: str) -> str:
