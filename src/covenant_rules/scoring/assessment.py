@@ -117,9 +117,13 @@ def _standards_by_participation(_covenant: Covenant) -> dict[Participation, Mapp
 
 @once_per_value
 def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, list[str], Formulas]:
-    """Return the `Standards`, the ids of all parts, and the formulas `declared`, `portion` and `applies` of each."""
+    """Return the builder of the standards' formulas, the ids of all parts, and three formulas for each part in turn.
+
+    They give its declared points, the portion of them that exemptions leave, and whether anything of it applies.
+    *stated* are the parts whose points the report states.
+    """
     standards = compile_covenant(covenant, stated).formula.standards
-    parts = [TOTAL, *standards.parents]
+    parts = [TOTAL, *standards.parents]  # every content and criterion has a parent
     roots = []
     for part in parts:
         roots += [standards.declared(part), standards.portion(part), standards.applies(part)]
@@ -127,14 +131,10 @@ def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, li
 
 
 def _compute_standards(evidence: UnitEvidence) -> dict[str, Standard]:
-    """Return for each content, criterion and the total how much of its standard points applies to one unit.
-
-    Each part has three formulas in turn: its declared points, the portion of them that exemptions leave, and whether
-    anything of it applies. They are evaluated together, as one flat list.
-    """
+    """Return for each content, criterion and the total how much of its standard points applies to one unit."""
     participation = evidence.participation
     of_covenant, parts, formulas = _formulas(evidence.shared_covenant, participation.stated)
-    # Exemptions and dates are never open, so each of these is one number.
+    # Each part has three formulas in turn. Exemptions and dates are never open, so each gives one number.
     numbers = [
         value.exact or Fraction(0)
         for value in evaluate_with_generated_code(formulas, evidence).values()
@@ -164,13 +164,13 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
     """
     covenant = participation.covenant
     if part == TOTAL:
-        return Standard(declared, Fraction(1), applies=True, parent=None)
+        return Standard(declared, portion=Fraction(1), applies=True, parent=None)
     node = covenant.nodes[part]
     # The criteria of a content, or the criterion itself.
     inside = {criterion.id for criterion in getattr(node, "criteria", [node])}
     applies = part not in participation.exempt_throughout
     if not undone("conditions-skip-exemptions"):
-        # Except in still older records, some criterion of the part must also apply in a period that counts.
+        # The record is from after that correction: some criterion of the part must also apply in a period that counts.
         applying = (participation.applying[period] for period in participation.counted_periods)
         applies &= any(criterion.id in inside for criteria in applying for criterion in criteria)
     return Standard(declared, _former_portion(participation, part), applies, parent=None)

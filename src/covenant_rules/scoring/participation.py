@@ -196,7 +196,10 @@ class Participation:
 
     @cached_property
     def unfilled_slots(self) -> tuple[Criterion, ...]:
-        """The unfilled slots that apply, even under stated or agreed points, since those lift no veto."""
+        """The unfilled slots that apply, also those with stated or agreed points.
+
+        The unit may still register a veto line in such a slot, and that would strike whatever its points are.
+        """
         slots = {
             criterion.id: criterion
             for period in self.counted_periods
@@ -277,7 +280,7 @@ class Participation:
 
 @once_per_value
 def _lines_by_measure(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
-    """Return, by measure, the lines that use the unit's figure or the bloc's, each after its criterion's id."""
+    """Return, by measure, the lines that use the unit's figure or the bloc's: `{"late": [(criterion.id, line)]}`."""
     uses: dict[str, list[tuple[str, Line]]] = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:
@@ -285,8 +288,8 @@ def _lines_by_measure(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
             # is `(Role.BLOC, ("mean", "late"))`.
             for measure in {key[-1] for role, key in line.roles if role in (None, Role.BLOC)}:
                 uses.setdefault(measure, []).append((criterion.id, line))
-    # So far a computed figure is listed only where a line compares it with the bloc's. The lines that take the unit's
-    # own figure hold its formula and not its name, and are added now.
+    # A computed figure such as `rate` has its name only in `bloc:mean:rate`. A line that takes the unit's own rate
+    # has its formula, say `solved / cases`, so such lines are found by that formula.
     compared_computed_figures = uses.keys() & covenant.computed.keys()
     for name in compared_computed_figures:
         figure = covenant.computed[name].source.node

@@ -127,11 +127,15 @@ def points_by_figures(evidence: UnitEvidence, node_key: str) -> Interval:
 
 
 def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
-    """Return the possible points of a content or criterion under any figures, widened to include 0 and its standard."""
-    points = _points_from_figures(evidence.shared_covenant, node_key)
+    """Return the possible points of a content or criterion under any figures, widened to include 0 and its standard.
+
+    The points that a meeting agrees on are checked against this, so those two are always accepted.
+    """
+    formulas = _points_from_figures(evidence.shared_covenant, node_key)
     # Put in only the unit's targets and exemptions. Each figure then spans all that its measure allows.
-    numbers, _ = points.compute(evidence, without_figures=True)
-    (possible,) = points.open_ranges.ranges_at(points.calculation.results, numbers, narrowed={})
+    numbers, _ = formulas.compute(evidence, without_figures=True)
+    places_of_results = formulas.calculation.results  # there is only one, the node's points
+    (possible,) = formulas.open_ranges.ranges_at(places_of_results, numbers, narrowed={})
     node_id, _, _period = node_key.partition("@")
     standard = evidence.shared_covenant.nodes[node_id].points
     return hull([possible, Interval.of(0, 0), Interval.point(standard)])

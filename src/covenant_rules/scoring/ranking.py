@@ -226,7 +226,7 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
     if ranking.method is not Method.DENSE:
         return [1 + units for units in surely_ahead]
     # Ranks go 1, 1, 2, so what counts is not how many units are ahead, but how many ranks they take.
-    # That is at least one, although old records may have counted none.
+    # Units ahead take at least one. The `max` is for the replay of old records, in which the count may be 0.
     return [
         1 + max(ranks_taken, 1) if units_ahead else 1
         for units_ahead, ranks_taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True)
@@ -246,8 +246,8 @@ def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]
     # Later ones counted only results that were known exactly.
     if undone("separate-ranges-take-places"):
         return _former_dense_ranks_taken(bounds)
-    # The first count takes in all units, but may let two tie whose tie-breakers differ. The second keeps those apart,
-    # but leaves out units with an unknown tie-breaker. Either may be too low, so the greater one holds.
+    # Those two totals with tie-breakers of 1 and 2 cannot tie, yet the first count finds one key for both. The second
+    # finds two, but leaves out units with an unknown tie-breaker. Either may be too low, so the greater one holds.
     of_all_units = _fewest_distinct_keys(bounds)
     by_tie_breakers = _fewest_keys_per_tie_breakers(bounds)
     return [
@@ -267,10 +267,10 @@ def _former_dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> li
 
 
 def _fewest_keys_per_tie_breakers(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
-    """Return the distinct keys, in rising order, if the units with known tie-breakers tie as often as they can.
+    """Return the fewest keys, in rising order, at which the units with known tie-breakers can end.
 
-    Totals of 70 to 80 and of 75 to 90 may both end at 75. But with bonuses of 1 and 2 as tie-breakers the two units
-    still do not tie, so their keys are `(70, 1)` and `(75, 2)`.
+    Each key takes one dense rank, so the fewest give those behind their best rank. Totals of 70 to 80 and of 75 to 90
+    may both end at 75. But with tie-breakers of 1 and 2 the units do not tie, and have the keys `(70, 1)`, `(75, 2)`.
     """
     by_tie_breakers = defaultdict(list)
     for low, high in bounds:

@@ -91,12 +91,13 @@ class Standards:
             content = self._nodes[self.parents[part]]
             # A criterion has no standard in the periods in which its content is exempt or has stated points.
             periods = {period: formula.counts_for_unit for period, formula in self.periods.items()}
-            content_is_scored_by_period = counts_inside([content], self.stated, periods)
-            # Those conditions are all true for a content that is exempt all year, so that case is tested apart.
+            counts_by_period = counts_inside([content], self.stated, periods)
+            # If the content is exempt all year, `counts_inside` says yes to every period, so that accounts can show
+            # what the figures would have earned. No standard is left then, so that case is tested apart.
             content_applies = self._applies_in_some_period(content)
             portions = [
-                tree.when(tree.all_of(content_applies, is_scored), portion, ZERO)
-                for is_scored, portion in zip(content_is_scored_by_period, portions, strict=True)
+                tree.when(tree.all_of(content_applies, counts), portion, ZERO)
+                for counts, portion in zip(counts_by_period, portions, strict=True)
             ]
         if all(portion == ONE for portion in portions):
             return ONE
@@ -119,7 +120,7 @@ class Standards:
         return tree.ratio(points[part], portion, if_removed)
 
     def _applies_in_some_period(self, node: Content | Criterion) -> Node:
-        """Return the condition that the unit is not exempt from *node* in all periods that count for it."""
+        """Return the condition that *node* applies in at least one period that counts for the unit."""
         if node.not_applicable is None:
             return ONE
         in_periods = [

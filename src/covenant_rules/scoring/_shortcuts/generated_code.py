@@ -39,7 +39,7 @@ class GeneratedCode:
         """Compile *roots* no sooner than after *patience* times `FIRST_UNITS` units."""
         self._roots = roots
         self._sample_size = patience * FIRST_UNITS
-        # Old records let a gap empty a line in all periods, which generated code does not imitate.
+        # While an old record is replayed, a missing figure empties its line in all periods. Generated code cannot.
         self._may_compile = not undone("gap-stays-in-its-period")
         self._units_seen = 0
         self._complete_unit_counts: Counter[Participation] = Counter()
@@ -73,7 +73,8 @@ class GeneratedCode:
     def _expects_many_like(self, evidence: UnitEvidence) -> bool:
         """Say whether the units so far suggest that the bloc has `MANY_UNITS` complete ones of this participation."""
         if _is_single_report(evidence):
-            # A program scores one report in each call. After several calls, it will likely go through all units.
+            # Only this unit has figures, as when a program scores one report in each call. After the smallest
+            # sample of such calls, it will likely go through all registered units.
             sample_size = FIRST_UNITS
             units_in_all = len(evidence.bloc.registrations)
         else:
@@ -84,10 +85,9 @@ class GeneratedCode:
             return False
         if evidence.registration.slots:
             # Units that chose other indicators have other formulas, and never come here.
-            units_by_indicators = roster_of(evidence.bloc).choices
-            units_in_all = min(
-                units_in_all, units_by_indicators[shared_slots(evidence.registration)]
-            )
+            indicators = shared_slots(evidence.registration)
+            units_with_same_indicators = roster_of(evidence.bloc).choices[indicators]
+            units_in_all = min(units_in_all, units_with_same_indicators)
         # Expect the same share of all to be like this one as among those seen so far.
         expected = units_in_all * alike_so_far // max(self._units_seen, 1)
         return max(alike_so_far, expected) >= MANY_UNITS
@@ -97,13 +97,13 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     """Return the unit's totals by the quickest way that exists so far.
 
     That is the code for the totals alone, else the code for the whole card, else *otherwise*, the ordinary way.
-
     Generated code is made only once enough units have needed it, so each unit that lacks it is counted here.
     """
     compiled = compile_covenant(evidence.shared_covenant, evidence.participation.stated)
     sections = compiled.sections
     # Links often ask for each period's total, which lies on the way to the year's.
-    last_section = "totals" if evidence.bloc.links.shape is None else "terms"
+    has_links = evidence.bloc.links.shape is not None
+    last_section = "terms" if has_links else "totals"
     totals_code = code_up_to(evidence.shared_covenant, compiled, last_section)
     numbers = totals_code.numbers(evidence)
     if numbers is not None:
@@ -112,7 +112,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
         return compiled.totals(values, terms=terms)
 
     # There is no code for the totals alone, or it cannot serve this unit.
-    card_code = _code_of(compiled.points)
+    card_code = _code_of(compiled.points)  # `points` holds the formulas of all sections
     numbers = card_code.numbers(evidence)
     if numbers is None:
         totals = otherwise(evidence)
@@ -120,7 +120,8 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
         values = map(point_interval, numbers[sections["totals"]])
         totals = compiled.totals(values, evaluation=Evaluation(compiled.points, evidence, numbers))
 
-    # Count the unit towards compiling each code for which it is complete: a missing figure leaves a result None.
+    # Count the unit towards compiling each code for which it is complete. `all` tests that, since a missing figure
+    # leaves a result None, and zero is the pair (0, 1).
     assert totals.evaluation is not None
     results = totals.evaluation.results
     if all(results):

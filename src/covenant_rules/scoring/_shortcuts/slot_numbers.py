@@ -64,7 +64,10 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
 
 
 def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:
-    """Return the unit's number for each variable of its filled slots; None if one is open, or has no variable."""
+    """Return the unit's award, bonus and penalty in each filled slot, by their variables in the bloc's formula.
+
+    The result is None if a missing figure leaves one unknown, or if one that is not 0 has no variable.
+    """
     prepared = _slot_formulas(evidence.shared_covenant)
     if prepared is None:
         return None

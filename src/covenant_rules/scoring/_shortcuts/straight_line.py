@@ -31,7 +31,7 @@ class StraightLine:
         The function serves only units without waivers and without missing figures. So "is waived" and "lacks its
         figure" are always no, and what `numbers` must check of a unit beforehand is noted here.
         """
-        roots = _without_participation(roots, example)
+        roots = _with_exemptions_and_dates(roots, example)
         constants = {}
         measures: list[Symbol] = []
         targets: list[Symbol] = []
@@ -40,6 +40,7 @@ class StraightLine:
         self._also_required: set[str] = set()
         self._can_be_waived = False
         for symbol in symbols(*roots):
+            # `absent:1.2/1` has the role `ABSENT` and the key `("1.2/1",)`. A measure such as `late@h1` has no role.
             role, key = split_variable_name(symbol.name)
             if role is None and symbol.name.partition("@")[0] not in BUILT_IN_MEASURES:
                 measures.append(symbol)
@@ -94,7 +95,7 @@ class StraightLine:
         return values
 
 
-def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list[Node]:
+def _with_exemptions_and_dates(roots: Sequence[Node], example: UnitEvidence) -> list[Node]:
     """Return *roots* simplified for *example*: each variable for whether something applies becomes yes or no."""
     nodes = arrange(roots)
     switches = {}
