@@ -247,7 +247,7 @@ def test_the_kit_holds_terms_against_the_formula(terms, failure, monkeypatch):
     registry = library(terms)
     monkeypatch.setattr(told_checks, "registry_with", lambda _: registry)
 
-    found = list(told_checks.stated(subject("core"), registry.ready("library.standard")))
+    found = list(told_checks.thresholds_are_stated(subject("core"), registry.ready("library.standard")))
 
     assert [message.partition(";")[0] for message in found] == ([failure] if failure else [])
 
@@ -256,10 +256,10 @@ def test_the_kit_asks_for_no_terms_where_an_account_has_no_advice(monkeypatch):
     registry = library()
     ready = registry.ready("library.standard")
     monkeypatch.setattr(told_checks, "registry_with", lambda _: registry)
-    assert not list(told_checks.told(subject("core"), ready))
+    assert not list(told_checks.advice_is_true(subject("core"), ready))
     monkeypatch.setattr(told_checks, "requirement_of", lambda *_: None)
 
-    assert not list(told_checks.told(subject("core"), ready))
+    assert not list(told_checks.advice_is_true(subject("core"), ready))
 
 
 @pytest.mark.parametrize("committed", [{}, {LAST_CHECK: "K18"}])
@@ -272,7 +272,7 @@ def test_the_kit_follows_the_advice_of_an_account_from_the_next_commit(returned,
 
     plugin = SimpleNamespace(name="library", committed=committed)
 
-    failures = list(told_checks.told(plugin, registry.ready("library.standard")))
+    failures = list(told_checks.advice_is_true(plugin, registry.ready("library.standard")))
 
     assert failures == ([] if is_true or not committed else ["case 1 does not earn more with the figures that its account asks for"])
 
