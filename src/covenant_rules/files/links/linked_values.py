@@ -58,7 +58,7 @@ class _SourceUnit(NamedTuple):
 
 
 def _linked_value(link: Link, value: Interval, origin: Text) -> LinkedValue:
-    """Return *value* with its *origin*; it counts at the stages that *link* lists, or else at all."""
+    """Return *value* with its *origin*; it counts at the stages that *link* lists, or else at every stage."""
     return LinkedValue(value, origin, stages=tuple(map(stage_key, link.stages)))
 
 

@@ -39,7 +39,7 @@ class Pairing:
 
     Attributes:
         pairs: by the id here, the id there.
-        with_other_id: those of them whose ids differ.
+        with_other_id: those of them whose ids differ, where that is worth a warning.
         with_other_title: those of them whose titles differ.
         namesakes: those there that were left alone, although something here has their title.
     """

@@ -206,8 +206,8 @@ def borrowed_mark_warning(
 ) -> Diagnostic | None:
     """Return a warning if a figure such as `2.500` depends on a *decimal_mark* that only other units show.
 
-    It is None if the figure is invalid with that mark, or is clear without it. As a percentage, `2.500` can only
-    be 2.5. As money with three decimals it may be 2.5 or 2500, which gets the warning.
+    It is None if the figure is invalid with that mark, or is clear without it. In a measure with three decimals,
+    `2.500` can only be 2.5 if the limit is 100. Without a limit it may be 2500 too, which gets the warning.
     """
     readings: dict[str | None, Fraction] = {}  # under None, the reading without a known mark
     for mark in (None, ".", ","):

@@ -1,7 +1,7 @@
 """`invariants`: the test function that a user's pytest collects for their own covenant.
 
-The *prover* is asked first. Each of its *answers* is proved, refuted or undecided, and without the optional solver it
-proves nothing. What stays open is tried on *trials*: drawn reports of the *subjects*, one unit for each distinct
+The *prover* is asked first. Each of its *answers* is proved, refuted or undecided, and without the optional solver no
+proof is relied on. What stays open is tried on *trials*: drawn reports of the *subjects*, one unit for each distinct
 registration. A *law* yields the faults of a trial. `__tracebackhide__` keeps our frames out of pytest's report.
 """
 
@@ -141,7 +141,8 @@ class _Suite:
         answers = self.prover.improvements()
         # Without their links, units report the figures of other years themselves, so that those are varied too.
         subjects = subjects_of(self.prover, self.prover.unlinked_parties)
-        # A direction that was only guessed from samples must neither fail the test nor give a warning.
+        # Where a direction was only guessed from samples, an undecided answer gives no warning, and a loss in what
+        # may be a baseline or a workload fails nothing.
         unfounded = self.prover.withdrawn(answers)
         binding = [answer for answer in answers if answer not in unfounded]
         self._fail_if_refuted(binding, subjects)
