@@ -63,31 +63,26 @@ def takes_own_decisions(shape: shapes.Links) -> bool:
 
 
 def apply_links(
-    bloc: Bloc, shape: shapes.Links, finder: SourceFinder, problems: Problems, *, concludes: bool
+    bloc: Bloc, written: shapes.Links, finder: SourceFinder, problems: Problems, *, concludes: bool
 ) -> Bloc:
-    """Return *bloc* with what it takes from other years; what is wrong is added to *problems*.
+    """Return *bloc* with what the *written* links take from other years; what is wrong is added to *problems*.
 
     Unless the caller *concludes* classes and awards, the groups, earlier awards and vetoes are left out.
     """
     # Links between this year's units are applied later, but need a list of those units.
-    has_units = bool(bloc.registrations or shape.units)
-    if own_part(shape).sources and not has_units:
+    has_units = bool(bloc.registrations or written.units)
+    if own_part(written).sources and not has_units:
         problems.add(NO_UNITS, ("sources",), key=True)
-    # The list is kept for the check of the sources' years, since it may be emptied below.
-    earlier_sources = shape.earlier
-    shape = without_own_figures(shape)
-    if not concludes:
-        # Points need neither. Leaving them out lets two years link each other without a cycle: an agency may take its
-        # staff's points as a figure, while their year takes the agency's class as a group.
-        shape = evolve(shape, groups={}, earlier=())
 
     # Score the sources, and turn the names of units under `match` into ids.
-    extracts, standings = _open_sources(shape, finder, problems, with_vetoes=concludes)
-    if not has_errors(problems):
-        shape = with_source_unit_ids(shape, extracts)
-        bloc = _with_units_of_member_blocs(bloc, shape, extracts, problems)
-        shape = with_own_unit_ids(shape, bloc, extracts)
-        check_names(bloc, shape, extracts, problems)
+    needed = _links_to_apply(written, concludes=concludes)
+    extracts, standings = _open_sources(needed, finder, problems, with_vetoes=concludes)
+    if has_errors(problems):
+        return bloc
+    with_ids_there = with_ids_in_match_values(needed, extracts)
+    bloc = _with_units_of_member_blocs(bloc, with_ids_there, extracts, problems)
+    shape = with_ids_in_match_keys(with_ids_there, bloc, extracts)
+    check_names(bloc, shape, extracts, problems)
     if has_errors(problems):
         return bloc
 
@@ -96,10 +91,10 @@ def apply_links(
     for name, succession in builder.successions.items():
         is_earlier = is_earlier_year(extracts[name], bloc.covenant)
         report_succession(succession, name, extracts[name], problems, is_earlier=is_earlier)
-    movements = movements_during(bloc.covenant, standings)
-    check_years(
-        bloc.covenant, evolve(shape, earlier=earlier_sources), extracts, movements, problems
-    )
+    movements = movements_during(bloc.covenant, standings)  # campaigns, which may be of any year
+    # The list `earlier` tells of which year a source should be, even where its awards are left out.
+    with_earlier = evolve(shape, earlier=written.earlier)
+    check_years(bloc.covenant, with_earlier, extracts, movements, problems)
     check_columns(bloc.covenant, shape, extracts, problems)
     if shape.earlier:
         builder.check_earlier()
@@ -119,6 +114,16 @@ def apply_links(
     return bloc
 
 
+def _links_to_apply(written: shapes.Links, *, concludes: bool) -> shapes.Links:
+    """Return the links to other years; those for groups and earlier awards only if the caller *concludes* awards."""
+    to_other_years = without_own_figures(written)
+    if concludes:
+        return to_other_years
+    # This lets two years link each other without a cycle: an agency may take its staff's points as a figure, while
+    # their year takes the agency's class as a group.
+    return evolve(to_other_years, groups={}, earlier=())
+
+
 def _open_sources(
     shape: shapes.Links, finder: SourceFinder, problems: Problems, *, with_vetoes: bool
 ) -> tuple[dict[str, Extract], dict[str, Standings]]:
@@ -134,21 +139,20 @@ def _open_sources(
     return extracts, standings_by_source
 
 
-def link_awards(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
+def link_awards(bloc: Bloc, written: shapes.Links, problems: Problems) -> Bloc:
     """Return *bloc* with the vetoes and the earlier awards of its sources; its own awards must be read first."""
-    links = bloc.links
+    extracts = bloc.links.extracts
     # `match` may call units by their titles, so find again which units here are which in each source.
-    whole_shape = with_source_unit_ids(shape, links.extracts)
-    whole_shape = with_own_unit_ids(whole_shape, bloc, links.extracts)
-    shape = without_own_figures(whole_shape)
-    by_source = successions(bloc.registrations, shape, links.extracts)
+    with_ids = with_ids_in_match_keys(with_ids_in_match_values(written, extracts), bloc, extracts)
+    to_other_years = without_own_figures(with_ids)
+    by_source = successions(bloc.registrations, to_other_years, extracts)
 
-    # Note the units that a source bars from awards here, and the sources whose vetoes count.
-    vetoes = Vetoes(bloc, shape, by_source, problems)
-    vetoing = tuple(filter(vetoes.carries, links.extracts))
-    links = evolve(links, barred=FrozenDict(vetoes.carried()), shape=whole_shape, vetoing=vetoing)
+    vetoes = Vetoes(bloc, to_other_years, by_source, problems)
+    vetoing_sources = tuple(source for source in extracts if vetoes.count_from(source))
+    barred_units = FrozenDict(vetoes.barred_here())
+    links = evolve(bloc.links, barred=barred_units, shape=with_ids, vetoing=vetoing_sources)
     if links.earlier is not None:  # some source is listed under `earlier`
-        links = evolve(links, earlier=History(bloc, shape, by_source, problems).awards())
+        links = evolve(links, earlier=History(bloc, to_other_years, by_source, problems).awards())
     check_groups(bloc, problems)
     return evolve(bloc, links=links)
 
@@ -165,7 +169,7 @@ def has_errors(problems: Problems) -> bool:
     return any(problem.severity is Severity.ERROR for problem in problems.diagnostics)
 
 
-def with_source_unit_ids(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shapes.Links:
+def with_ids_in_match_values(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shapes.Links:
     """Return *shape* with ids in the values of `match`, which may call the units of a source by their titles."""
     sources = dict(shape.sources)
     for source, extract in extracts.items():
@@ -180,7 +184,7 @@ def with_source_unit_ids(shape: shapes.Links, extracts: Mapping[str, Extract]) -
     return evolve(shape, sources=sources)
 
 
-def with_own_unit_ids(
+def with_ids_in_match_keys(
     shape: shapes.Links, bloc: Bloc, extracts: Mapping[str, Extract]
 ) -> shapes.Links:
     """Return *shape* with ids in the keys of `match`, which may call units by their titles.

@@ -72,17 +72,21 @@ def _misuses_of_this_year(shape: Links) -> Iterator[tuple[PathKey, str]]:
 
 
 def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
-    """Report each key of a link that is missing, or does not fit its other keys."""
+    """Report each key of a link that is missing, or does not fit its other keys.
+
+    `take` is the kind of result, and `of` names its measure, criterion or award. `is` is a band that turns a number
+    into yes or no. `over` combines the results of several units, and `among` counts a unit's people with an award.
+    """
     is_group = path[0] == "groups"
-    # A class or an award is a yes or no by itself, unless `among` counts the people who have it.
-    is_yes_or_no = link.is_ is not None or (link.take in DECISIONS and link.among is None)
-    needs_yes_or_no = is_group or link.over is Over.PERCENT
+    is_class_or_award = link.take in DECISIONS and link.among is None
+    is_yes_or_no = link.is_ is not None or is_class_or_award
+    needs_yes_or_no = is_group or link.over is Over.PERCENT  # the share of units with a yes
     # Only figures and totals can be taken of a period, and a group has the same members all year.
     is_total = not link.of and link.take is not Take.RANK
     has_periods = link.take is Take.FIGURE or is_total
     is_group_by_period = is_group and link.period == EACH_PERIOD
-    # For each key of the link, whether it is acceptable. A group only has members or not, so it needs a yes or no,
-    # and has no use for rounding, stages, a default, or a sum or mean over units.
+    # For each key of the link, whether it is acceptable. A group only has members or not, so it has no use for
+    # rounding, stages, a default, or a sum or mean over units.
     fits_by_key = {
         "from": bool(link.from_),
         "of": _has_fitting_names(link),

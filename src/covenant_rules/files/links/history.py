@@ -3,6 +3,7 @@
 A condition may ask for them, such as "had the flag two years running". The earlier years are the *sources* that
 `links.yaml` lists under `earlier`. *Here* is this year, and *there* is a source. A `Pairing` says which awards or
 people here are which there: its `pairs` give, for an id here, the id there. A `Succession` says so for units.
+Under a source's `match`, `links.yaml` may list by hand which units there a unit here stands for.
 """
 
 from __future__ import annotations
@@ -76,7 +77,8 @@ class History:
         titles_by_source = {
             source: _without_years(extracts[source].awards) for source in self.shape.earlier
         }
-        # If 2024 has `flag` under the same id and title, another award of 2025 with that title is not taken for it.
+        # Say this is 2026, and 2024 has our `flag` under the same id and title. If 2025 has no `flag`, but a `banner`
+        # with that title, then that is another award, and is not paired with ours.
         unchanged = {
             award
             for titles_there in titles_by_source.values()
@@ -129,16 +131,17 @@ class History:
     def _ids_in_use(self, source: str, people: Pairing) -> set[str]:
         """Return the ids of the units and people here who have a counterpart in *source*, or whose id it has too.
 
-        The awards of a holder without an heir must not stay under such an id. If An Bình was unit `1` and has ended,
-        and `1` is now Cẩm Sơn, then Cẩm Sơn would get An Bình's flag.
+        A holder that nobody stands for any more must not keep its awards under such an id. If An Bình was unit `1` and
+        has ended, and `1` is now Cẩm Sơn, then Cẩm Sơn would get An Bình's flag.
         """
         if undone("linked-by-title"):  # a record from before that fix, which paired by id alone
             return set(self.shape.sources[source].match)
         extract = self.bloc.links.extracts[source]
         succession = self.successions[source]
-        people_in_both = people.here.keys() & extract.people.keys()
-        units_in_both = succession.pairing.here.keys() & extract.units.keys()
-        return {*succession.counterparts, *people.pairs, *people_in_both, *units_in_both}
+        with_counterpart = {*succession.counterparts, *people.pairs}
+        people_with_same_id = people.here.keys() & extract.people.keys()
+        units_with_same_id = succession.pairing.here.keys() & extract.units.keys()
+        return with_counterpart | people_with_same_id | units_with_same_id
 
     def _pair_people(self, source: str, *, warns_of_changes: bool) -> Pairing:
         """Pair the people here with those of *source*; optionally warn of award holders whose id or name changed."""
@@ -158,7 +161,8 @@ class History:
         holders = {earlier.who for earlier in history if earlier.award in queried_there}
         for unit in succession.absorbed:
             absorbed_holders = sorted(holders.intersection(succession.absorbed_by(unit)))
-            # Only units that `match` does not name are paired. Such a unit inherits from its earlier self alone.
+            # A unit that was paired by its id or title inherits from its earlier self alone. One that `match` lists
+            # has no pair, and needs no warning, since the file says from whom it inherits.
             own_id = succession.pairing.pairs.get(unit)
             if absorbed_holders and own_id is not None:
                 self.problems.add(

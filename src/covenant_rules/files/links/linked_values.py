@@ -104,20 +104,27 @@ class LinkBuilder:
                 continue
             measure_id = name.partition("@")[0]
             measure = covenant.measures[measure_id]
-            # Take each unit's result from the sources, fit it to the measure, and store it for each period that gets
-            # it.
-            units_with_result: set[str] = set()
-            origins = self._origins_for_all_periods(link)
-            for period_link, periods in self._split_by_period(link, periods_of[name], path):
-                values = dict(self._values(period_link, path, origins, measure))
-                units_with_result.update(values)
-                for unit, figure in self._fitted_to_measure(period_link, values, measure, path):
-                    for period in periods:
-                        figures[unit][id_at_period(measure_id, period)] = figure
-            if not self._is_own(link.from_[0]):  # within a year, only the units in `match` take any
-                unmatched = [unit for unit in self.units if unit not in units_with_result]
-                self._warn_of_unmatched(unmatched, link.from_, path)
+            periods = periods_of[name]
+            for unit, period, figure in self._figures_of_link(link, measure, periods, path):
+                figures[unit][id_at_period(measure_id, period)] = figure
         return figures
+
+    def _figures_of_link(
+        self, link: Link, measure: Measure, periods: Sequence[str | None], path: PathKey
+    ) -> Iterator[tuple[str, str | None, LinkedValue]]:
+        """Yield each unit and period with the figure that *link* gives it, and then warn of units without a result."""
+        units_with_result: set[str] = set()
+        # Under `period: each`, every period takes its own result, but a unit's results share one origin.
+        origins = self._origins_for_all_periods(link)
+        for period_link, filled_periods in self._split_by_period(link, periods, path):
+            values = dict(self._values(period_link, path, origins, measure))
+            units_with_result.update(values)
+            for unit, figure in self._fitted_to_measure(period_link, values, measure, path):
+                for period in filled_periods:
+                    yield unit, period, figure
+        if not self._is_own(link.from_[0]):  # within a year, only the units in `match` take any
+            unmatched = [unit for unit in self.units if unit not in units_with_result]
+            self._warn_of_unmatched(unmatched, link.from_, path)
 
     def groups(self) -> Iterator[tuple[str, Mapping[str, LinkedValue]]]:
         """Yield each group with whether each unit is a member, and warn of units that the sources do not know."""

@@ -126,13 +126,15 @@ def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
     """Yield the measures that take an earlier year's final figure at every stage, and so at mid-year too."""
     covenant = bloc.covenant
     for name, link in shape.figures.items():
-        takes_plain_figure = link.take is Take.FIGURE and link.is_ is None
+        gives_yes_or_no = link.is_ is not None  # by a band, such as `is: ">= 90"`
+        takes_plain_figure = link.take is Take.FIGURE and not gives_yes_or_no
         is_limited_in_time = bool(link.stages or link.period)
         # A link with `stages` or `period` says itself which time it is for.
         if not takes_plain_figure or is_limited_in_time:
             continue
         # Unless this year reports the same figure, the old one is no baseline.
-        is_reported_again = link.of[0] != name and link.of[0] in covenant.measures
+        source_measure = link.of[0]  # such as `revenue`, where *name* is `revenue_before`
+        is_reported_again = source_measure != name and source_measure in covenant.measures
         if not is_reported_again or has_own_time_span(covenant, name):
             continue
         for source in bloc.links.extracts.keys() & link.from_:

@@ -46,13 +46,11 @@ def is_running(movement: Covenant, year: Standings) -> bool:
     # Where a part of the year is scored alone, the other periods have no weight.
     is_part_of_year = any(not period.weight for period in year.covenant.periods)
     is_mid_year = is_half_year(year.stage) or is_part_of_year
-    if not is_mid_year or days.first is None:
-        return _outlasts(movement, days.last)
-    if began_before(movement, year.covenant):
-        # Its stages are not those of this year, so only its dates tell whether it was over by mid-year.
+    # A movement that began last autumn has no stage for this mid-year, so its dates must tell whether it is over.
+    if is_mid_year and days.first is not None and began_before(movement, year.covenant):
         return _outlasts(movement, days.first + HALF_A_YEAR)
-    # A movement of this year has a mid-year stage of its own, which tells that. So its dates count only if it goes on
-    # after the whole year.
+    # One that began this year has its own mid-year stage. So even at mid-year, its dates count only if it goes on
+    # after the year's last day.
     return _outlasts(movement, days.last)
 
 

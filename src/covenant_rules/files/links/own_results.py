@@ -23,8 +23,8 @@ from covenant_rules.files.links.builder import (
     check_names,
     has_errors,
     takes_own_decisions,
-    with_own_unit_ids,
-    with_source_unit_ids,
+    with_ids_in_match_keys,
+    with_ids_in_match_values,
 )
 from covenant_rules.files.links.extraction import empty_policy, extract_columns, idle_units
 from covenant_rules.files.links.linked_values import LinkBuilder
@@ -80,7 +80,7 @@ def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc
     no_standings = _standings(bloc, FINAL, cards=())
     no_conclusions = Conclusions(bloc.awards or empty_policy(bloc.covenant), no_standings, ())
     extracts = _extracts(no_standings, shape, problems, no_conclusions)
-    shape = with_own_unit_ids(with_source_unit_ids(shape, extracts), bloc, extracts)
+    shape = with_ids_in_match_keys(with_ids_in_match_values(shape, extracts), bloc, extracts)
     if not has_errors(problems):
         check_names(bloc, shape, extracts, problems)
     if has_errors(problems):
@@ -157,7 +157,7 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     stopped them.
     """
     links = evolve(bloc.links, own=None)  # or scoring the year would start to settle it again
-    # The rounds score a working copy. If *bloc* was cut to one period, all periods may count in that copy.
+    # The rounds score a working copy, since a bloc that is scored for one month may need its staff's whole year.
     working = evolve(_with_needed_periods(bloc, own), links=links)
     # Nothing can be computed if a unit whose results are taken is not in this bloc, or some unit cannot be scored.
     units = [registration.unit for registration in bloc.registrations]
@@ -167,19 +167,18 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
 
     # Classes and awards may depend on all units; points need only the givers.
     scored_units = units if takes_own_decisions(own.shape) else own.givers
-    # Scorecards are cached with their bloc, so those of *bloc* itself serve again when it is scored.
-    has_same_periods = working.covenant is bloc.covenant
-    independent = _independent_cards(
-        bloc if has_same_periods else working, scored_units, stage, own
-    )
+    # Scorecards are cached with their bloc. If the copy scores alike, use *bloc*, whose cards then serve again later.
+    cache_owner = bloc if working.covenant is bloc.covenant else working
+    independent = _independent_cards(cache_owner, scored_units, stage, own)
     rounds = _Rounds(own, stage, scored_units, independent, open_figures=links.figures)
 
     # Some of the units to score depend on others, as a deputy who is both staff and leader does.
     if len(independent) < len(scored_units):
-        # A shortcut saves the first round. After an error, plain rounds find the first figure that does not fit.
+        # To save a round, begin with the figures of the leaders whose whole staff is scored already.
         settled, errors = rounds.run(_with_lowest_leaders(working, stage, own, independent))
         if not errors:
             return settled, []
+        # After an error, start again without that shortcut, to find the first figure that does not fit.
     return rounds.run(working)
 
 
@@ -296,13 +295,16 @@ def _with_needed_periods(bloc: Bloc, own: OwnResults) -> Bloc:
 
 
 def _has_impossible_figures(bloc: Bloc, stage: str) -> bool:
-    """Say whether a merged figure is beyond its measure: the loader reports it, and no formula takes it."""
+    """Say whether the figures of merged units combine to one that their measure refuses, such as a sum above its limit.
+
+    Such a unit cannot be scored. The loader reports the error.
+    """
     evidence = evidence_of(bloc, stage)
     return any(
         problem.severity is Severity.ERROR
         for registration in bloc.registrations
         if registration.merged_from
-        for problem in check_merged_values(evidence.of(registration.unit), lambda *_: None)
+        for problem in check_merged_values(evidence.of(registration.unit), locate=lambda *_: None)
     )
 
 

@@ -160,9 +160,10 @@ class SourceFinder:
 
         extract = extract_results(standings, shape, name, problems)
         if takes_vetoes:
-            with as_when_recorded(standings):
+            with as_when_recorded(standings):  # a signed record must go on barring the same units
                 extract = evolve(extract, barred=barred_units(standings))
-            # Its awards could not be read, so vetoes that are written there may be missed.
+            # Its awards could not be read, so vetoes that are written there may be missed. That is worth a warning if
+            # its units take part here, or are chosen by their place there.
             if not with_awards and gives_units_or_places(shape, name):
                 problems.add(UNKNOWN_VETOES, path, key=True, source=name)
         if lacks_reports(standings.bloc):
@@ -170,14 +171,15 @@ class SourceFinder:
         return extract, standings
 
     def _has_sound_awards(self, name: str, source: Source) -> bool:
-        """Say whether a source loads without errors together with its awards."""
+        """Say whether a source loads without errors together with its awards. Only a path is tried; all else passes."""
         visited_before = set(self.visited)
         try:
             year = self._locate(name, source)
             if isinstance(year, str | os.PathLike):
                 self._open(Path(year), name, with_awards=True)
         except CovenantError:
-            # Forget the failures of this attempt: a cycle that only it closed is no fault of the years on the way.
+            # `visited` remembers errors too. Forget those of this attempt: these awards may have led through other
+            # years back to this one, and those years may load well without that cycle.
             for key in self.visited.keys() - visited_before:
                 if isinstance(self.visited[key], CovenantError):
                     del self.visited[key]

@@ -76,6 +76,8 @@ def pair_by_id_and_title(
 ) -> Pairing:
     """Pair things by id and title; the rest by a title that only one on each side has; the rest by id.
 
+    Beside the pairs, the result lists what is doubtful about them, so that the caller can warn of it.
+
     Args:
         here: the titles of this year, by id.
         there: those of the source.
@@ -102,13 +104,14 @@ def pair_by_id_and_title(
         free_there = _without(there, [*pairs.values(), *taken])
         for id_here, id_there in _pairs_by_unique_title(free_here, free_there, key):
             is_only_in_other_source = id_here in found_elsewhere and id_here not in there
-            if is_only_in_other_source:
+            if is_only_in_other_source:  # so the one there just has the same title
                 namesakes.add(id_there)
                 continue
             pairs[id_here] = id_there
-            # Where one side has only a name, and no id of its own, the other id is worth no warning.
-            has_two_ids = not (_is_untitled(id_here, here) or _is_untitled(id_there, there))
-            if key is _place_key or has_two_ids:
+            # No warning is needed if the whole titles agree, and one side has only that name and no id of its own.
+            has_same_whole_title = key is _title_key
+            lacks_an_id = _is_untitled(id_here, here) or _is_untitled(id_there, there)
+            if not (has_same_whole_title and lacks_an_id):
                 with_other_id.append(id_here)
 
     # Last, those that share only their id, and so were presumably renamed.
@@ -221,35 +224,37 @@ def succession(
     If the source is this very year, only `match` counts, since no unit takes its own results.
     The units *found_elsewhere*, in another source, are not paired with a namesake in this one.
     """
-    is_this_year = source.path in THIS_YEAR
     here = {registration.unit: registration.title for registration in registrations}
+    is_this_year = source.path in THIS_YEAR
+    # By merged unit here, and by each name in its `merged_from`, that unit's id there.
     absorbed = _find_absorbed(registrations, {} if is_this_year else there)
-    absorbed_ids: list[str] = []
-    for ids_by_name in absorbed.values():
-        absorbed_ids += ids_by_name.values()
+    absorbed_ids = [unit for ids_by_name in absorbed.values() for unit in ids_by_name.values()]
     # Pair the units of which `match` says nothing. A unit that was merged into another is not paired by its title.
     unmatched_here = {
         unit: title for unit, title in here.items() if unit not in source.match and not is_this_year
     }
-    matched_there = renamed_units(source) | ended_units(source, here)
-    unmatched_there = {unit: title for unit, title in there.items() if unit not in matched_there}
+    named_in_match = renamed_units(source) | ended_units(source, here)
+    unmatched_there = {unit: title for unit, title in there.items() if unit not in named_in_match}
     pairing = pair_by_id_and_title(
         unmatched_here, unmatched_there, found_elsewhere=found_elsewhere, taken=absorbed_ids
     )
+    paired = {unit: (unit_there,) for unit, unit_there in sorted(pairing.pairs.items())}
+    return Succession({**paired, **_listed_counterparts(source, here, there)}, absorbed, pairing)
 
-    counterparts: dict[str, tuple[str, ...]] = {
-        unit: (unit_there,) for unit, unit_there in sorted(pairing.pairs.items())
-    }
-    # Add what `match` lists for units here. Its other keys are units of the source that have ended: `old: []`.
+
+def _listed_counterparts(source: Source, here: Titles, there: Titles) -> dict[str, tuple[str, ...]]:
+    """Return for each unit here that `match` names the units there that it lists."""
+    is_this_year = source.path in THIS_YEAR
+    counterparts = {}
     for unit, listed in source.match.items():
         if unit not in here:
-            continue
+            continue  # a unit of the source that has ended, as in `old: []`
         units_there = listed
         # `all` stands for every unit of the source; within this year, for all the others.
         if listed == ALL_UNITS:
             units_there = tuple(other for other in there if not (is_this_year and other == unit))
         counterparts[unit] = tuple(sorted(units_there))
-    return Succession(counterparts, absorbed, pairing)
+    return counterparts
 
 
 def renamed_units(source: Source) -> set[str]:
@@ -304,31 +309,36 @@ def report_succession(
     not_idle = {here for here, there in pairing.pairs.items() if there not in extract.idle}
     pairing.report(source, path, problems, only=not_idle)
 
-    # A unit there should not both go on as one unit here and be merged into another.
-    goes_on_as = {there: here for here, there in pairing.pairs.items()}
-    with_successor = {there for units in succession.counterparts.values() for there in units}
-    for unit_here in succession.absorbed:
-        for unit_there in succession.absorbed_by(unit_here):
-            with_successor.add(unit_there)
-            if unit_there in goes_on_as and is_earlier:  # its figures may count twice
-                problems.add(
-                    GOES_ON_TOO,
-                    path,
-                    key=True,
-                    source=source,
-                    name=unit_there,
-                    unit=unit_here,
-                    other=goes_on_as[unit_there],
-                )
-
-    # Units there that nobody here stands for may have been renamed unnoticed. Those that were not paired although a
-    # unit here has their title are always named.
+    # Units with the title of one here that were not paired with it are always named.
     left_over = set(pairing.namesakes)
-    # A source most of whose units are not here is another bloc, of which only a few units are wanted.
-    is_same_bloc = 2 * len(with_successor) >= len(extract.units)
-    if is_earlier and is_same_bloc:
-        not_in_match = pairing.there.keys()
-        left_over |= not_in_match - with_successor - set(extract.idle)
+    if is_earlier:
+        _report_counted_twice(succession, source, problems)
+        left_over |= _without_successor(succession, extract)
     if left_over:
         units = abbreviated_list(f"{name} ({extract.units[name].vi})" for name in sorted(left_over))
         problems.add(LEFT_OVER, path, key=True, source=source, units=units)
+
+
+def _report_counted_twice(succession: Succession, source: str, problems: Problems) -> None:
+    """Warn of each unit there that both goes on as one unit here and was merged into another."""
+    path = ("sources", source)
+    goes_on_as = {there: here for here, there in succession.pairing.pairs.items()}
+    for unit in succession.absorbed:
+        for name in succession.absorbed_by(unit):
+            if name in goes_on_as:
+                other = goes_on_as[name]
+                problems.add(
+                    GOES_ON_TOO, path, key=True, source=source, name=name, unit=unit, other=other
+                )
+
+
+def _without_successor(succession: Succession, extract: Extract) -> set[str]:
+    """Return the assessed units there that nobody here stands for, and that may have been renamed unnoticed."""
+    with_successor = {there for units in succession.counterparts.values() for there in units}
+    for merged_unit in succession.absorbed:
+        with_successor.update(succession.absorbed_by(merged_unit))
+    # A source most of whose units are not here is another bloc, of which only a few units are wanted.
+    if 2 * len(with_successor) < len(extract.units):
+        return set()
+    # The pairing never saw the units that `match` calls renamed or ended.
+    return succession.pairing.there.keys() - with_successor - set(extract.idle)

@@ -92,12 +92,12 @@ class Vetoes:
     successions: Mapping[str, Succession]
     problems: Problems
 
-    def carried(self) -> dict[str, LinkedValue]:
+    def barred_here(self) -> dict[str, LinkedValue]:
         """Return the units that a source bars here too, and warn of other vetoes that perhaps should count."""
         barred: dict[str, LinkedValue] = {}
         for source, extract in self.bloc.links.extracts.items():
             bars = dict(self._bars_in(source))
-            if self.carries(source):
+            if self.count_from(source):
                 for unit, bar in bars.items():
                     if unit not in barred or bar.value == YES:  # a certain bar beats a possible one
                         origin = word("links.barred_in").filled(extract.label, bar.origin)
@@ -118,7 +118,7 @@ class Vetoes:
             if is_same_unit and units_there[0] in barred:
                 yield unit, barred[units_there[0]]
 
-    def carries(self, source: str) -> bool:
+    def count_from(self, source: str) -> bool:
         """Say whether a unit that *source* bars is barred here too."""
         stated = self.shape.sources[source].vetoes
         if stated is not None:
