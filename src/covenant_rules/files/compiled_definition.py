@@ -164,9 +164,11 @@ def _names_in(covenant: Covenant) -> tuple[str, ...]:
 
 def _key_of_definition(files: Files) -> Hashable | None:
     """Return the cache key: the names and contents of the parts to compile; None if some part cannot be a key."""
-    key: list[Hashable] = [str(files.links), files.links_folder]  # a workbook may hold links too
-    key.append(files.scorecard)
-    for part in (files.covenant, files.registrations, files.spare, files.awards):
+    # A file of links is read anew at each load. Its name only decides whether a workbook's own links are kept.
+    key: list[Hashable] = [str(files.links), files.links_folder]
+    key.append(files.scorecard)  # the id under which a sector ships this covenant, if one does
+    fallback_registrations = files.spare
+    for part in (files.covenant, files.registrations, fallback_registrations, files.awards):
         if part is None:
             key.append(None)
         elif isinstance(part, Path):

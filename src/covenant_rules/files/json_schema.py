@@ -73,7 +73,7 @@ SCALAR: Schema = {"type": ["string", "number", "boolean"]}
 _LETTERS = ("".join(f"[{c}{c.upper()}]" if c.isalpha() else c for c in text) for text in ANSWERS)
 _ANSWER: Schema = {**SCALAR, "pattern": f"^({'|'.join(_LETTERS)})$", "minimum": 0, "maximum": 1}
 # A target or a step may be typed as a figure is, such as `4,5 tỷ` or `1%`.
-_TYPED: Schema = {"type": "string", "pattern": "^-?[0-9]"}
+_NUMBER_WITH_UNIT: Schema = {"type": "string", "pattern": "^-?[0-9]"}
 _DAY: Schema = {"type": "string", "pattern": r"^(\d{4}-\d{2}-\d{2}|\d{1,2}/\d{1,2}/\d{4})$"}
 
 
@@ -415,7 +415,7 @@ def settings_object(rule: Rule, language: Language) -> Schema:
     return one_object(settings, required) | {"description": rule.title.in_(language)}
 
 
-_FIGURE: Schema = one_object({"from": {"anyOf": [{"type": "string"}, _OF_BLOC]}})
+_FROM_MEASURE: Schema = one_object({"from": {"anyOf": [{"type": "string"}, _OF_BLOC]}})
 
 
 def _setting_schema(parameter: Parameter, rule: Rule, language: Language) -> Schema:
@@ -427,17 +427,19 @@ def _setting_schema(parameter: Parameter, rule: Rule, language: Language) -> Sch
         return {"enum": list(parameter.choices)}
     if parameter.table is not None:
         return _TABLES[parameter.table.shape]
-    as_word: Schema = {"const": REGISTERED}
     quantity = parameter.quantity
-    # It may be measured like another parameter, as a target is like its result.
+    # A setting may have the unit of another parameter, as a target has that of its result.
     if parameter.like is not None:
         quantity = intersect_quantities(quantity, rule.quantity_of(parameter.like)) or quantity
-        if quantity.unit is Unit.ANY:  # only the measure tells: it may be a date, a level or yes/no
-            as_word = {"type": ["string", "boolean"]}
-    forms = [_value_schema(quantity, language), as_word, _FIGURE]
+    # Where only the measure tells the unit, the value may be a date, a level or yes/no, so any word must pass.
+    takes_any_word = parameter.like is not None and quantity.unit is Unit.ANY
+    allowed_words: Schema = (
+        {"type": ["string", "boolean"]} if takes_any_word else {"const": REGISTERED}
+    )
+    forms = [_value_schema(quantity, language), allowed_words, _FROM_MEASURE]
     is_target_or_step = parameter.name in (*TARGET_NAMES, "per", "step")
     if is_target_or_step and quantity.unit not in UNITS_IN_WORDS:
-        forms.append(_TYPED)  # a number with its unit, such as `4,5 tỷ` or `1%`
+        forms.append(_NUMBER_WITH_UNIT)
     return {"anyOf": forms}
 
 

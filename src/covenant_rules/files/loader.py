@@ -400,12 +400,14 @@ def _warnings_under_new_reports(
     bloc: Bloc, reported: Bloc, outdated: Container[Diagnostic]
 ) -> list[Diagnostic]:
     """Return those warnings of *bloc* that hold for *reported*, which is the same bloc with other reports."""
-    # That there are no units, or that a missing figure may mean 0, was said of the old reports.
+    # Drop what was said of the old reports: the *outdated* ones, that there are no units, and that a gap may mean 0.
     warnings = [
         warning
         for warning in bloc.warnings
         if warning.code not in (NO_UNITS, ABSENT_ZERO) and warning not in outdated
     ]
-    # A unit needs no target where it is exempt. The old exemptions end, so what they hid is judged by the new ones.
-    warnings += hidden_target_warnings(bloc)
-    return without_answered_questions(without_needless_targets(warnings, reported), reported)
+    # A unit needs no target where its reports exempt it. Add back the warnings that the old reports hid in this way,
+    # and drop those that the new ones hide.
+    warnings = without_needless_targets([*warnings, *hidden_target_warnings(bloc)], reported)
+    # The warning that a retitled criterion still asks its old question ends once a report answers that question.
+    return without_answered_questions(warnings, reported)

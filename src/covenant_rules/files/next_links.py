@@ -147,8 +147,8 @@ def _stage_to_name(bloc: Bloc) -> str | None:
     It is needed only if the old year has no stage `final`, and an appraisal decided it among several stages.
     """
     if find_stage(FINAL, bloc.stages):
-        # A link takes `final` by itself. A later stage may correct it, but is not named either: a source must be of
-        # the stage that is named, so a program that gives last year's record of `final` would get an error.
+        # A link takes `final` by itself. If a later stage that corrects it were named, the link would accept only that
+        # stage, and a program that gives last year's record of `final` would get an error.
         return None
     stage = bloc.deciding_stage
     if stage is None or len(bloc.stages) == 1 or stage_key(stage) == SELF:

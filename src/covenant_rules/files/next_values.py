@@ -48,7 +48,8 @@ def carried_over(values: Values, model_class: type) -> Values:
 def dated_edition(bloc: Bloc, following: str | None = None) -> str:
     """Return the covenant's edition, or, if it states none, the year or school year in its title: `2025-2026`.
 
-    The year of a cited law or goal does not count. Nor does a year unless the *following* edition names the next.
+    The year of a cited law or goal does not count. If the *following* edition is given, the title's year must be the
+    one before it: 2026 counts before `2027`, but 2022 does not, and is probably cited too.
     """
     covenant = bloc.covenant
     title = covenant.title.vi

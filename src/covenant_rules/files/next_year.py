@@ -51,15 +51,17 @@ def next_year(
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
 
     The part `links` calls the old year `last-year`. From that source it takes the awards, and for each measure
-    `x_before` the figure `x`, at every stage but the mid-year review. If a later stage corrects the stage `final`,
-    give its standings or record as that source; the bloc gives `final`, with a warning.
+    `x_before` the figure `x`, at every stage but the mid-year review. If the old year has a later stage that
+    corrects `final`, give that stage's standings or record as the source. A `Bloc` given in their place is scored at
+    `final`, with a warning.
 
     A themed movement is a campaign with dates of its own. One that is still running stays linked. One that has ended
     is dropped, so its figures are open. Other sources lose their paths, since those are of the old year.
     If *bloc* is itself a movement of several years, *warnings* is told that the new dates would prolong it.
 
     Raises:
-        SpecError: no *edition* is given, and the old one names no year. For the edition "1", the title may name it.
+        SpecError: no *edition* is given, and the old one names no year. If the old one is the default, "1",
+            a year in the covenant's title serves instead.
 
     >>> import covenant_rules as cr
     >>> old = cr.load("specs/kien-giang/cum-1/2017-illustration")

@@ -217,9 +217,10 @@ def borrowed_mark_warning(
     if number is None:
         return None
     has_one_reading = set(readings.values()) == {number}
-    # Without a mark, the count `2.000` is refused as ambiguous. But nobody writes 2 so, and the mark only confirms it.
+    is_valid_without_mark = None in readings
+    # Without a mark, the count `2.000` is refused as ambiguous. But nobody writes 2 as `2.000`, so it is clear too.
     is_whole_number = quantity.decimals == 0
-    if has_one_reading and (None in readings or is_whole_number):
+    if has_one_reading and (is_valid_without_mark or is_whole_number):
         return None
     return diagnostic(
         READ_LIKE_OTHER_UNITS,

@@ -64,10 +64,12 @@ def _explain(
 
 def _code_to_report(check: ValueCheck, value: Fraction, evidence: UnitEvidence) -> str | None:
     """Return the code of the diagnostic for a *value* that has failed its *check*; None if it needs none."""
+    # A unit is left out of a measure's aggregates where that measure does not apply to it, as when it is exempt.
     do_figures_count = any(map(evidence.counts_in_aggregates, _measures_behind(check)))
-    if check.code not in (OFF_STEP, LINE_OUT_OF_RANGE):
+    is_beyond_limits_or_steps = check.code in (OFF_STEP, LINE_OUT_OF_RANGE)  # those of a line
+    if not is_beyond_limits_or_steps:
         return check.code if do_figures_count else None
-    # A value beyond a line's limits or steps is an error only if it follows from this report alone.
+    # That is an error only if the value follows from this report alone, with no link or other unit behind it.
     if _has_reported_all(check, evidence):
         return check.code
     if check.code == OFF_STEP or check.quantity.range.contains(value):

@@ -92,8 +92,8 @@ def _inherit(draft: Draft, original: Draft) -> list[str]:
     draft.bloc = draft.bloc or original.bloc
     for key, cell in original.cells.items():
         mark, _, name = key.rpartition(":")  # the mark of a measure is ""
-        # The points that a unit gave itself (`self_score:1.2`) are not in that table, and so are not inherited.
-        if key in replaced or mark not in _ATTRIBUTES_BY_MARK:
+        is_inheritable = mark in _ATTRIBUTES_BY_MARK  # all but a unit's own `self_score:1.2`
+        if key in replaced or not is_inheritable:
             continue
         draft.cells[key] = cell
         if key in original.notes:

@@ -279,18 +279,21 @@ class Drafts:
 
         Rows that need the ordinary way are yielded instead: those whose unit is unknown or has a draft already.
         """
-        # Reports keep the locator of their cells, which must not keep the whole frame alive.
+        # A report keeps a locator, to name the places of its figures. That must not keep the whole frame alive.
         rows = _Rows(plain, origin, locator=_without_values(origin.grid))
         key = stage_key(stage)
-        spellings = self._stage_spellings
-        # The stage is not accepted if the first row was refused, or if there are too many stages.
-        is_stage_accepted = stage in spellings.get(key, ()) and len(spellings) <= MAX_STAGES
+        is_stage_accepted = self._has_accepted(stage)
         for index in range(1, len(plain.rows)):
             unit = self._unit_named(plain.units[index]) if is_stage_accepted else None
             if unit is None or (unit, key) in self._by_key:
                 yield plain.cell(index)
             else:
                 self._by_key[unit, key] = Draft.of_row(unit, stage, rows, index)
+
+    def _has_accepted(self, stage: str) -> bool:
+        """Say whether a cell with this spelling of a *stage* was taken, and there are not too many stages."""
+        spellings = self._stage_spellings
+        return stage in spellings.get(stage_key(stage), ()) and len(spellings) <= MAX_STAGES
 
     def of_same_unit(self, cell: Cell) -> list[Draft]:
         """Return the draft that *cell* would join, or else those of its unit at other stages. None is begun."""

@@ -442,7 +442,7 @@ class RuleColumn:
                 number = row.number
                 criterion = criteria[number]
                 texts = self._texts(criterion, covenant, registration)
-                # The covenant's own words are quoted, unless `import` turned all of them into lines.
+                # The covenant's own words are quoted, unless its lines were imported from them and say it all.
                 quoted = [] if criterion.is_read_whole else quotations.of(criterion)
                 # Documents are named in full for every criterion, since the clerk gathers them there.
                 documents = documents_text(criterion.documents, self.language)
@@ -452,7 +452,7 @@ class RuleColumn:
                 measure = row.key.removeprefix(f"{REMARK_KEY_PREFIX}{number}:").partition("@")[0]
                 if own_rule := texts.by_measure.get(measure):
                     yield _with_rule(row, own_rule)
-                else:
+                else:  # it is `shared`: it counts together with other figures
                     see_above = say("papers.how_above", self.language, number)
                     yield _with_rule(row, see_above, shared=True)
             else:

@@ -144,7 +144,7 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     """Return one function that scores any figures under these *keys*, for a unit like that of the *example*.
 
     It is None if some key is no plain measure (a title, a special row or a linked figure), or if the formulas need
-    more than this unit's numbers.
+    the figures of other units, as the bloc's mean does.
     """
     vocabulary = Vocabulary.of(example.bloc)
     if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
@@ -153,7 +153,7 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     card_formulas = _card_formulas(example.shared_covenant)
     conditions = failure_conditions(example.shared_covenant).values()
     # Whatever is the same in each call, such as a fact about the unit, becomes a constant.
-    roots = _of_arguments_alone([*card_formulas, *conditions], example)
+    roots = _with_constants_put_in([*card_formulas, *conditions], example)
     if roots is None:
         return None
     points = roots[: len(card_formulas)]
@@ -163,20 +163,22 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     figures = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
     targets = [symbol for symbol in tree.symbols(*roots) if _is_registered_target(symbol, example)]
     arguments = [*figures, *targets]
-    argument_names = _names(arguments)
-    # A check that needs a missing figure is never made, and one without an argument passes as in the example.
-    unchecked = _always_open(failures, argument_names)
-    failures = [
-        node for node in failures if node not in unchecked and _names([node]) & argument_names
-    ]
-    readers = [partial(_read, key, vocabulary) for key in keys]
-    function = _function(points, failures, arguments, readers)
+    figure_parsers = [partial(_read, key, vocabulary) for key in keys]
+    function = _function(points, _checks_to_repeat(failures, arguments), arguments, figure_parsers)
 
     # Keep with the function which targets to pass to it, and which contents apply to such a unit.
     target_keys = [key for _, key in (split_variable_name(target.name) for target in targets)]
     exempt = example.participation.exempt_throughout
     applies = {content.id: content.id not in exempt for content in example.shared_covenant.contents}
     return _Compiled(function, target_keys, status, applies)
+
+
+def _checks_to_repeat(failures: Sequence[Node], arguments: Sequence[Symbol]) -> list[Node]:
+    """Return those conditions of *failures* whose outcome the *arguments* can change."""
+    names = _names(arguments)
+    # A check that needs a missing figure is never made, and one without an argument passes as in the example.
+    never_made = _always_open(failures, names)
+    return [node for node in failures if node not in never_made and _names([node]) & names]
 
 
 def _card_formulas(covenant: Covenant) -> list[Node]:
@@ -192,7 +194,7 @@ def _is_registered_target(symbol: Symbol, example: UnitEvidence) -> bool:
     return role is Role.TARGET and example.symbol_value(role, key) is not None
 
 
-def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
+def _with_constants_put_in(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
     """Return *roots* with the example's number for each variable that is no argument, such as a fact or a switch.
 
     It is None if they use an aggregate of the bloc, such as its mean.
