@@ -72,8 +72,8 @@ def _respelt_sector(
 
     *former_names* maps today's spelling to the earlier one, as in `{"police.rate@1": "police.rate"}`.
     """
-    # The hash includes the edition that a name without one means. `police.rate` may mean edition 2 by now, but it
-    # then meant the edition that is pinned today.
+    # The hash includes the edition that a bare name means. So in that example, `police.rate` must mean edition 1 again,
+    # even if the sector has a second one: the entry is `{"police.rate": <edition 1>}`.
     unpinned = {
         former_names[name]: rule for name, rule in rules.items() if "@" not in former_names[name]
     }

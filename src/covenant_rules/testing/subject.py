@@ -61,7 +61,7 @@ class Subject:
 
     @property
     def committed(self) -> dict[str, Any]:
-        """What the author committed; empty where there is no such file."""
+        """The fingerprints that the author committed; empty without that file. An unreadable one fails check K15."""
         entries = read_fingerprints(self.file)
         if entries is None:
             raise ConformanceFailure(

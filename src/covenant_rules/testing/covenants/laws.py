@@ -110,7 +110,7 @@ def neighbours_never_score_less(trial: Trial, measures: Collection[str]) -> Faul
 
 
 def _losses_at(trial: Trial, name: str, value: Fraction, other: Fraction) -> Faults:
-    """Yield the losses between two values of the figure *name* in *trial*; none unless both give a sound report."""
+    """Yield a fault where the better of two values of the figure *name* earns less, if both give a sound report."""
     subject = trial.subject
     if not subject.quantities[name].range.contains(other):
         return

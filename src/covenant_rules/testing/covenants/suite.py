@@ -146,11 +146,12 @@ class _Suite:
         unfounded = self.prover.withdrawn(answers)
         binding = [answer for answer in answers if answer not in unfounded]
         self._fail_if_refuted(binding, subjects)
-        # Every figure that stays undecided is tried, and without a solver nothing was proved.
+        # Every figure that stays undecided is tried, also where its direction was guessed.
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided:
             self._try_better_figures(undecided, subjects)
         elif not self.has_solver:
+            # Simple formulas are decided without a solver. But the user is told that reports were tried, so they are.
             self._try_better_figures(answers, subjects)
         self._warn(binding)
         self._warn_of_unordered_tables()

@@ -109,9 +109,10 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
         add_figures(drawing, year)
     if drawing.uses("parts", once_in=4):
         year = add_whole(drawing, year)
-    if drawing.uses("shorthand", once_in=4):
+    if drawing.uses("shorthand", once_in=4):  # that feature covers rare keys too
         covenant["rounding"]["and_total"] = True
         covenant["themed"] = True
+    # This figure only breaks ties or decides an award. It may be a computed one: a rank in the bloc.
     if not linked and drawing.uses("computed", once_in=2):
         year = add_deciding_figure(drawing, year)
     if linked:
