@@ -67,7 +67,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
     The answer is proved if no such pair of reports exists, and refuted if the real engine confirms one.
     """
     formula = reports.formula
-    total = reports.with_signed_values(formula.total)
+    total = reports.with_registered_values(formula.total)
 
     def best_and_worst_report() -> list[Figures]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
@@ -85,7 +85,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
             )
             node = formula.total if criterion is None else nodes[criterion].points
             sign = SIGNS[better]
-            signed_node = reports.with_signed_values(node)
+            signed_node = reports.with_registered_values(node)
             loss = losses.find(signed_node, figure, sign)
             if loss is IMPOSSIBLE:
                 yield evolve(undecided, verdict=Verdict.PROVED)
@@ -128,7 +128,7 @@ def _readable_pair(reports: Reports, node: Node, step: Step, sign: int) -> Seque
         return rounded_off(reports, [with_all_figures(reports, values) for values in both])
 
     def still_loses(pair: Sequence[Figures]) -> bool:
-        formula = reports.with_signed_values(node)
+        formula = reports.with_registered_values(node)
         before, after = (reports.space.value(formula, values) for values in pair)
         return sign * after < sign * before
 

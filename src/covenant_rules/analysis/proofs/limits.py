@@ -35,7 +35,7 @@ from covenant_rules.text.frozen import FrozenDict
 def extreme_answers(reports: Reports) -> Iterator[Answer]:
     """Yield the least and the greatest total; each is proved if a witness reaches the bound that no report passes."""
     total = reports.formula.total
-    with_registered_values = reports.with_signed_values(total)  # such as the units' own targets
+    with_registered_values = reports.with_registered_values(total)  # such as the units' own targets
     for question, sign in ((Question.LEAST, DOWN), (Question.GREATEST, UP)):
         extreme = reports.extremes.of(with_registered_values, sign)
         # The example is easier to read without exemptions and the like that do not change its total.
@@ -93,7 +93,7 @@ def _limit_answer(
         points_without_bonus = reports.formula.overall.sides.with_penalty
         node = total_of(points_without_bonus, reports.party.covenant)
 
-    with_registered_values = reports.with_signed_values(node)  # such as the units' own targets
+    with_registered_values = reports.with_registered_values(node)  # such as the units' own targets
     figures = reports.extremes.passing(with_registered_values, limit, sign)
     if isinstance(figures, NoFigures):  # no report passes the limit, or the solver gave up
         return evolve(undecided, verdict=Verdict.PROVED) if figures is IMPOSSIBLE else undecided

@@ -67,7 +67,7 @@ def _goes_farther(
 ) -> bool:
     """Say whether the total would go farther than at *values* if the figure *name* could pass *limit* to *beyond*."""
     space = reports.space
-    total = reports.with_signed_values(reports.formula.total)
+    total = reports.with_registered_values(reports.formula.total)
     widened = {**values, name: beyond}
     try:
         if not space.allows(widened, [name]):

@@ -73,7 +73,7 @@ def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
         return None
     figures: dict[str, Fraction] = {}
     for node in nodes:
-        greatest = reports.extremes.of(reports.with_signed_values(node), UP)
+        greatest = reports.extremes.of(reports.with_registered_values(node), UP)
         figures |= with_needed_figures(reports, node, greatest.figures)
     return replay(reports, figures)
 
@@ -98,7 +98,7 @@ def _class_answer(reports: Reports, rule: ClassRule, policy: Policy) -> Answer:
 
 def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -> Answer:
     """Return the answer *undecided* as proved if a witness has points in *band*, or as refuted if no report can."""
-    formula = reports.with_signed_values(node)
+    formula = reports.with_registered_values(node)
     figures = figures_within(formula, band, reports.extremes)
     if figures is IMPOSSIBLE:
         # The most that can be earned is told only if it is the reason; points may also jump over a band.

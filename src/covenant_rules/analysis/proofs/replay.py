@@ -160,7 +160,7 @@ def peer_reports_to_try(reports: Reports, values: Figures) -> Iterator[Figures |
     own = {**space.default_values, **values}
     yield _aimed_at_aggregates(reports, own)
     yield own  # all units report alike
-    total = reports.with_signed_values(reports.formula.total)
+    total = reports.with_registered_values(reports.formula.total)
     for sign in (DOWN, UP):  # the peers have the worst total, or the best
         extreme_report = reports.extremes.of(total, sign).figures
         yield {**space.default_values, **extreme_report}

@@ -110,8 +110,8 @@ class Reports:
         self.space = Space(self._unknowns, binding, solver)
         self.extremes = Extremes(self.space)
 
-    def with_signed_values(self, node: Node) -> Node:
-        """Return a node of the covenant's formula with all that the party has signed in place."""
+    def with_registered_values(self, node: Node) -> Node:
+        """Return a node of the covenant's formula with the party's registered targets and fillings in place."""
         if node not in self._filled_in:
             self._fill_in(node)
         return self._filled_in[node]
@@ -128,7 +128,7 @@ class Reports:
         """For each unknown, those formulas of a criterion's award, bonus, penalty or points in which it occurs."""
         formulas_by_name: dict[str, list[Node]] = {}
         for parts in self._criteria():
-            for formula in dict.fromkeys(map(self.with_signed_values, parts.numbers)):
+            for formula in dict.fromkeys(map(self.with_registered_values, parts.numbers)):
                 for name in self.space.names_in(formula):
                     formulas_by_name.setdefault(name, []).append(formula)
         return formulas_by_name
@@ -307,7 +307,7 @@ class Reports:
             # never checked.
             if isinstance(check.node, Symbol) or not self._is_reported(check.node):
                 continue
-            value = self.with_signed_values(check.node)
+            value = self.with_registered_values(check.node)
             if check.low:  # limits and steps are pairs of numerator and denominator
                 yield tree.at_least(value, Constant(Fraction(*check.low)))
             if check.high:
@@ -331,7 +331,7 @@ class Reports:
                 if criterion.points
             ]
             if applying:
-                yield self.with_signed_values(tree.any_of(*applying))
+                yield self.with_registered_values(tree.any_of(*applying))
 
     def _bounds_of_aggregates(self) -> Iterator[Node]:
         """Yield conditions that keep each number over the bloc realistic: its maximum is at least the unit's value.
@@ -409,7 +409,9 @@ class Reports:
             split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(node)
         )
         return (
-            self.with_signed_values(node) if self._is_reported(node) and not is_compared else None
+            self.with_registered_values(node)
+            if self._is_reported(node) and not is_compared
+            else None
         )
 
 

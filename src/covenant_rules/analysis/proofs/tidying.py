@@ -43,7 +43,7 @@ def without_needless_marks(
     for name in reports.marks:
         if values.get(name):
             unmarked = {**values, name: Fraction(0)}
-            if suffices(reports.space.value(reports.with_signed_values(node), unmarked)):
+            if suffices(reports.space.value(reports.with_registered_values(node), unmarked)):
                 values = unmarked
     return values
 

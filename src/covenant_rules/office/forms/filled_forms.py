@@ -366,9 +366,8 @@ class FilledForm:
         """Sort a row into `captions`, `skipped` or `rows` by its hidden ids, or report it as inserted or copied."""
         grid = row.grid
         owner, key = row.text(OWNER), row.text(KEY)
-        if not owner and key.startswith(
-            REMARK_KEY_PREFIX
-        ):  # a title above the table, or a place to sign
+        if not owner and key.startswith(REMARK_KEY_PREFIX):
+            # It is a title above the table, or a place to sign.
             self.captions.append(row.first_cell)
         elif not owner and not key:  # somebody inserted it
             first_cell = row.first_cell

@@ -92,7 +92,7 @@ class Subject:
     @cached_property
     def extremes(self) -> Sequence[Figures]:
         """The worst and the best report that the prover knows; a figure that it leaves open has its plain value."""
-        total = self.reports.with_signed_values(self.reports.formula.total)
+        total = self.reports.with_registered_values(self.reports.formula.total)
         plain = self.reports.space.default_values
         reports = []
         for direction in (DOWN, UP):
