@@ -207,7 +207,7 @@ class TaskTable:
             # The sums are still too large by this factor, which kept them whole: where a defect costs 25 %, a task
             # counted as 100, and one with a defect as 75. At 25/2 %, they counted as 200 and 175.
             factor = 100 * rules.each_fault.denominator
-            # `SUM_BOUND` is a float that no true sum exceeds. It shows whether the integers may have overflowed.
+            # `SUM_BOUND` shows whether the integers may have overflowed.
             most_without_overflow = MAX_INT64 // 2 // factor  # half the range, to leave a margin
             is_too_large = pl.col(SUM_BOUND) > min(MOST_SUMMED, most_without_overflow)
             needs_more_decimals = pl.any_horizontal(pl.col(*SUMS) % factor != 0)

@@ -143,9 +143,8 @@ def line_clause(
     core_clause = _handwritten_clause(line)
     if core_clause is None:
         formula = with_shares_named(_simple_formula(line, evidence, settings), inputs)
-        figures = {
-            symbol: inputs[symbol] for symbol in symbols(formula)
-        }  # those that it still uses
+        # Keep only the figures that the simplified formula still uses.
+        figures = {symbol: inputs[symbol] for symbol in symbols(formula)}
         measured = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
     else:

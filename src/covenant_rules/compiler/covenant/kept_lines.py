@@ -323,9 +323,8 @@ def _compile(use: _Use, ready: Ready, target_name: str) -> _Entry | None:
     expanded = expand(shape, stand_in.points, _ANY_PATH, scope, use.slot_rule, stand_in.id)  # type: ignore[type-var]
     if expanded is None:
         return None
-    written_out, adapted = (
-        expanded  # the use as ordinary lines, and *ready* as its settings adapt it
-    )
+    # These are the use as ordinary lines, and *ready* as its settings adapt it.
+    written_out, adapted = expanded
     items = scope.lines(written_out, stand_in, _ANY_PATH)
     if scope.problems.diagnostics or adapted is None:
         return None
