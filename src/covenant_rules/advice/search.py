@@ -452,7 +452,7 @@ def _search_order(searches: Sequence[FigureSearch], unit_values: UnitValues) -> 
     """Return the figures of the *searches* in the order in which to decide them; an early one is changed last.
 
     Yes/no figures come first, since they may be facts about the unit. Amounts follow in reverse order, so that a rule's
-    first input, its result, is the first to be changed.
+    first input, its result, is the first to be changed, unless it is a declared part of another figure.
     """
     yes_no = [search.measure for search in searches if search.quantity.unit is Unit.YES_NO]
     amounts = [search.measure for search in reversed(searches) if search.measure not in yes_no]

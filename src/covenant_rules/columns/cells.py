@@ -244,7 +244,7 @@ def _borrowed_marks(
 
 
 def _rows_showing_a_mark(table: pl.DataFrame, names: list[str]) -> pl.Series:
-    """Return the rows in which one of the columns *names* has a dot or comma that cannot part thousands."""
+    """Return the rows in which one of the columns *names* has dots or commas, unless just one as in `1.234`."""
     texts = pl.col(names).cast(pl.String)
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
     return table.select(shows_mark.fill_null(value=False)).to_series()

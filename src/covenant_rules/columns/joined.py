@@ -51,10 +51,10 @@ def lists_tasks(source: Source) -> bool:
 
 
 def folder_with_tasks(folder: Path, registry: UnitRegistry) -> Source:
-    """Return the reports in a folder as one long table.
+    """Return the reports in a folder, its lists of tasks included, as one long table.
 
     Raises:
-        NotPlainError: it has few tasks, or a file that only the readers of a folder can read.
+        NotPlainError: it has too few tasks to gain by columns, or a file that only the readers of a folder can read.
     """
     warnings: list[Diagnostic] = []
     try:

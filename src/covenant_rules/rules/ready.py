@@ -339,7 +339,7 @@ def is_scored_from_indicator(
     if not ready.definition.get("lines"):
         return True
     # The source fixes the standard points, and the covenant gives others. The indicator's lines need a target,
-    # so without a default they can step in only if the covenant gives one, which is the next case.
+    # so without a default they can step in only if the covenant gives `target` or `against`, which is the next case.
     has_other_points = None not in (points, ready.points) and points != ready.points
     if has_other_points and TARGET in indicator.defaults:
         return True

@@ -50,7 +50,7 @@ def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -
 
 
 def _have_one_figure(award: Line, bonus: Line) -> bool:
-    """Say whether both lines read the same figure, apart from what a ratio counts as at 0 of 0."""
+    """Say whether both lines read the same figure; the bonus alone may count a ratio's 0 of 0 as the worst value."""
     award_figure = award.sources["actual"]
     bonus_figure = bonus.sources["actual"]
     if award_figure == bonus_figure:

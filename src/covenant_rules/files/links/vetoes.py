@@ -64,8 +64,8 @@ def _gives_points(shape: Links, source: str) -> bool:
 def barred_units(standings: Standings) -> dict[str, LinkedValue]:
     """Return the units that are barred from all awards (YES) or may be (MAYBE), each with its reasons.
 
-    There are three grounds: a veto that `awards.yaml` defines, a veto line of the covenant (the fact "struck"), and a
-    withdrawal or disqualification (the fact "barred").
+    There are three grounds: a veto that `awards.yaml` defines, a veto line of the covenant (the fact "struck"), and
+    the fact "barred", for a unit that is withdrawn, disqualified, not classified, or barred in a linked bloc.
     """
     policy = standings.bloc.awards or empty_policy(standings.covenant)
     facts = Facts.of(policy, standings)

@@ -277,7 +277,8 @@ class Drafts:
     def add_further_rows(self, plain: PlainRows, stage: str, origin: Origin) -> Iterator[Cell]:
         """Begin a frozen draft for each of the *plain* rows but the first, which the caller has taken already.
 
-        Rows that need the ordinary way are yielded instead: those whose unit is unknown or has a draft already.
+        Rows that need the ordinary way are yielded instead: those whose unit is unknown or has a draft already,
+        and all of them if the *stage* is not accepted.
         """
         # A report keeps a locator, to name the places of its figures. That must not keep the whole frame alive.
         rows = _Rows(plain, origin, locator=_without_values(origin.grid))

@@ -216,8 +216,8 @@ def questions(
 
 
 def _further_keys(covenant: Covenant) -> Iterator[str]:
-    """Yield all keys that a report may have beyond a usual form: `period_marks`, agreed points, and every measure."""
-    yield from period_marks(covenant)
+    """Yield all keys that a report may have beyond a usual form: special rows, and each measure in each period."""
+    yield from special_keys_of_periods(covenant)
     for period in dict.fromkeys((None, *covenant.period_ids)):  # None is the whole year
         yield from (f"{AGREED}:{id_at_period(node, period)}" for node in covenant.nodes)
     for period in covenant.period_ids:
@@ -314,7 +314,7 @@ def task_sums(covenant: Covenant) -> set[str]:
     }
 
 
-def period_marks(covenant: Covenant) -> Iterator[str]:
+def special_keys_of_periods(covenant: Covenant) -> Iterator[str]:
     """Yield the keys of the special rows for an absent juror, a period of leave, and anything of one period only."""
     for period_id in covenant.period_ids:
         for juror in covenant.jurors:
