@@ -217,7 +217,8 @@ def _figures_in_sentence(
 def _is_changed_by_cap(
     rule: LineClause, figure: Symbol, evidence: UnitEvidence, period: str | None
 ) -> bool:
-    capped, uncapped = rule.nodes[figure], rule.figures[figure].node
+    capped = rule.nodes[figure]
+    uncapped = rule.figures[figure].node
     if capped is uncapped:
         return False
     return value_at(capped, evidence, period) != value_at(uncapped, evidence, period)

@@ -212,9 +212,11 @@ def _possible_baselines(line: Line, covenant: Covenant, given: frozenset[str]) -
             continue
         figures = added | subtracted
         parts = {pair.part for pair in covenant.parts if pair.whole in figures}
-        # Parts on both sides do not tell which side is the achievement.
-        has_parts_on_both_sides = bool(parts & added and parts & subtracted)
-        baselines |= figures if has_parts_on_both_sides else figures - parts
+        if parts & added and parts & subtracted:
+            # Parts on both sides do not tell which side is the achievement.
+            baselines |= figures
+        else:
+            baselines |= figures - parts
     # Dates that are compared with each other have a restriction of their own: they may not be put later.
     return baselines - _compared_dates(line)
 

@@ -77,7 +77,8 @@ def divide(facts: Facts, quota: Quota) -> Division:
     It also notes where that is unclear, so that those decisions can stay open: somebody is in two groups, or a linked
     result has yet to say who is a member.
     """
-    # `within` is `group`, `unit`, `all` for one quota over all blocs, or empty for one in each bloc.
+    # A quota may be divided `within` each group or each unit. With `all`, the blocs share one quota.
+    # Where it says nothing, each bloc has its own.
     # A quota whose size goes by the class of the unit gives each unit its own places.
     within = "unit" if quota.by_class else (quota.within or "")
     # A ballot is held by one body, whichever blocs its candidates come from.

@@ -99,7 +99,9 @@ class Aggregates:
             count=pl.len().cast(pl.Int64),
             missing=figure.null_count(),
         )
-        low, high, count = pl.col("low"), pl.col("high"), pl.col("count")
+        low = pl.col("low")
+        high = pl.col("high")
+        count = pl.col("count")
         # `_end` doubles a median, so its limits and its scale are doubled too.
         doubling = 2 if kind == "median" else 1
         # A bloc in which no unit takes part has no row in `by_bloc`, and its ends are the limits themselves.

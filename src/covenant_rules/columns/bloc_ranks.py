@@ -74,7 +74,8 @@ class BlocRanks:
         worst = pl.when(figure.is_null()).then(last_place).otherwise(place + may_pass)
         # A unit that takes no part comes after all others.
         stays_out = ~pl.col(TAKES_PART)
-        low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
+        low_name = name + LOW_END_SUFFIX
+        high_name = name + HIGH_END_SUFFIX
         ends = units.select(
             pl.when(stays_out).then(count + 1).otherwise(best).alias(low_name),
             pl.when(stays_out).then(count + 1).otherwise(worst).alias(high_name),

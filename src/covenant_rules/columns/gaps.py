@@ -41,7 +41,8 @@ def absent_zero_rows(group: RowGroup, registry: UnitRegistry) -> tuple[list[Find
     for key, rows in losing.items():
         named_count = sum(key == named_key for _, named_key in named)
         has_more[rows[named_count:]] = True
-    positions, units = group.table[POSITION], group.table[UNIT_ID]
+    positions = group.table[POSITION]
+    units = group.table[UNIT_ID]
     warnings: list[Finding] = [
         (positions[row], UNIT, diagnostic(ABSENT_ZERO, unit=units[row], measure=key))
         for row, key in named

@@ -424,7 +424,8 @@ def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection
 
 def _ends_differ(ends: Mapping[str, Node], name: str, margin: Node) -> Node:
     """Return the condition that the *ends* of *name* lie more than *margin* apart, or that one is unbounded."""
-    low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
+    low_name = name + LOW_END_SUFFIX
+    high_name = name + HIGH_END_SUFFIX
     differ = tree.apply(Op.MORE, ends[high_name], tree.add(ends[low_name], margin))
     unbounded = [ends.get(end + UNBOUNDED_SUFFIX, tree.ZERO) for end in (low_name, high_name)]
     return tree.any_of(differ, *unbounded)
@@ -506,7 +507,8 @@ def _columns(
     kept = ~undecided if undecided.any() else slice(None)
     columns = {}
     for name, decimals in places.items():
-        low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
+        low_name = name + LOW_END_SUFFIX
+        high_name = name + HIGH_END_SUFFIX
         unrounded = name + UNROUNDED_SUFFIX
         has_unrounded = _has_range(numbers, unrounded)
         is_settled_text = name in settled_only and decimals is None

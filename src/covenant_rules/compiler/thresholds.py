@@ -99,7 +99,8 @@ def fraction_scale_warnings(
         least_plausible, most_plausible = others[0] / 2, 2 * others[-1]
     else:
         usual = min(HUNDRED, threshold)
-        least_plausible, most_plausible = HUNDRED / 2, HUNDRED
+        least_plausible = HUNDRED / 2
+        most_plausible = HUNDRED
 
     # A value is suspect if it is far below the usual, and the greatest suspect times 100 fits that range.
     suspects = [

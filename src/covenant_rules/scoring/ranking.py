@@ -226,11 +226,14 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
     if ranking.method is not Method.DENSE:
         return [1 + units for units in surely_ahead]
     # Ranks go 1, 1, 2, so what counts is not how many units are ahead, but how many ranks they take.
-    # Units ahead take at least one. The `max` is for the replay of old records, in which the count may be 0.
-    return [
-        1 + max(ranks_taken, 1) if units_ahead else 1
-        for units_ahead, ranks_taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True)
-    ]
+    ranks = []
+    for units_ahead, ranks_taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True):
+        if units_ahead:
+            # They take at least one. The `max` is for the replay of old records, in which the count may be 0.
+            ranks.append(1 + max(ranks_taken, 1))
+        else:
+            ranks.append(1)
+    return ranks
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:

@@ -301,8 +301,10 @@ class ClauseWords:
             key = "each_below" if each.is_downwards else "each_above"
             if quantity.unit is Unit.DATE:
                 key += "_day"  # "after" or "before"
-            elif each.is_relative:  # "each 1 % of the target by which the result exceeds it …"
-                key += "_target" if self.rule.registered_setting(each.threshold) else "_relative"
+            elif each.is_relative and self.rule.registered_setting(each.threshold):
+                key += "_target"  # "each 1 % of the target by which the result exceeds it …"
+            elif each.is_relative:
+                key += "_relative"  # the same for a threshold that no unit registers
             text = self._steps(key, each, gives, self.operand(each.threshold, quantity))
         if each.base_points == ZERO and not each.is_subtracted:
             return text  # there is no base to name

@@ -239,7 +239,8 @@ class Extremes:
         if len(factors) > 1:  # a sum, whose terms are treated as if they were independent
             single_terms = [[term] for term in factors]
             apart = self._extreme_of_sum(node, factors, single_terms, sign, depth)
-            candidates, bound = [apart.figures], apart.bound
+            candidates = [apart.figures]
+            bound = apart.bound
         elif isinstance(node, Apply) and node.op in (*RISING_OPERATORS, Op.WHEN):
             candidates, bound = self._candidates_and_bound_from_arguments(node, sign, depth)
         else:  # of any other operator, the extremes of the arguments tell too little

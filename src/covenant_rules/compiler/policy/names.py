@@ -100,7 +100,8 @@ class _Resolver:
         if declared_type is Text:  # a title, which names nothing
             return value
         if isinstance(value, Mapping) and not attrs.has(declared_type):
-            key_type, value_type = inner_types[0], inner_types[1]
+            key_type = inner_types[0]
+            value_type = inner_types[1]
             return self._resolve_mapping(value, key_type, value_type, path)
         return self._resolve_fields(value, declared_type, path)
 
