@@ -32,7 +32,7 @@ ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
 FENCE = re.compile(r"^```(?P<info>[^\n`]*)\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 NOTE = re.compile(r"<!-- ((?:not run|tested by|from): .+?) -->")
-NOT_OURS = {"build", "dist", "generated", "node_modules", "site-packages", "666de8e", "dc4eef3", "dc4eef3-more", "1f958e1", "1f958e1-more", "8a8e2ef", "8a8e2ef-more", "7a01b04", "7a01b04-more", "4f4984f", "3bc4723", "a1647b9", "3371061", "57331fa", "58098b3", "bab1937", "9ce31bd", "cd5652c"}
+NOT_OURS = {"build", "dist", "generated", "node_modules", "site-packages", "666de8e", "dc4eef3", "dc4eef3-more", "1f958e1", "1f958e1-more", "8a8e2ef", "8a8e2ef-more", "7a01b04", "7a01b04-more", "4f4984f", "3bc4723", "a1647b9", "3371061", "57331fa", "58098b3", "bab1937", "9ce31bd", "cd5652c", "e5aeb3f"}
 
 
 @frozen

@@ -26,6 +26,7 @@ RELEASES = {
     "bab19375": 13,
     "9ce31bdb": 14,
     "cd5652c2": 14,
+    "e5aeb3f6": 14,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
