@@ -42,7 +42,13 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity, fit_to_quantity
+from covenant_rules.formula.quantity import (
+    STATED_POINTS,
+    SWITCH,
+    Quantity,
+    declared_title,
+    fit_to_quantity,
+)
 from covenant_rules.formula.tree import symbols
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
@@ -218,7 +224,10 @@ def _column_meanings(covenant: Covenant) -> Iterator[ColumnMeaning]:
     for period in covenant.period_ids:
         for name, measure in covenant.measures.items():
             yield ColumnMeaning(
-                Kind.MEASURE, id_at_period(name, period), measure.quantity, measure.title.vi
+                Kind.MEASURE,
+                id_at_period(name, period),
+                measure.quantity,
+                declared_title(measure).vi,
             )
             if name not in not_rejectable:
                 yield ColumnMeaning(Kind.INVALID, id_at_period(name, period), SWITCH)

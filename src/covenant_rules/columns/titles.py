@@ -17,6 +17,7 @@ from covenant_rules.files.tabular.headers import Header
 from covenant_rules.files.tabular.labels import PERSON, ROW_NUMBER, column_role
 from covenant_rules.files.tabular.layout import layout_of
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import conversion_factor
 from covenant_rules.text.names import clean_name
 
@@ -98,7 +99,10 @@ def _ids_by_column(
         measure = vocabulary.measures.get(figures.measure)
         if (
             measure
-            and conversion_factor(figures.unit_of_measure, measure.quantity, measure.title.vi) == 1
+            and conversion_factor(
+                figures.unit_of_measure, measure.quantity, declared_title(measure).vi
+            )
+            == 1
         ):
             ids[column] = figures.measure
     return ids

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.tree import Symbol
 
 BASELINE_SUFFIX = "_before"
@@ -21,7 +22,7 @@ _LAST_YEAR = re.compile(r"(?i)năm (trước|ngoái)|last year|year before|previ
 
 def has_own_time_span(covenant: Covenant, name: str) -> bool:
     """Say whether the figure *name* is of a period, or of a time that its title states."""
-    return bool(covenant.periods or _OWN_TIME.search(covenant.measures[name].title.vi))
+    return bool(covenant.periods or _OWN_TIME.search(declared_title(covenant.measures[name]).vi))
 
 
 def same_months_figures(covenant: Covenant) -> set[str]:
@@ -35,7 +36,7 @@ def same_months_figures(covenant: Covenant) -> set[str]:
         if source is None or not isinstance(source.node, Symbol):
             continue
         measure = measures.get(source.node.name)
-        if measure is not None and _LAST_YEAR.search(measure.title.vi):
+        if measure is not None and _LAST_YEAR.search(declared_title(measure).vi):
             names.add(measure.id)
     return {name for name in names if not has_own_time_span(covenant, name)}
 

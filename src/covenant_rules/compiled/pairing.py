@@ -12,6 +12,7 @@ from collections.abc import Container, Hashable, Iterable, Mapping, Sequence
 from typing import TypeVar
 
 from covenant_rules.compiled.covenant import Covenant, underlying_measures
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import last_brackets, split_unit
 from covenant_rules.text.names import name_key
 
@@ -111,7 +112,7 @@ def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
                     users_by_measure[measure_id] += of_criterion
     descriptions = {}
     for name, measure in covenant.measures.items():
-        title, _unit = split_unit(measure.title.vi)
+        title, _unit = split_unit(declared_title(measure).vi)
         users = users_by_measure.get(name, [()])  # an unused measure has only its title
         descriptions[name] = [(title, *user) for user in users]
     return descriptions
@@ -127,7 +128,7 @@ def _for_any_year(
     lasting: dict[str, list[Description]] = defaultdict(list)
     for name, descriptions in measures.items():
         # A number is known as a threshold by the measure's own unit after it, such as the "ha" of "Trồng rừng (ha)".
-        unit_of_measure = last_brackets(covenant.measures[name].title.vi)
+        unit_of_measure = last_brackets(declared_title(covenant.measures[name]).vi)
         for titles in descriptions:
             stripped = (_without_year_and_threshold(title, unit_of_measure) for title in titles)
             lasting[name].append(tuple(stripped))

@@ -19,7 +19,14 @@ from covenant_rules.compiled.covenant import Computed, Line, Source
 from covenant_rules.compiled.targets import TargetComparison, target_uses
 from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
-from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Quantity, Unit, fit_to_quantity
+from covenant_rules.formula.quantity import (
+    UNITS_IN_WORDS,
+    Measure,
+    Quantity,
+    Unit,
+    declared_title,
+    fit_to_quantity,
+)
 from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.typed_numbers import (
@@ -204,7 +211,7 @@ def _scale_title(figure: Source, figures: Figures) -> str | None:
     """Return the title that states the scale of *figure*, or None if its scale is unknown."""
     # A reported figure has its measure's title.
     if isinstance(figure.node, Symbol) and figure.node.name in figures.measures:
-        return figures.measures[figure.node.name].title.vi
+        return declared_title(figures.measures[figure.node.name]).vi
     # A computed figure may state a scale in its own title.
     for computed in figures.computed.values():
         if computed.source == figure and states_denomination(computed.title.vi):

@@ -15,6 +15,7 @@ from covenant_rules.compiled.bloc import Filling
 from covenant_rules.compiled.covenant import Computed, Group, Line
 from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.formula.quantity import Measure
+from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Apply, Node, Op, arrange
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
@@ -61,6 +62,8 @@ def _compared_fields(kept: Any) -> list[str]:
     names = [field.name for field in fields(type(kept)) if field.eq and _has_own(kept, field.name)]
     if isinstance(kept, Rule):
         names.remove("better")  # it bears on warnings and proofs, and on no points
+    if isinstance(kept, Parameter) and "title" in names:
+        names.remove("title")  # it is only printed
     return names
 
 

@@ -30,7 +30,7 @@ from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.files.links.structuring import EACH_PERIOD, column_key, links_of
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.quantity import Quantity, declared_title
 from covenant_rules.model.links import Among, Link, Links, Take
 from covenant_rules.model.policy import Policy
 from covenant_rules.scoring.assessment import assess, standards_of
@@ -289,7 +289,7 @@ def _figure_column(standings: Standings, written_key: str, source: str) -> Resul
     """Return the figures of one measure; *written_key* is its id or title, with the period if any: `revenue@h1`."""
     measures = all_measures_of(standings.covenant)
     written_name, _, period = written_key.partition("@")
-    titles = {name: measure.title for name, measure in measures.items()}
+    titles = {name: declared_title(measure) for name, measure in measures.items()}
     measure_id = _require_id(written_name, titles, source)
     # The measure exists; now its period must, too. A key has no title, so it stands for its own.
     measures_by_key = {
@@ -311,7 +311,7 @@ def _figure_column(standings: Standings, written_key: str, source: str) -> Resul
         if value.exact is not None or evidence.counts_in_aggregates(key):
             values[result.unit] = value
     measure = measures_by_key[key]
-    return ResultColumn(measure.title, values, unit_of_measure(measure.quantity))
+    return ResultColumn(declared_title(measure), values, unit_of_measure(measure.quantity))
 
 
 def _decision_column(conclusions: Conclusions, link: Link, source: str) -> ResultColumn:

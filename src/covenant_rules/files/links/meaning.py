@@ -23,7 +23,7 @@ from covenant_rules.files.links.structuring import (
     column_key,
     links_of,
 )
-from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import money_unit, title_scale
 from covenant_rules.model.links import Link, Links, Over, Take
 from covenant_rules.text.language import exact_text
@@ -184,7 +184,7 @@ def conversion_factor(source_title: str, measure: Measure) -> Fraction:
         return Fraction(1)
     if measure.quantity.unit not in MAY_HAVE_MULTIPLIER or has_unclear_unit(source_title, measure):
         return Fraction(1)
-    return Fraction(title_scale(source_title), title_scale(measure.title.vi))
+    return Fraction(title_scale(source_title), title_scale(declared_title(measure).vi))
 
 
 def has_unclear_unit(source_title: str, measure: Measure) -> bool:
@@ -194,11 +194,11 @@ def has_unclear_unit(source_title: str, measure: Measure) -> bool:
     """
     if measure.quantity.unit not in MAY_HAVE_MULTIPLIER:
         return False
-    titles = (source_title, measure.title.vi)
+    titles = (source_title, declared_title(measure).vi)
     stated_units = {"đồng" if money_unit(title) else _other_unit(title) for title in titles} - {""}
     if len(stated_units) > 1:
         return True
-    has_same_multiplier = title_scale(source_title) == title_scale(measure.title.vi)
+    has_same_multiplier = title_scale(source_title) == title_scale(declared_title(measure).vi)
     return not has_same_multiplier and not all(map(_states_unit, titles))
 
 

@@ -68,7 +68,7 @@ from covenant_rules.files.tabular.values import (
     shown_decimal_mark,
 )
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import Quantity, unambiguous_text
+from covenant_rules.formula.quantity import Quantity, declared_title, unambiguous_text
 from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.formula.units_of_measure import InUnit
 from covenant_rules.scoring.evidence import evidence_of
@@ -421,7 +421,7 @@ class _Builder:
         if number is None:  # a special row, or an error
             return
         measure = self.measures[cell.measure]
-        if warning := reading_warning(cell.value, measure.quantity, measure.title.vi):
+        if warning := reading_warning(cell.value, measure.quantity, declared_title(measure).vi):
             self.problems.append(evolve(warning, span=cell.value_span))
         elif type(cell.value) in _PARSED_ONCE:
             self.parsed[cell.measure, cell.value] = number
@@ -503,7 +503,10 @@ class _Builder:
         try:
             if measure is not None:
                 number = parse_value(
-                    cell.value, measure.quantity, title=measure.title.vi, decimal_mark=decimal_mark
+                    cell.value,
+                    measure.quantity,
+                    title=declared_title(measure).vi,
+                    decimal_mark=decimal_mark,
                 )
                 draft.values[cell.measure] = number
                 return number
@@ -576,7 +579,7 @@ class _Builder:
             quantity = measure.quantity
             if decimal_mark:  # only other units show it, and this one may write differently
                 warning = borrowed_mark_warning(
-                    cell.value, quantity, measure.title.vi, decimal_mark
+                    cell.value, quantity, declared_title(measure).vi, decimal_mark
                 )
             else:
                 warning = thousands_warning(cell.value, number, quantity)

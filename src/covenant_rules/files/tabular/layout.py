@@ -38,6 +38,7 @@ from covenant_rules.files.tabular.result_headers import with_usual_wording
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.unit_headers import is_written_as_name, stages_named_like_units
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import is_unit_of_measure, money_unit, split_unit
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of
@@ -474,10 +475,11 @@ def resembled_measures(labels: Collection[str], vocabulary: Vocabulary) -> set[s
 @once_per_value
 def _spellings(vocabulary: Vocabulary) -> Mapping[str, set[str]]:
     """Return for each measure its id and its titles, in the form `ho-so-dung-han` and without a unit of measure."""
-    return {
-        name: {id_of(split_unit(text)[0]) for text in (name, measure.title.vi, measure.title.en)}
-        for name, measure in vocabulary.covenant.measures.items()
-    }
+    spellings = {}
+    for name, measure in vocabulary.covenant.measures.items():
+        title = declared_title(measure)
+        spellings[name] = {id_of(split_unit(text)[0]) for text in (name, title.vi, title.en)}
+    return spellings
 
 
 def resembles(label: str, names: Collection[str]) -> bool:

@@ -14,7 +14,7 @@ from covenant_rules.files.tabular.grid import Position
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE, names_other_figures
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import (
     conversion_factor,
     last_brackets,
@@ -62,16 +62,16 @@ def _stated_units(table: Table) -> Iterator[tuple[str, str, Position]]:
 def _is_other_unit(unit: str, measure: Measure, edition: str) -> bool:
     """Say whether *unit* differs from the one in the brackets of a measure's title, and would be ignored."""
     quantity = measure.quantity
-    title_unit = last_brackets(measure.title.vi)
+    title_unit = last_brackets(declared_title(measure).vi)
     # Brackets also hold remarks, such as `(năm trước)` (last year). They are taken for a unit only
     # if the measure is a bare number, which has no other, or if they hold a scale such as `triệu` (million).
     states_unit = quantity.unit is Unit.NUMBER or multiplier_of(title_unit) > 1
     if not title_unit or not states_unit or names_other_figures(title_unit, edition):
         return False
-    if unit_affects_value(unit, quantity, measure.title.vi):
+    if unit_affects_value(unit, quantity, declared_title(measure).vi):
         return False  # it is converted or refused
     # It is the title's own unit, in English.
-    if unit.casefold() == last_brackets(measure.title.en).casefold():
+    if unit.casefold() == last_brackets(declared_title(measure).en).casefold():
         return False
     # A factor of 1 means that it is only another spelling of the title's unit.
-    return conversion_factor(unit, quantity, measure.title.vi) != 1
+    return conversion_factor(unit, quantity, declared_title(measure).vi) != 1

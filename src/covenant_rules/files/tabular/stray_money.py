@@ -16,6 +16,7 @@ from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import conversion_factor
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
@@ -41,7 +42,7 @@ def check_stray_money(
             continue
         for unit, span in mentions.items():
             # The factor is None if the unit does not fit the measure.
-            factor = conversion_factor(unit, measure.quantity, measure.title.vi)
+            factor = conversion_factor(unit, measure.quantity, declared_title(measure).vi)
             if factor is not None and factor != 1:
                 yield diagnostic(STRAY_MONEY_UNIT, span, unit=unit, title=measure.title)
                 return

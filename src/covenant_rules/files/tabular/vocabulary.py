@@ -20,7 +20,7 @@ from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.tabular.cells import MARKS, plain_text
 from covenant_rules.files.tabular.frame_reader import to_python_scalar
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
-from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import split_unit, with_unit
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import Text
@@ -183,7 +183,13 @@ class Vocabulary:
         plain = without_number_and_footnote(name)
         this_year = rf",? (trong )?năm {re.escape(self.covenant.edition[:4])}$"
         short = re.sub(this_year, "", split_unit(plain)[0], flags=re.IGNORECASE)
-        return self._measure_index.matches(plain) or self._short_measure_index.matches(short)
+        if measures := self._measure_index.matches(plain) or self._short_measure_index.matches(
+            short
+        ):
+            return measures
+        # A rule's title comes last, so that a plugin which gains one takes no column from another measure.
+        printed = self._printed_measure_index
+        return printed.matches(name) or printed.matches(plain) or printed.matches(short)
 
     @cached_property
     def _unit_names(self) -> UnitNames:
@@ -195,7 +201,17 @@ class Vocabulary:
 
     @cached_property
     def _measure_index(self) -> NameIndex:
-        return NameIndex({name: measure.title for name, measure in self.covenant.measures.items()})
+        measures = self.covenant.measures
+        return NameIndex({name: declared_title(measure) for name, measure in measures.items()})
+
+    @cached_property
+    def _printed_measure_index(self) -> NameIndex:
+        """The measures that are printed with a rule's title, by that title."""
+        titles = {}
+        for name, measure in self.covenant.measures.items():
+            if measure.title != declared_title(measure):
+                titles[name] = measure.title
+        return NameIndex(titles)
 
     @cached_property
     def _short_measure_index(self) -> NameIndex:
@@ -218,7 +234,9 @@ def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | 
         return number
     measure = vocabulary.measures[key]
     try:
-        return parse_value(to_python_scalar(value), measure.quantity, title=measure.title.vi)
+        return parse_value(
+            to_python_scalar(value), measure.quantity, title=declared_title(measure).vi
+        )
     except NumberError:
         return None
 
@@ -254,5 +272,7 @@ def _keys_in(covenant: Covenant, unit: Unit) -> Sequence[str]:
 
 def _short_titles(measure: Measure) -> Iterable[str]:
     """Return a measure's titles without their units of measure, and its id as words."""
-    titles = [split_unit(title)[0] for title in (measure.title.vi, measure.title.en)]
+    titles = [
+        split_unit(title)[0] for title in (declared_title(measure).vi, declared_title(measure).en)
+    ]
     return [*titles, measure.id.replace("_", " ")]

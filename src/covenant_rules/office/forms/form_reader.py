@@ -36,6 +36,7 @@ from covenant_rules.files.tabular.cells import Cell
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.rows import skipped_rows_warning
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.office.forms import form_v1
 from covenant_rules.office.forms.filled_forms import (
@@ -337,6 +338,8 @@ class _Reader:
         for index in _changed_columns(row, texts, self.language):
             box = filled[COLUMNS[index]]
             expected = row.texts[index]
+            if index == TITLE and self._has_declared_title(row, box.text):
+                continue
             if index == TITLE and self._is_rewording(row, box.text):
                 self.reworded.append((box, expected))
             elif index == TARGET:
@@ -361,6 +364,16 @@ class _Reader:
         self.form.add_problem(
             OTHER_TARGET, box, row=name, old=box.text or "—", new=row.target or "—"
         )
+
+    def _has_declared_title(self, row: Row, title: str) -> bool:
+        """Say whether *title* is what *row* printed before a rule gave its figure a title."""
+        measure = self.form.bloc.covenant.measures.get(row.key.partition("@")[0])
+        if measure is None:
+            return False
+        language = self.language
+        declared = declared_title(measure).in_(language)
+        former = row.title.replace(measure.title.in_(language), declared, 1)
+        return _text_key(title, language) == _text_key(former, language)
 
     def _is_rewording(self, row: Row, title: str) -> bool:
         """Say whether the *title* on the form can be other words for the expected *row*.

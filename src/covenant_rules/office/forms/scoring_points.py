@@ -20,6 +20,7 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.tabular.cells import NOT_APPLICABLE, STATED, Cell, Origin
 from covenant_rules.files.tabular.values import parse_points
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.tree import Symbol, amount, evaluate
 from covenant_rules.model.caps import Parts, apply_caps_stepwise
 from covenant_rules.model.terms import Combine
@@ -313,7 +314,8 @@ class ColumnReader:
         for line in criterion.lines:
             measures = filter(None, map(self.covenant.measures.get, line.measures))
             if row.title and any(
-                title_key(measure.title.vi).endswith(title_key(row.title)) for measure in measures
+                title_key(declared_title(measure).vi).endswith(title_key(row.title))
+                for measure in measures
             ):
                 return signs.get(line.effect, _LEVEL)
         return _LEVEL

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, groups_of
-from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.quantity import Unit, declared_title
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Constant, arrange
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
@@ -229,7 +229,7 @@ def left_out_plan(criterion: Criterion, covenant: Covenant) -> Text | None:
     of_others: list[str] = []
     for name in {name for line in lines for name in line.measures} & covenant.measures.keys():
         measure = covenant.measures[name]
-        texts = [measure.title.vi, *measure.quantity.names]
+        texts = [declared_title(measure).vi, *measure.quantity.names]
         if measure.quantity.unit is Unit.PERCENT:
             of_rates += texts
         else:
@@ -256,7 +256,7 @@ def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
             measure = covenant.measures.get(name)
             if measure is None or not settings:
                 continue
-            for text in (measure.title.vi, *measure.quantity.names):
+            for text in (declared_title(measure).vi, *measure.quantity.names):
                 amounts = set(_figures(_SIGNED_AMOUNT, text))
                 if amounts and amounts.isdisjoint(settings | _constants(criterion.lines)):
                     applied = _listed(settings - {0})
