@@ -211,7 +211,7 @@ def fixed_beside_a_ratio(done: Count, /, *, target: Count, points: Points) -> Po
         (by_a_figure, "P103", "test the divisor first"),
         (by_a_difference, "P103", "test the divisor first"),
         (uncapped, "P104", "clamp(result, 0, points)"),
-        (fixed_beside_a_ratio, "P104", "`points` in place of the 8"),
+        (fixed_beside_a_ratio, "P104", "`points` in place of any fixed number"),
     ],
 )
 def test_what_no_line_can_prove_is_refused_with_its_own_fault(function, code, advice):

@@ -36,6 +36,7 @@ from covenant_rules.text.diagnostics import (
     render,
 )
 from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.text.semantics import REAL_VALUES
 
 if TYPE_CHECKING:
     from covenant_rules.testing.kit import Conformance
@@ -218,9 +219,12 @@ def check_command(
     # A plugin that is being written is found in its own folder, as by pytest.
     if working_folder not in sys.path:
         sys.path.insert(0, working_folder)
-    overwritten = []  # the definitions whose stored fingerprints `--commit` replaced
+    # The definitions whose stored fingerprints `--commit` replaced: those that we had misread, and changed ones.
+    corrected = []
+    overwritten = []
     try:
         if commit:
+            corrected = kit.corrected_rules(subject(name))
             overwritten = kit.commit(subject(name))
         report = kit.run_conformance_checks(name)
     except ConformanceFailure as error:
@@ -230,8 +234,10 @@ def check_command(
         reasons = [diagnostic(KIT_FAILS, reason=line[:500]) for line in str(error).splitlines()]
         raise PluginError(reasons) from error
     if as_json:
-        _print_json(_report_data(name, report, overwritten))
+        _print_json(_report_data(name, report, [*corrected, *overwritten]))
     else:
+        for rule in corrected:
+            write(say("ready.corrected", language, rule, REAL_VALUES) + "\n")
         _print_report(report, overwritten, language)
     return CLEAN if report.passed else ERRORS
 

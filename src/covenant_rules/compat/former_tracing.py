@@ -1,5 +1,6 @@
 """Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
+Up to 0.14.0 they only guessed how a rule spells its levels.
 Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no
 name, and `int(x)` took a path for each value. Before 0.3.0 they called it once, on symbols that refused every branch,
 and never compared the formula with the function.
@@ -14,8 +15,9 @@ from covenant_rules.formula.expression import Expression, build_expression, node
 from covenant_rules.formula.paths import IntPaths
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.formula.tree import Node, Op, Symbol
-from covenant_rules.rules.rule import Rule, fingerprint_of
+from covenant_rules.rules.rule import Rule, fingerprint_of, reading_by_guess
 from covenant_rules.text.diagnostics import FormulaError, diagnostic
+from covenant_rules.text.semantics import REAL_VALUES, undoing
 
 
 def _operator(op: Op, *, swapped: bool = False) -> Callable[..., Expression]:
@@ -69,15 +71,20 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
 
     The first two need none: they have today's formula, or another with the same values.
     """
-    manners: list[tuple[dict[str, Any], str | None]] = [
-        ({}, None),
-        ({"int_paths": IntPaths.ALWAYS}, None),
+    for int_paths in (IntPaths.WHERE_FEW, IntPaths.ALWAYS):
+        if reading := _read_or_none(function, int_paths=int_paths):
+            yield reading, None
+    if reading := reading_by_guess(function):
+        yield reading, REAL_VALUES
+    manners: list[tuple[dict[str, Any], str]] = [
+        ({"int_paths": IntPaths.ALWAYS}, REAL_VALUES),
         ({"knows_days": False}, "day-equals-its-date"),
         ({"literally": True}, "rule-means-what-is-written"),
         ({"former_tracer": _trace_once}, "rule-equals-python"),
     ]
     for manner, correction in manners:
-        reading = _read_or_none(function, **manner)
+        with undoing([REAL_VALUES]):
+            reading = _read_or_none(function, **manner)
         if reading is not None:
             yield reading, correction
 

@@ -45,7 +45,10 @@ def _word(op: Op, *values: object, data: Hashable = None) -> Number:
     """Compute on exact numbers; build the tree as soon as one value is a symbol."""
     if isinstance(data, Table):
         data = _exact_table(data)
-    values = tuple(value.figure if isinstance(value, Level) else value for value in values)
+    if op is Op.TABLE:
+        values = tuple(value.rank if isinstance(value, Level) else value for value in values)
+    else:
+        values = tuple(value.figure if isinstance(value, Level) else value for value in values)
     if isinstance(data, TableSetting):
         data = data.name
         return cast("Number", build_expression(op, *values, data=data))

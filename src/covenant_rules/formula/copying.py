@@ -34,6 +34,7 @@ from covenant_rules.formula.called_rules import as_called
 from covenant_rules.formula.expression import Expression, FigureText
 from covenant_rules.formula.levels import Level
 from covenant_rules.formula.places import is_authors_module
+from covenant_rules.formula.real_levels import FlexibleLevel
 from covenant_rules.formula.source import HELPERS, KEPT_SOURCES, inner_codes, recompiled
 from covenant_rules.formula.written import Written, as_written
 
@@ -99,6 +100,7 @@ class Copier:
             divisor=stand_ins.divisor,
             formatted=stand_ins.formatted,
             member=self._member,
+            item=stand_ins.item,
             is_same=stand_ins.is_same,
             is_in=stand_ins.is_in,
             is_in_named_or_literal=stand_ins.is_in_named_or_literal,
@@ -119,7 +121,7 @@ class Copier:
         if kind is str:
             self.texts.add(value)
             return value
-        if kind in (Expression, Level, FigureText):  # the tracer's own values
+        if kind in (Expression, Level, FlexibleLevel, FigureText):  # the tracer's own values
             return value
         if issubclass(kind, Enum) or (isinstance(value, type) and issubclass(value, Enum)):
             enum = kind if issubclass(kind, Enum) else value

@@ -194,8 +194,13 @@ class _AsWritten(ast.NodeTransformer):
 
     def visit_Subscript(self, node: ast.Subscript) -> ast.expr:
         self.generic_visit(node)
-        is_read = isinstance(node.ctx, ast.Load)
-        return _helper_call("member", node, located_at=node) if is_read else node
+        if not isinstance(node.ctx, ast.Load):
+            return node
+        item: ast.expr = node
+        # A slice cannot be an argument, and is the key of no table.
+        if not any(isinstance(part, ast.Slice) for part in ast.walk(node.slice)):
+            item = _helper_call("item", node.value, node.slice, located_at=node)
+        return _helper_call("member", item, located_at=node)
 
     def visit_Compare(self, node: ast.Compare) -> ast.expr:
         comparison = self._comparison(node)

@@ -44,6 +44,7 @@ from covenant_rules.formula.facts import is_whole
 from covenant_rules.formula.levels import Level, number_of_level
 from covenant_rules.formula.paths import IntPaths, required_trace
 from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.real_levels import FlexibleLevel, key_in
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol
 from covenant_rules.formula.written import Written, as_written
 from covenant_rules.text.diagnostics import did_you_mean
@@ -183,6 +184,8 @@ def _type(*arguments: Any) -> Any:
         note_fault(TYPE_TEST, used="type()")  # a number has no one type
     if real_type is Level:
         return str
+    if real_type is FlexibleLevel:
+        return type(arguments[0].real)
     if real_type is Written:
         # An exact number has the type in which the author wrote it; a computed one is a `Fraction`.
         real_type = type(getattr(arguments[0], "source", Fraction()))
@@ -191,6 +194,8 @@ def _type(*arguments: Any) -> Any:
 
 def _isinstance(value: Any, kinds: Any) -> bool:
     """Stand in for `isinstance`: answer for a figure as for the plain value that it stands for."""
+    if isinstance(value, FlexibleLevel) and value.own_type.is_declared:
+        return isinstance(value.real, kinds)
     if isinstance(value, Level):  # it is both a text and a number
         return isinstance(value, kinds) or isinstance(Fraction(), kinds)
     if not isinstance(value, Expression | Written):
@@ -374,6 +379,8 @@ def is_same(left: Any, right: Any) -> bool:
         note_none_test(right if left is None else left)
         return left is right
     figure, other = (left, right) if isinstance(left, Expression | Level) else (right, left)
+    if isinstance(figure, FlexibleLevel) and type(figure.real) is str:
+        figure.note_flexible_use()  # two equal texts need not be one object
     if isinstance(figure, Level) and isinstance(other, str | Enum):
         return bool(figure == other)
     if isinstance(figure, Expression) and figure is not other:
@@ -426,7 +433,7 @@ def is_in(item: Any, container: Any) -> bool:
     has_keys = isinstance(container, AbstractSet | dict)
     if has_keys and (_has_no_hash(item) or _is_sought_among_days(item, container)):
         return _equals_a_key(item, container)
-    return item in container
+    return key_in(container, item) in container
 
 
 def is_in_named_or_literal(item: Any, container: Any) -> bool:
@@ -448,6 +455,11 @@ def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
     return any(item == key for key in sorted(keys, key=repr))
 
 
+def item(container: Any, key: Any) -> Any:
+    """Return `container[key]`, where a flexible level finds its key however that is spelt."""
+    return container[key_in(container, key)]
+
+
 def getter(table: dict[Any, Any]) -> Callable[..., object]:
     """Return `table.get`, for which any figure may be the key."""
 
@@ -458,7 +470,7 @@ def getter(table: dict[Any, Any]) -> Callable[..., object]:
             return next((value for known, value in table.items() if key == known), default)
         if isinstance(key, Level):
             _note_misspelt_keys(key, table)
-        return table.get(key, default)
+        return table.get(key_in(table, key), default)
 
     return get
 
@@ -471,7 +483,8 @@ def _note_misspelt_keys(level: Level, table: dict[Any, Any]) -> None:
     words = [key for key in table if type(key) is str]
     if any(number_of_level(word, level.names) == level.number for word in words):
         return
+    name = level.names[level.number]
     for word in words:
         is_known = number_of_level(word, level.names) is not None
-        if is_known or did_you_mean(word.lower(), [str(level).lower()]) is not None:
+        if is_known or did_you_mean(word.lower(), [name.lower()]) is not None:
             level.spellings.note_word(word, level.names)

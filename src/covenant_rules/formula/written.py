@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import decimal
 from collections.abc import Callable
+from datetime import date, timedelta
 from decimal import Decimal
 from fractions import Fraction
 from numbers import Integral
@@ -15,6 +16,7 @@ from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
+from covenant_rules.text.semantics import REAL_VALUES, undone
 
 DECIMAL_MODES = FrozenDict(
     {
@@ -123,13 +125,29 @@ class Written(Fraction, MayBeDays):
     def __repr__(self) -> str:
         return f"Fraction({self.numerator}, {self.denominator})"
 
+    def _day(self) -> date | timedelta | None:
+        """Return the date or duration that the number stands for, whose text it has; None for a plain number."""
+        day_type = day_type_of(self)
+        if day_type is None or not self.is_integer() or undone(REAL_VALUES):
+            return None
+        try:
+            return date.fromordinal(int(self)) if day_type is date else timedelta(int(self))
+        except (ValueError, OverflowError):  # a sample may lie outside the calendar
+            return None
+
     def __str__(self) -> str:
+        day = self._day()
+        if day is not None:
+            return str(day)
         return str(self.source) if hasattr(self, "source") else super().__str__()
 
     def __format__(self, spec: str, /) -> str:
         """Format the `source`, the float or decimal that the author wrote; a computed number as an int or a decimal."""
         if not spec:
             return str(self)
+        day = self._day()
+        if day is not None:
+            return format(day, spec)
         if hasattr(self, "source"):
             return format(self.source, spec)
         return format(self.numerator if self.denominator == 1 else self._decimal(), spec)

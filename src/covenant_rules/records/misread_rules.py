@@ -20,10 +20,11 @@ from covenant_rules.formula.reading import Reading, read
 from covenant_rules.records.record import Record
 from covenant_rules.rules.loading import Plugin, call_plugin_hook, find_entry_points
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import Rule, fingerprint_of
+from covenant_rules.rules.rule import Origin, Rule, fingerprint_of
 from covenant_rules.rules.sector import LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.semantics import REAL_VALUES, undoing
 
 MISREAD = "W344"
 # A plugin that is not allowed, not alone, or whose import or hook failed, is not asked again.
@@ -125,8 +126,10 @@ def _loaded_with_former_readings(plugin: Plugin, recorded: Collection[str]) -> L
     if declared is None:
         return None
     # A draft is a rule that is declared but not read yet. Each gets a reader that also knows the former readings.
-    reader = partial(_best_reading, recorded=recorded)
-    drafts = [evolve(draft, read=partial(draft.read, reader=reader)) for draft in declared.drafts]
+    drafts = [
+        evolve(draft, read=partial(_read_as_then, draft.read, recorded))
+        for draft in declared.drafts
+    ]
     # A sector is frozen, and `evolve` would leave out all that was declared on it. So a copy is changed by force.
     former = copy(declared)
     object.__setattr__(former, "drafts", drafts)
@@ -134,6 +137,14 @@ def _loaded_with_former_readings(plugin: Plugin, recorded: Collection[str]) -> L
         return load_sector(former, plugin.origin)
     except CovenantError:
         return None
+
+
+def _read_as_then(
+    read_rule: Callable[..., Rule], recorded: Collection[str], rule_id: str, origin: Origin
+) -> Rule:
+    """Return the rule that *read_rule* makes of its former reading; each release that misread rules guessed levels."""
+    with undoing([REAL_VALUES]):
+        return read_rule(rule_id, origin=origin, reader=partial(_best_reading, recorded=recorded))
 
 
 def _declared_sector(plugin: Plugin) -> Sector | None:

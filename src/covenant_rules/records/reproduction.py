@@ -124,6 +124,7 @@ def reproduce(
 ) -> Reproduction:
     """Recompute *record*, and compare what it took from other years with *sources*; messages call it *file*."""
     # The record's release may have made other formulas of the installed rules than today's does.
+    rules_of_today = installed
     installed, misread = as_released(record, installed)
     reproduction = _reproduce_alone(record, installed, file)
     reproduction = evolve(reproduction, diagnostics=(*misread, *reproduction.diagnostics))
@@ -131,7 +132,11 @@ def reproduce(
         return reproduction
     semantics = claimed_semantics(record)[0]
     differences = compare_sources(reproduction.standings.bloc, sources or {}, installed, semantics)
-    return evolve(reproduction, diagnostics=(*reproduction.diagnostics, *differences))
+    reproduction = evolve(reproduction, diagnostics=(*reproduction.diagnostics, *differences))
+    if not misread:
+        return reproduction
+    replay = _Replay(record, rules_of_today, {}, file, *versions_of(record, rules_of_today))
+    return replay.with_results_today(reproduction, misread)
 
 
 def claimed_semantics(record: Record) -> tuple[int, ...]:
@@ -189,6 +194,19 @@ class _Replay:
             attempts.append(earlier)
         closest = min(attempts, key=self._distance)
         return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
+
+    def with_results_today(
+        self, reproduction: Reproduction, misread: Iterable[Diagnostic]
+    ) -> Reproduction:
+        """Return *reproduction* with what the year gives once its *misread* rules are corrected, if that differs."""
+        today = self._attempt(undone=[])
+        if today.difference is None:
+            return reproduction
+        names = [*reproduction.corrections, *(warning.values["name"].en for warning in misread)]
+        diagnostics = [note for note in reproduction.diagnostics if note.code != DIFFERS_TODAY]
+        diagnostics.append(self._describe_difference(DIFFERS_TODAY, today.difference))
+        corrections = tuple(dict.fromkeys(names))
+        return Reproduction(tuple(diagnostics), reproduction.standings, corrections, today.results)
 
     def _earlier_attempts(self) -> Iterator[tuple[_Attempt, list[Correction]]]:
         """Yield an attempt for each earlier semantics that the record may have, with the corrections undone for it."""

@@ -24,6 +24,7 @@ from covenant_rules.rules.indicators import EACH_SETTING
 from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.ready import indicator_of
 from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.rule import fingerprint_of, reading_by_guess
 from covenant_rules.rules.sector import LoadedSector
 
 PUBLISHED = "published "  # before the name of a definition in the file
@@ -60,10 +61,21 @@ class Comparison:
         if definition is None:
             return _removed_message(name)
         # The fingerprint of a rule's formula is stored apart from its meaning.
-        has_formula = definition.kind == "rule" and name in self.committed
-        if has_formula and self.registry[name].fingerprint != self.committed[name]:
+        if self._has_other_formula(name) and not self.is_corrected(name):
             return changed_formula(name)
         return self._change_of_meaning(name, definition)
+
+    def is_corrected(self, name: str) -> bool:
+        """Say whether *name* is a rule that we misread when it was committed, and that its author has left alone."""
+        if not self._has_other_formula(name):
+            return False
+        function = self.registry[name].function
+        former = None if function is None else reading_by_guess(function)
+        return former is not None and fingerprint_of(former) == self.committed[name]
+
+    def _has_other_formula(self, name: str) -> bool:
+        is_committed_rule = "@" in name and name in self.committed and name in self.registry
+        return is_committed_rule and self.registry[name].fingerprint != self.committed[name]
 
     def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
         """Return the message for the first difference: in the hash, the rules applied, the scale or the limits."""

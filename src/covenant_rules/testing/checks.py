@@ -33,6 +33,7 @@ from covenant_rules.formula.reading import ParameterKind, Yield
 from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
+from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.formula.words import readable_value, steps_of
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import CORE
@@ -93,7 +94,7 @@ _PLACEHOLDER = re.compile(r"\b(todo|fixme|xxx|tbd|lorem|placeholder)\b|^\W*$", r
 
 
 def words(subject: Subject, rule: Rule) -> Failures:
-    """Check that titles exist in both languages, differ, and hold no placeholder."""
+    """Check that titles exist in both languages, differ, and hold no placeholder; a figure's states no scale."""
     titles = {rule.id: rule.title, subject.author.id: subject.sector.title}
     titles |= {measure.id: measure.title for measure in subject.sector.measures.values()}
     titles |= {profile.id: profile.title for profile in subject.sector.profiles.values()}
@@ -104,6 +105,12 @@ def words(subject: Subject, rule: Rule) -> Failures:
                 yield f"the {language} title of `{name}` is `{text}`"
         if title.vi == title.en:
             yield f"`{name}` has the same title in both languages"
+    for parameter in rule.parameters:
+        if parameter.title is not None and title_scale(parameter.title.vi) > 1:
+            yield (
+                f"the title of `{parameter.name}` states a scale, which a title cannot set, so it is not printed:"
+                " leave the scale out, and count money in đồng"
+            )
 
 
 def faithful(_: Subject, rule: Rule) -> Failures:

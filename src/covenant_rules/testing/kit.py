@@ -19,10 +19,11 @@ from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
-from covenant_rules.testing.checks import CHECKS, Check, directed, may_move_either_way
+from covenant_rules.testing.checks import CHECKS, Check, directed, limited, may_move_either_way
 from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, predates_fingerprints
 from covenant_rules.testing.ready_fingerprints import READY
+from covenant_rules.testing.samples import least_points
 from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, Subject
 from covenant_rules.testing.subject import subject as load_subject
 from covenant_rules.text.language import Language, Text, say, word
@@ -168,6 +169,9 @@ def _failed_wrongly_before(subject: Subject, check: Check, rule: Checked) -> boo
     if check.code in EASED_IN_0_8:
         # K19 came with 0.8, so an earlier last check shows a commit by an older kit.
         return bool(subject.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
+    # Until 0.14 it tried a rule with fixed points in a line that is too small for them.
+    if check.run in (limited, directed) and isinstance(rule, Rule) and least_points(rule) > 0:
+        return True
     # The kit of 0.4.0, which stored no last check, took a penalty for a gain.
     is_penalty = check.run is directed and isinstance(rule, Rule) and may_move_either_way(rule)
     return is_penalty and LAST_CHECK not in subject.committed
@@ -253,6 +257,12 @@ def conformance(
             raise ConformanceFailure(f"{outcome.name} ({check.title.en}): {reason}")
 
     return test
+
+
+def corrected_rules(subject: Subject) -> list[str]:
+    """Return the rules whose committed fingerprint is that of a formula which the library had misread."""
+    publication = Publication(subject)
+    return list(filter(publication.is_corrected, publication.names))
 
 
 def commit(subject: Subject) -> list[str]:

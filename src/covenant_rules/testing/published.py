@@ -23,6 +23,7 @@ from covenant_rules.rules.published import ADVICE_OF_NEW_ID, PUBLISHED, Comparis
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.ready_fingerprints import had_ready_fingerprint, key_before_0_8
 from covenant_rules.testing.subject import Subject
+from covenant_rules.text.semantics import REAL_VALUES
 
 
 @frozen
@@ -47,6 +48,11 @@ class Publication:
                 yield change
             elif change:
                 yield f"{change} (before version 1, {command} accepts the change)"
+            elif self.is_corrected(name):
+                yield (
+                    f"an earlier release misread `{name}`, which correction `{REAL_VALUES}` has fixed:"
+                    f" run {command}, with no new edition, and tell its users to score again"
+                )
             elif name in self._declared and not self._is_committed(name):
                 # New definitions are named together, at the end.
                 uncommitted.append(f"`{name}`")
@@ -63,6 +69,10 @@ class Publication:
             return change
         return self._change_of_former_fingerprint(name)
 
+    def is_corrected(self, name: str) -> bool:
+        """Say whether only a correction of the library has changed the formula of the rule *name*."""
+        return self._comparison.is_corrected(name)
+
     def _change_of_former_fingerprint(self, name: str) -> str | None:
         """Return how a rule or a ready definition differs from its fingerprint in a file from before 0.8, or None."""
         definition = self._comparison.definition(name)
@@ -70,7 +80,7 @@ class Publication:
             return None
         if definition.kind == "rule" and name in self._committed:
             is_same = had_fingerprint(self._registry[name], self._committed[name])
-            if not is_same:
+            if not is_same and not self.is_corrected(name):
                 return changed_formula(name)
         key = key_before_0_8(name)
         if definition.kind == "ready" and key in self._committed:

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
+from functools import cache
 from math import ceil, floor
 from typing import TypeVar
 
@@ -25,7 +26,7 @@ from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit, inte
 from covenant_rules.formula.reading import ParameterKind, Shape, number_of_result
 from covenant_rules.formula.table import EVERYTHING, Band, Row, Table
 from covenant_rules.formula.tree import Apply, Node, Symbol, arrange, constant, evaluate
-from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind_rule
+from covenant_rules.rules.rule import LARGE_STANDARD, POINTS_SETTING, Rule, bind_rule, fits_points
 from covenant_rules.text.language import exact_text
 
 T = TypeVar("T")
@@ -190,7 +191,17 @@ def settings(tape: Tape, rule: Rule) -> dict[str, Setting]:
         elif not parameter.is_evidence:
             quantity = quantity_of(rule, parameter.name)
             drawn[parameter.name] = _draw_number(tape, parameter.name, quantity)
+    points = drawn.get(POINTS_SETTING)
+    if isinstance(points, Fraction):
+        drawn[POINTS_SETTING] = points + least_points(rule)
     return drawn
+
+
+@cache
+def least_points(rule: Rule) -> Fraction:
+    """Return the fewest whole standard points that loading accepts for *rule*: 3 for `points if done else 2.5`."""
+    standards = range(int(LARGE_STANDARD))
+    return next((Fraction(n) for n in standards if fits_points(rule, Fraction(n))), LARGE_STANDARD)
 
 
 def _draw_number(tape: Tape, name: str, quantity: Quantity) -> Fraction:
@@ -282,9 +293,9 @@ class Call:
 
     @property
     def standard(self) -> Fraction:
-        """The standard points of the call; one where the rule takes none."""
+        """The standard points of the call; where the rule takes none, the fewest that it fits, and at least one."""
         points = self.settings.get(POINTS_SETTING)
-        return points if isinstance(points, Fraction) else Fraction(1)
+        return points if isinstance(points, Fraction) else max(Fraction(1), least_points(self.rule))
 
     @property
     def formula(self) -> Node:

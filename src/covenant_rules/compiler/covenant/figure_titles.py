@@ -1,6 +1,6 @@
-"""Prints a rule's own titles for the figures that the library has declared, in place of “Reports (late)”.
+"""The titles of figures that the library declares: a made-up one such as “Reports (late)”, or the rule's own.
 
-Such a title is only printed. The covenant's text keeps the declared title, so a plugin that gains titles changes
+A rule's title is only printed. The covenant's text keeps the declared title, so a plugin that gains titles changes
 neither a digest nor how a cell is read.
 """
 
@@ -12,8 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Criterion
-from covenant_rules.compiler.lone_criterion import is_implied_title
-from covenant_rules.formula.quantity import Measure
+from covenant_rules.formula.quantity import Measure, declared_title
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.text.language import Text
@@ -27,6 +26,23 @@ class _TitledFigure:
     measure: Measure
     criterion: Criterion
     title: Text
+
+
+def implied_title(criterion_id: str, criterion_title: Text, figure: str) -> Text:
+    """Return a figure's title, such as "Revenue (actual)"; one with its criterion's id has just that one's title."""
+    if figure == criterion_id:
+        return criterion_title
+    return Text.same("{} ({})").filled(criterion_title, figure.removeprefix(f"{criterion_id}_"))
+
+
+def is_implied_title(measure: Measure, criterion_id: str, criterion_title: Text) -> bool:
+    """Say whether *measure* has a title that the library makes up, such as "Revenue (actual)" or its bare id."""
+    made_up = (
+        implied_title(criterion_id, criterion_title, measure.id),
+        Text.same("{} ({})").filled(criterion_title, measure.id),  # of a reported setting
+        Text.same(measure.id),  # under a criterion that is scored alone
+    )
+    return declared_title(measure) in made_up
 
 
 def retitled_measures(

@@ -39,6 +39,7 @@ from covenant_rules.files.reports.likely_slips import (
 from covenant_rules.files.reports.locating import Locate
 from covenant_rules.files.reports.mark_reader import REPORTED_TWICE, UNKNOWN_MEASURE, MarkReader
 from covenant_rules.files.reports.mergers import check_merged_values
+from covenant_rules.files.reports.rule_decimals import TOO_MANY_DECIMALS, with_advice_for_rule
 from covenant_rules.files.tabular.cells import (
     AGREED,
     INVALID,
@@ -517,9 +518,11 @@ class _Builder:
                 self.unknown_measures.add(cell.measure_span)
                 self.problems.append(self._wrong_measure(cell))
         except NumberError as error:
-            self.problems += [
-                evolve(problem, span=cell.value_span) for problem in error.diagnostics
-            ]
+            for problem in error.diagnostics:
+                located = evolve(problem, span=cell.value_span)
+                if measure is not None and problem.code == TOO_MANY_DECIMALS:
+                    located = with_advice_for_rule(located, measure, self.vocabulary.covenant)
+                self.problems.append(located)
         return None
 
     def _wrong_measure(self, cell: Cell) -> Diagnostic:

@@ -12,14 +12,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from fractions import Fraction
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any
 
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit, intersect_quantities
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import EVERYTHING, Table
 from covenant_rules.rules.indicators import CHOICES
-from covenant_rules.rules.rule import Rule
+from covenant_rules.rules.rule import Rule, fits_points
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
 from covenant_rules.testing.years.sources import draw_evidence, draw_measure
@@ -53,7 +53,7 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
     scoring = drawing.optional(when_missing=drawing.when_missing_options)
     scoring["when_invalid"] = tape.of(drawing.when_missing_options)
     if drawing.uses("shorthand", once_in=3):  # its only rule stands in the criterion itself
-        rule = _draw_rule(drawing, "award")
+        rule = _draw_rule(drawing, "award", points)
         scoring["rule"] = rule.id
         scoring |= drawing.optional(round_to=[Fraction(1, 4)])
         return scoring | _draw_arguments(drawing, rule, name, "award")
@@ -144,13 +144,19 @@ def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | F
     return drawing.tape.number(low, high)
 
 
-def _draw_rule(drawing: Drawing, effect: str) -> Rule:
-    """Return a rule that gives points; one with a `result` computes a figure instead."""
+def _draw_rule(drawing: Drawing, effect: str, points: Fraction) -> Rule:
+    """Return a rule for a line of so many standard *points*; one with a `result` computes a figure instead."""
     rules = [rule for rule in drawing.registry.rules.values() if rule.reading.result is None]
     # Only a scoring line may go below 0, and only of core rules do we know which settings prevent that.
     if effect != "award":
         rules = [rule for rule in rules if rule.id.startswith("core.")]
-    return drawing.tape.of(rules)
+    return drawing.tape.of([rule for rule in rules if _fits(rule, points)])
+
+
+@lru_cache(maxsize=4096)
+def _fits(rule: Rule, points: Fraction) -> bool:
+    """Say whether loading accepts *rule* with these standard points, which its fixed ones may exceed."""
+    return rule.id.startswith("core.") or fits_points(rule, points)
 
 
 def _draw_group(
@@ -172,7 +178,7 @@ def _draw_line(
 ) -> Document:
     """Return one line, whose id is *name* unless it states its own; with *dated*, it may hold for only some days."""
     tape = drawing.tape
-    rule = _draw_rule(drawing, effect)
+    rule = _draw_rule(drawing, effect, points)
     line: Document = {effect: rule.id, "title": f"Dòng {name}"}
     if drawing.uses("shorthand", once_in=6):  # an id of its own: `1.1-2` for `1.1/2`
         name = name.replace("/", "-")

@@ -1,0 +1,185 @@
+"""Holds a rule's formula against its function on the real values of its levels, and traces it on those if they differ.
+
+The first trace *guesses* whether the rule means a level's name or its rank, as `levels.py` tells. Its formula is kept
+wherever it is right, since records and plugins hold its fingerprint.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import Enum
+from math import prod
+from typing import TYPE_CHECKING
+
+from attrs import evolve, frozen
+
+from covenant_rules.formula.agreement import MANY_SAMPLES
+from covenant_rules.formula.levels import NO_SUCH_LEVEL, ORDER_OF_NAMES
+from covenant_rules.formula.paths import MAX_PATHS, TOO_MANY_PATHS, Path, Trace
+from covenant_rules.formula.places import definition_place
+from covenant_rules.formula.real_levels import LevelType, RealLevels
+from covenant_rules.formula.tree import ZERO, Node
+from covenant_rules.text.diagnostics import CovenantError, FormulaError, diagnostic
+
+if TYPE_CHECKING:
+    from covenant_rules.formula.reading import Reader
+
+MAY_DIVIDE_BY_ZERO = "P103"
+LEAST_SAMPLES = 256
+
+
+@frozen
+class Traced:
+    """A rule's paths and their joined formula, with the reader that found them."""
+
+    reader: Reader
+    trace: Trace
+    formula: Node
+
+
+@frozen
+class _Attempt:
+    """A reader, with its trace or with the error that refused it."""
+
+    reader: Reader
+    traced: Traced | None = None
+    error: CovenantError | None = None
+
+    @classmethod
+    def of(cls, reader: Reader) -> _Attempt:
+        try:
+            _check_combinations(reader)
+            return cls(reader, Traced(reader, *reader.checked_trace()))
+        except CovenantError as error:
+            return cls(reader, error=error)
+
+    def result(self) -> Traced:
+        if self.error is not None:
+            raise self.error
+        assert self.traced is not None
+        return self.traced
+
+
+def faithful_trace(guessing: Reader) -> Traced:
+    """Return the trace that equals the function on real values: that of the *guessing* reader, or else a new one.
+
+    Raises:
+        CovenantError: there is none.
+    """
+    guess = _Attempt.of(guessing)
+    types = guessing.level_types()  # only now is it known which names the rule mentions
+    if not types:
+        return guess.result()
+    if guess.traced is None:
+        return _in_place_of_refusal(guess, types).result()
+    if _takes_same_paths(guess.traced, types):
+        return guess.traced
+    real = _real_attempt(guessing, types, refuses_typos=False)
+    if real is None or not _differs(real, guess.traced):
+        return guess.traced
+    return real.result()
+
+
+def _takes_same_paths(guessed: Traced, types: Mapping[str, LevelType]) -> bool:
+    """Say whether the rule asks and returns the very same on real values, as most do."""
+    try:
+        real = _trace(_with_levels(guessed.reader, types, plain=set(types)))
+    except CovenantError:
+        return False
+    return _outline(real) == _outline(guessed.trace)
+
+
+def _in_place_of_refusal(guess: _Attempt, types: Mapping[str, LevelType]) -> _Attempt:
+    """Return the attempt on real values for a rule whose *guess* was refused.
+
+    The refusal stays where the caller goes on to read the rule as earlier releases did, and gets a right formula
+    with the known fingerprint: by a stronger proof for a divisor, or literally.
+    """
+    if _has_code(guess.error, MAY_DIVIDE_BY_ZERO):
+        return guess
+    real = _real_attempt(guess.reader, types, refuses_typos=True)
+    if real is None:
+        return guess
+    literal = _Attempt.of(evolve(guess.reader, literally=True)).traced
+    is_literal_right = literal is not None and not _differs(real, literal)
+    return guess if is_literal_right else real
+
+
+def _real_attempt(
+    guessing: Reader, types: Mapping[str, LevelType], *, refuses_typos: bool
+) -> _Attempt | None:
+    """Return the attempt to trace the rule on its real levels; None if it uses them all as mere ranks.
+
+    A trace on flexible levels first shows how the rule uses each. If that is cut short, samples show the rest.
+    """
+    watching = _with_levels(guessing, types, plain=set())
+    try:
+        _trace(watching)
+        never_found = list(watching.spellings.vain_searches())
+    except CovenantError as error:
+        # Plain Python has no objection to a misspelt name, but its author would.
+        if refuses_typos and _has_code(error, NO_SUCH_LEVEL, ORDER_OF_NAMES):
+            return _Attempt(watching, error=error)
+        watching.trial(ZERO).run_samples()
+        never_found = []
+    uses = watching.real_levels.uses
+    for name, own_type in types.items():
+        # Only the guess notices a method such as `.upper()`. And a member is never a mere rank.
+        if guessing.spellings.is_named(name) or isinstance(own_type.values[0], Enum):
+            uses.by_name.add(name)
+    named = {name: types[name] for name in types if name in uses.named_levels()}
+    if not named:
+        return None
+    real = _Attempt.of(_with_levels(guessing, named, plain=named.keys() - uses.flexibly))
+    if real.traced is not None:
+        real.traced.trace.warnings += never_found
+    return real
+
+
+def _differs(real: _Attempt, former: Traced) -> bool:
+    """Say whether the function on *real* values gives other results than a *former* formula.
+
+    The samples lie on each path of both traces, so they meet every combination of levels and every branch.
+    """
+    if real.traced is None:
+        paths = former.trace.paths
+        count = MANY_SAMPLES
+    elif real.traced.formula == former.formula:
+        return False
+    else:
+        paths = [*former.trace.paths, *real.traced.trace.paths]
+        count = LEAST_SAMPLES
+    trial = real.reader.trial(former.formula)
+    return any(trial.disagreements(trial.samples_on(paths, count)))
+
+
+def _with_levels(guessing: Reader, types: Mapping[str, LevelType], plain: set[str]) -> Reader:
+    """Return a reader that gives these levels as real values. A `Number` has no plain one, so it stays flexible."""
+    declared = {name for name in plain if types[name].is_declared}
+    real_levels = RealLevels(types, declared, guessing.spellings.key_types())
+    return evolve(guessing, real_levels=real_levels)
+
+
+def _trace(reader: Reader) -> Trace:
+    _check_combinations(reader)
+    return reader.trace(reader.parameters)
+
+
+def _check_combinations(reader: Reader) -> None:
+    """Refuse at once what a trace would find only after its last path: each combination of real levels takes one."""
+    if prod(len(own_type.values) for own_type in reader.real_levels.types.values()) > MAX_PATHS:
+        place = definition_place(reader.function.__code__)
+        raise FormulaError(diagnostic(TOO_MANY_PATHS, place, most=MAX_PATHS))
+
+
+def _has_code(error: CovenantError | None, *codes: str) -> bool:
+    return error is not None and any(problem.code in codes for problem in error.diagnostics)
+
+
+def _outline(trace: Trace) -> list[object]:
+    """Return all of a trace that its formula depends on."""
+    return [(_conditions(path), path.result) for path in trace.paths]
+
+
+def _conditions(path: Path) -> list[tuple[Node, bool]]:
+    return [(fork.condition, fork.holds) for fork in path.forks]
