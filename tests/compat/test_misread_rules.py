@@ -6,6 +6,9 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.compat.former_tracing import had_fingerprint
+from covenant_rules.records.record import read
+from covenant_rules.testing import checks, kit
+from covenant_rules.testing.subject import ConformanceFailure, subject
 
 HERE = Path(__file__).parent / "misread"
 PLUGIN = (HERE / "wards.py.txt").read_text(encoding="utf-8")
@@ -95,3 +98,72 @@ def test_the_committed_fingerprint_of_a_rule_with_int_still_holds(install):
     kept = [name for name, mark in committed.items() if had_fingerprint(registry[name], mark)]
 
     assert kept == ["hamlets.whole@1"]
+
+
+QUARTERS = (HERE / "quarters.py.txt").read_text(encoding="utf-8")
+DAY_RULE = """
+@quarters.rule(vi="Tháng tư", en="April")
+def april(day: Annotated[int, Quantity("date")], /, *, points: Points) -> Points:
+    return points if str(day).startswith("2026-04") else 0
+
+@hookimpl
+"""
+
+
+def test_a_record_of_levels_in_a_loop_verifies_and_shows_both_results(install):
+    """Both reports were sent. The release gave 2 + 3 points; right are 10 + 3."""
+    install("quarters", QUARTERS)
+
+    verification = cr.verify((HERE / "quarters-e5aeb3f.json").read_bytes())
+
+    assert verification.standings["a"].total == 5
+    assert verification.corrections == ("rule-gets-real-values",)
+    misread, today = verification.warnings
+    assert (misread.code, misread.values["rule"].en) == ("W344", "quarters.all_sent@1")
+    assert today.message("en").endswith("then 2, now 10")
+
+
+def test_that_record_verifies_while_another_rule_keeps_its_sector_from_loading(install):
+    install("quarters", QUARTERS.replace("@hookimpl\n", DAY_RULE))
+
+    verification = cr.verify((HERE / "quarters-e5aeb3f.json").read_bytes())
+
+    assert verification.standings["a"].total == 5
+    assert "W344" in [warning.code for warning in verification.warnings]
+
+
+def install_with_former_fingerprints(install, folder, source):
+    install("quarters", source)
+    subject.cache_clear()
+    (folder / "zz_quarters_plugin/fingerprints.json").write_bytes((HERE / "quarters-fingerprints.json").read_bytes())
+
+
+def warnings_of_loading():
+    text = read((HERE / "quarters-e5aeb3f.json").read_bytes(), "record").parts["covenant.yaml"]
+    bloc = cr.load(text.encode(), registry=cr.Registry.discover())
+    return [warning.message("en") for warning in bloc.warnings if warning.code == "W206"]
+
+
+def test_a_corrected_fingerprint_blames_no_plugin_and_needs_no_edition(install, tmp_path):
+    install_with_former_fingerprints(install, tmp_path, QUARTERS)
+    plugin = subject("quarters")
+    (warning,) = warnings_of_loading()
+    (objection,) = checks.stable(plugin, plugin.sector.rules["quarters.all_sent"])
+
+    assert plugin.is_released
+    assert "misread quarters.all_sent@1 of" in warning
+    assert "rule-gets-real-values" in warning
+    assert "rule-gets-real-values" in objection
+    assert kit.corrected_rules(plugin) == ["quarters.all_sent@1"]
+    assert kit.commit(plugin) == []
+    assert not list(checks.stable(subject("quarters"), plugin.sector.rules["quarters.all_sent"]))
+
+
+def test_a_change_beside_the_correction_is_still_the_plugins(install, tmp_path):
+    install_with_former_fingerprints(install, tmp_path, QUARTERS.replace("second)) else 2", "second)) else 3"))
+
+    (warning,) = warnings_of_loading()
+
+    assert "has changed quarters.all_sent@1" in warning
+    with pytest.raises(ConformanceFailure, match="raise `edition`"):
+        kit.commit(subject("quarters"))

@@ -4,6 +4,7 @@ import json
 import re
 import textwrap
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Annotated
 
 import pytest
@@ -32,6 +33,8 @@ from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIA
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import checks
+from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+from covenant_rules.text.language import Text
 
 pytestmark = pytest.mark.bulk
 
@@ -274,3 +277,55 @@ def fixed(month: Annotated[Number, Quantity("count", low=1, high=12)], /, *, poi
 def test_days_levels_and_answers_pass_the_kit(law, rule):
     """Evidence and settings of every unit that is written in words are tried with values that a sheet can hold."""
     assert list(law(None, rule)) == []
+
+
+small = Sector("small", vi="Điểm cố định", en="Fixed points", api=1)
+People = Annotated[Number, Quantity("count", low=0, high=1000)]
+
+
+@small.rule(vi="Ba điểm", en="Three points", better="higher")
+def three(people: People, /, *, points: Points) -> Points:
+    return points if people >= 5 else 3
+
+
+@small.rule(vi="Nửa điểm", en="Half a point", better="higher")
+def half(people: People, /, *, points: Points) -> Points:
+    return points if people >= 5 else 0.5
+
+
+@small.rule(vi="Không theo điểm chuẩn", en="Without the standard", better="higher")
+def without_standard(people: People, /) -> Points:
+    return 15 if people >= 5 else 0
+
+
+@small.rule(vi="Sai chiều", en="The wrong way", better="lower")
+def wrong_way(people: People, /, *, points: Points) -> Points:
+    return points if people >= 5 else 15
+
+
+@pytest.mark.parametrize("rule", load_sector(small, Origin("small", "1")).rules.values(), ids=lambda rule: rule.id)
+def test_a_rule_with_fixed_points_is_tried_in_lines_that_hold_them(rule):
+    assert list(checks.limited(None, rule)) == []
+    assert bool(list(checks.directed(None, rule))) == (rule.id == "small.wrong_way")
+
+
+def test_drawn_years_load_with_fixed_points():
+    registry = Registry.of(small)
+
+    blocs = [draw_year(seeded_tape(seed), registry).load() for seed in range(12)]
+
+    assert any(line.rule.id.startswith("small.") for bloc in blocs for line in bloc.covenant.lines)
+
+
+def test_a_figures_title_may_not_state_a_scale():
+    sector = Sector("money", vi="Tiền", en="Money", api=1)
+    Paid = Annotated[Number, Quantity("money", low=0, high=10**6), Text(vi="Thu (triệu đồng)", en="Revenue")]
+
+    @sector.rule(vi="Thu", en="Revenue")
+    def revenue(paid: Paid, /, *, points: Points) -> Points:
+        return points if paid >= 500 else 0
+
+    loaded = load_sector(sector, Origin("money", "1"))
+    (objection,) = checks.words(SimpleNamespace(author=sector, sector=loaded), loaded.rules["money.revenue"])
+
+    assert "`paid` states a scale" in objection

@@ -107,6 +107,7 @@ def write(dice):
     }.items():
         body = body.replace(word, text)
     parameters = ", ".join(f"{name}: {kind.annotation}" for name, kind in kinds.items())
+    modes = ("loose", "strict") if "mode" in body else ("loose",)  # each choice is traced apart
     source = f"""{HEADER}
 SOME = {{{", ".join(dice.sample(values, 2))}}}
 TABLE = {table(dice.sample(values, len(values) - 1))}
@@ -114,7 +115,7 @@ WHOLE = {table(values)}
 OTHERS = {table(kinds["other"].written[1:])}
 
 def rule({parameters}, share: Annotated[Number, Quantity("percent", low=0, high=100)], /, *,
-         mode: Literal["loose", "strict"], table: Annotated[Table, TableOver(Shape.BANDS, ("share",))]) -> Signed:
+         mode: Literal[{modes}], table: Annotated[Table, TableOver(Shape.BANDS, ("share",))]) -> Signed:
     {body}
 """
     return source, kinds
@@ -138,14 +139,15 @@ def judge(seed):
     except cr.CovenantError as error:
         return error.diagnostics[0].code
     pairs = [list(zip(kind.written, kind.reported, strict=True)) for kind in kinds.values()]
+    (mode,) = (parameter for parameter in rule.settings if parameter.choices)
     for number, figures in enumerate(product(*pairs)):
         share = dice.choice([0, 41, 98])
-        settings = {"mode": dice.choice(["loose", "strict"]), "table": TABLE}
+        settings = {"mode": dice.choice(mode.choices), "table": TABLE}
         expected = plain(*(eval(written, plain.__globals__) for written, _ in figures), share, **settings)
         reported = [value for _, value in figures]
         shown = f"seed {seed}: {reported}, {share}\n{source.removeprefix(HEADER)}"
         assert rule.points(*reported, share, **settings) == expected, shown
-        if number % 7 == 0:  # a direct call copies the function each time
+        if seed % 3 == 0 and number % 7 == 0:  # a direct call traces the rule again, and copies it each time
             assert declared(*reported, share, **settings) == expected, shown
     return "equal"
 

@@ -11,6 +11,7 @@ import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.plugin import Sector
 
+from . import level_source
 from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw, judge
 
@@ -34,6 +35,12 @@ def test_a_rule_equals_its_function_or_is_refused():
 
     assert verdicts["equal"] > 0.8 * len(seeds)
     assert len(verdicts) > 1  # some are refused
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(600)))
+def test_levels_in_a_loop_or_a_set_give_what_python_gives(seed):
+    assert level_source.judge(seed) == "equal"
 
 
 def covenant_of(rule):

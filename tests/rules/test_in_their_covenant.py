@@ -1,5 +1,6 @@
 """A rule with fixed points, or with a setting that divides, is judged by the line that uses it."""
 
+from fractions import Fraction
 from typing import Annotated, Literal
 
 import pytest
@@ -221,3 +222,35 @@ def test_what_no_line_can_prove_is_refused_with_its_own_fault(function, code, ad
     (problem,) = caught.value.diagnostics
     assert problem.code == code
     assert advice in problem.help("en")
+
+
+@rule
+def whole_per_cent(share: Annotated[Number, Quantity("percent", low=0, high=100)], /, *, points: Points) -> Points:
+    return points * share / 100
+
+
+@pytest.mark.parametrize(
+    ("measures", "advice"),
+    [
+        ({}, "the `Quantity` of `share` in rule `whole_per_cent.whole_per_cent`"),
+        ({"c": m.Measure("Own", "percent", low=0, high=100)}, "raise `decimals` in the covenant"),
+    ],
+)
+def test_too_many_decimals_lead_to_whoever_declared_the_figure(measures, advice):
+    signed = cr.covenant_of("T", [m.Criterion("c", "C", 10, rule=whole_per_cent)], measures=measures)
+
+    with pytest.raises(cr.CovenantError, match="E157") as caught:
+        cr.load(signed, reports=[{"unit": "a", "c": 76.5}])
+
+    assert advice in caught.value.diagnostics[0].help("en")
+
+
+def test_following_that_advice_for_a_published_rule_takes_the_decimals():
+    measures = {"c": m.Measure("Own", "percent", low=0, high=100, decimals=2)}
+    signed = cr.covenant_of("T", [m.Criterion("c", "C", 10, rule=whole_per_cent)], measures=measures)
+
+    assert cr.evaluate(signed, {"c": 76.5}).points == Fraction("7.65")
+
+
+def test_negative_decimals_have_a_grain():
+    assert Quantity("day", low=0, high=90, decimals=-1).grain == 10

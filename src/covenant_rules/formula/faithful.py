@@ -15,7 +15,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.formula.agreement import MANY_SAMPLES
 from covenant_rules.formula.levels import NO_SUCH_LEVEL, ORDER_OF_NAMES
-from covenant_rules.formula.paths import MAX_PATHS, TOO_MANY_PATHS, Path, Trace
+from covenant_rules.formula.paths import MAX_PATHS, TOO_MANY_PATHS, Trace
 from covenant_rules.formula.places import definition_place
 from covenant_rules.formula.real_levels import LevelType, RealLevels
 from covenant_rules.formula.tree import ZERO, Node
@@ -72,7 +72,7 @@ def faithful_trace(guessing: Reader) -> Traced:
         return guess.result()
     if guess.traced is None:
         return _in_place_of_refusal(guess, types).result()
-    if _takes_same_paths(guess.traced, types):
+    if _uses_only_ranks(guessing, types) or _takes_same_paths(guess.traced, types):
         return guess.traced
     real = _real_attempt(guessing, types, refuses_typos=False)
     if real is None or not _differs(real, guess.traced):
@@ -82,11 +82,23 @@ def faithful_trace(guessing: Reader) -> Traced:
 
 def _takes_same_paths(guessed: Traced, types: Mapping[str, LevelType]) -> bool:
     """Say whether the rule asks and returns the very same on real values, as most do."""
+    reader = _with_levels(guessed.reader, types, plain=set(types))
+    known_paths = guessed.trace.paths
     try:
-        real = _trace(_with_levels(guessed.reader, types, plain=set(types)))
+        paths = reader.trace(reader.parameters, known_paths).paths
     except CovenantError:
         return False
-    return _outline(real) == _outline(guessed.trace)
+    return [path.result for path in paths] == [path.result for path in known_paths]
+
+
+def _uses_only_ranks(guessing: Reader, types: Mapping[str, LevelType]) -> bool:
+    """Say whether nothing was guessed: the rule has neither named nor looked up a level, and ranks tell all.
+
+    They do not for members, for levels of two scales, which `a == b` would mix up, or for digits, which `int` reads.
+    """
+    scale, *other_scales = {own_type.values for own_type in types.values()}
+    are_words = all(type(value) is str and not value.isdecimal() for value in scale)
+    return are_words and not other_scales and not guessing.spellings.has_guessed
 
 
 def _in_place_of_refusal(guess: _Attempt, types: Mapping[str, LevelType]) -> _Attempt:
@@ -114,7 +126,8 @@ def _real_attempt(
     """
     watching = _with_levels(guessing, types, plain=set())
     try:
-        _trace(watching)
+        _check_combinations(watching)
+        watching.trace(watching.parameters)
         never_found = list(watching.spellings.vain_searches())
     except CovenantError as error:
         # Plain Python has no objection to a misspelt name, but its author would.
@@ -157,12 +170,7 @@ def _with_levels(guessing: Reader, types: Mapping[str, LevelType], plain: set[st
     """Return a reader that gives these levels as real values. A `Number` has no plain one, so it stays flexible."""
     declared = {name for name in plain if types[name].is_declared}
     real_levels = RealLevels(types, declared, guessing.spellings.key_types())
-    return evolve(guessing, real_levels=real_levels)
-
-
-def _trace(reader: Reader) -> Trace:
-    _check_combinations(reader)
-    return reader.trace(reader.parameters)
+    return evolve(guessing, real_levels=real_levels, literally=False)
 
 
 def _check_combinations(reader: Reader) -> None:
@@ -174,12 +182,3 @@ def _check_combinations(reader: Reader) -> None:
 
 def _has_code(error: CovenantError | None, *codes: str) -> bool:
     return error is not None and any(problem.code in codes for problem in error.diagnostics)
-
-
-def _outline(trace: Trace) -> list[object]:
-    """Return all of a trace that its formula depends on."""
-    return [(_conditions(path), path.result) for path in trace.paths]
-
-
-def _conditions(path: Path) -> list[tuple[Node, bool]]:
-    return [(fork.condition, fork.holds) for fork in path.forks]

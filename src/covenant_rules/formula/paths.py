@@ -52,11 +52,16 @@ class Decision:
 
 @frozen
 class Path:
-    """One way through a rule, and what the rule returns at its end."""
+    """One way through a rule, and what the rule returns at its end.
+
+    Attributes:
+        script: all its decisions, with those that had only one possible answer.
+    """
 
     forks: tuple[Decision, ...]
     facts: Facts
     result: Node
+    script: Sequence[Decision] = ()
 
 
 @frozen
@@ -79,6 +84,7 @@ class Trace:
     Attributes:
         is_literal: whether the function itself is traced, as before 0.4.0, and not its copy with exact decimals.
         start: what is known before any condition.
+        known_paths: those of another trace, if this one is only to see whether the rule takes them again.
         faults: what refuses the rule, but lets the trace go on to find more of its kind.
         hazards: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
@@ -93,6 +99,7 @@ class Trace:
     int_paths: IntPaths = IntPaths.WHERE_FEW
     is_literal: bool = False
     start: Facts = field(factory=Facts)
+    known_paths: Sequence[Path] = field(default=(), kw_only=True)
     paths: list[Path] = field(factory=list)
     faults: list[Diagnostic] = field(factory=list)
     hazards: list[Diagnostic] = field(factory=list)
@@ -118,7 +125,7 @@ class Trace:
         Raises:
             FormulaError: there are too many paths, or the same answers led another way.
         """
-        self._waiting.append(())
+        self._waiting += [path.script for path in reversed(self.known_paths)] or [()]
         token = _CURRENT.set(self)
         try:
             while self._waiting:
@@ -144,7 +151,7 @@ class Trace:
         if self._failure is not None:
             raise FormulaError(self._failure)
         forks = tuple(decision for decision in self._decisions if decision.is_fork)
-        self.paths.append(Path(forks, self.facts, result))
+        self.paths.append(Path(forks, self.facts, result, tuple(self._decisions)))
 
     def decide(self, condition: Node) -> bool:
         """Return the truth of *condition* on the path that is being followed."""

@@ -21,6 +21,7 @@ from covenant_rules.formula.expression import Expression
 from covenant_rules.formula.levels import Level, Spelling, Spellings, number_of_level
 from covenant_rules.formula.places import author_frame, author_place
 from covenant_rules.text.diagnostics import Span
+from covenant_rules.text.language import normalise
 
 ANSWERS = 2  # yes and no
 
@@ -46,14 +47,22 @@ def level_type(
     """Return the type of a level with this *annotation*; None for a `Number` that the rule never calls by name."""
     if members := members_of(annotation, names):
         return LevelType(members, members, is_declared=True)
+    written = tuple(_as_written(name, spellings.texts) for name in names)
     if _is_text_type(annotation):
-        return LevelType(names, names, is_declared=True)
-    if not spellings.texts.isdisjoint(names):
-        return LevelType(names, names, is_declared=False)
+        return LevelType(written, written, is_declared=True)
+    if not spellings.texts.isdisjoint(written):
+        return LevelType(written, written, is_declared=False)
     for enum in spellings.enums:
         if members := members_of(enum, names):
             return LevelType(names, members, is_declared=False)
     return None
+
+
+def _as_written(name: str, texts: Collection[str]) -> str:
+    """Return a level's *name* as the rule's *texts* have it: some keyboards type its accents as separate marks."""
+    if name in texts:
+        return name
+    return min((text for text in texts if normalise(text) == name), default=name)
 
 
 def members_of(enum: object, names: Sequence[str]) -> tuple[Enum, ...]:
@@ -120,6 +129,11 @@ class RealLevels:
     plain: Collection[str] = ()
     key_types: Mapping[Span | None, Spelling] = field(factory=dict)
     uses: LevelUses = field(factory=LevelUses, init=False)
+
+    def holds(self, word: object) -> bool:
+        """Say whether *word* is the real value of some level."""
+        values = (value for own_type in self.types.values() for value in own_type.values)
+        return any(type(value) is type(word) and value == word for value in values)
 
     def value(self, level: Level) -> object:
         """Return what the rule gets in place of *level*."""
@@ -243,7 +257,8 @@ class FlexibleLevel(Level):
         # The member of another enum names none of these levels, however it is called.
         if isinstance(self.real, Enum) and (is_real_value or isinstance(word, Enum)):
             return bool(self.real == word)
-        if number is None and isinstance(word, int):  # an `IntEnum` that names no level
+        # An `IntEnum` that names no level is a rank, unless it is the type of another level.
+        if number is None and isinstance(word, int) and not self.real_levels.holds(word):
             return bool(self == int(word))
         self.spellings.note_word(word, self.names)
         if number is not None and not is_real_value:
@@ -317,7 +332,8 @@ def _other_spellings(container: Collection[object], key: object) -> list[object]
     if not isinstance(key, FlexibleLevel):
         return [known for known in container if type(known) is tuple]
     named = [known for known in container if number_of_level(known, key.names) is not None]
-    return named or [known for known in container if isinstance(known, Number)]
+    numbers = [known for known in container if isinstance(known, Number)]
+    return named or [number for number in numbers if not key.real_levels.holds(number)]
 
 
 def _flexible_levels_in(value: object) -> Iterator[FlexibleLevel]:

@@ -483,6 +483,8 @@ def _note_misspelt_keys(level: Level, table: dict[Any, Any]) -> None:
     words = [key for key in table if type(key) is str]
     if any(number_of_level(word, level.names) == level.number for word in words):
         return
+    if isinstance(level, FlexibleLevel):  # the name of another level is no typo, however near
+        words = [word for word in words if word in level.names or not level.real_levels.holds(word)]
     name = level.names[level.number]
     for word in words:
         is_known = number_of_level(word, level.names) is not None

@@ -1,0 +1,143 @@
+"""A level is the name or the member that its annotation says, and keeps its rank. Expected points are model-labelled."""
+
+from datetime import date
+from itertools import product
+
+import pytest
+from tests.support.own_rules import declare, function_of
+
+import covenant_rules as cr
+from covenant_rules.rules.rule import fingerprint_of, reading_by_guess
+
+pytestmark = pytest.mark.bulk
+
+NAMES = ("kém", "khá", "tốt")
+BEFORE = """\
+import datetime
+WORTH = {"khá": 2, "tốt": 5}
+Score = enum.IntEnum("Score", ["KÉM", "KHÁ", "TỐT"])
+FIGURES |= {
+    "member": Annotated[Grade, Quantity("level", names=NAMES)],
+    "second": Annotated[Grade, Quantity("level", names=NAMES)],
+    "score": Annotated[Score, Quantity("level", names=NAMES)],
+    "rank": Annotated[Number, Quantity("level", names=NAMES)],
+    "place": Annotated[Number, Quantity("level", names=NAMES)],
+    "day": Annotated[datetime.date, Quantity("date")],
+}
+
+def pick(table, key):
+    return table.get(key, 0)
+"""
+WORTH = (0, 2, 5)
+
+
+def declared(body, figures, **options):
+    return declare(function_of(body, figures.split(), before=options.pop("before", BEFORE), **options))
+
+
+# The body, its two figures, and its points by their ranks. Plain Python cannot run most of these.
+BESIDE_A_RANK = [
+    ("sum(pick(WORTH, q) for q in (level, other)) + (other >= 2)", "level other", lambda a, b: WORTH[a] + WORTH[b] + (b == 2)),
+    ("pick({1: 7}, level) + pick(WORTH, level) + pick(WORTH, other)", "level other", lambda a, b: 7 * (a == 1) + WORTH[a] + WORTH[b]),
+    ("WORTH.get(min(level, other), 0)", "level other", lambda a, b: WORTH[min(a, b)]),
+    ("0 if Grade.POOR in {member, second} else 1 + (member > second)", "member second", lambda a, b: (a * b > 0) * (1 + (a > b))),
+    ("(member == 'tốt') + 2 * (Grade.FAIR in {member, second})", "member second", lambda a, b: (a == 2) + 2 * (1 in (a, b))),
+    ("sum(pick(WORTH, q) for q in (rank, place))", "rank place", lambda a, b: WORTH[a] + WORTH[b]),
+    ("Grade.POOR in {rank, place}", "rank place", lambda a, b: 0 in (a, b)),
+    ("(rank == 'kém') + 2 * {1}.issuperset([rank, place])", "rank place", lambda a, b: (a == 0) + 2 * (a == b == 1)),
+    ("10 * score + level", "score level", lambda a, b: 10 * (a + 1) + b),
+    ("score + bands(score, {'tốt': 10, 'otherwise': 0}) + level", "score level", lambda a, b: a + 1 + 10 * (a == 2) + b),
+    ("pick(WORTH, level) + (1 if other else 0)", "level other", lambda a, b: WORTH[a] + (b > 0)),
+    ("sum(pick(WORTH, q) for q in (level, other)) + (1 if other else 0)", "level other", lambda a, b: WORTH[a] + WORTH[b] + 1),
+    ("sum({'to\\u0302\\u0301t'}.isdisjoint([q]) for q in (level, other))", "level other", lambda a, b: (a < 2) + (b < 2)),
+    ("sum(pick({'tốt': 5, 1: 3}, q) for q in (level, other))", "level other", lambda a, b: 5 * (a == 2) + 5 * (b == 2)),
+    ("5 * isinstance(member, Grade) + isinstance(level, int) + pick(WORTH, level)", "member level", lambda a, b: 5 + WORTH[b]),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize(("body", "figures", "points"), BESIDE_A_RANK, ids=[case[0] for case in BESIDE_A_RANK])
+def test_a_level_is_its_real_value_and_keeps_its_rank(body, figures, points):
+    function, rule = declared(body, figures)
+
+    for a, b in product(range(3), repeat=2):
+        assert rule.points(NAMES[a], NAMES[b]) == function(NAMES[a], NAMES[b]) == points(a, b)
+
+
+@pytest.mark.parametrize(
+    ("body", "figures"),
+    [
+        ("pick(WORTH, level) * x", "level x"),
+        ("level + 2 * other if level != 'kém' else 0", "level other"),
+        ("{Score.KHÁ: 1}.get(score, 0) + (member is Grade.GOOD)", "score member"),
+        ("{(2, 2): 5}.get((level, other), 0)", "level other"),
+        ("logging.debug(f'{day} {level}')\nreturn x if level == 'tốt' else 0", "level x day"),
+    ],
+)
+def test_a_rule_that_was_right_keeps_its_fingerprint(body, figures):
+    _, rule = declared(body, figures)
+
+    assert rule.fingerprint == fingerprint_of(reading_by_guess(rule.function))
+
+
+def test_a_difference_behind_narrow_conditions_is_found():
+    body = "7 if x == 97.125 and n == 43 and Grade.POOR in {member, second} else 0"
+
+    _, rule = declared(body, "x n member second")
+
+    assert rule.points("97.125", 43, "tốt", "kém") == 7
+
+
+def test_too_many_levels_to_trace_are_refused_only_if_the_guess_is_wrong():
+    months = [f"month_{number}" for number in range(8)]
+    before = f"{BEFORE}\nFIGURES |= dict.fromkeys({months}, Level)"
+    listed = ", ".join(months)
+
+    _, by_rank = declared(f"sum(({listed})) + (month_0 == 'tốt')", " ".join(months), before=before)
+
+    assert by_rank.points(*["tốt"] * 8) == 17
+    with pytest.raises(cr.CovenantError, match="P160"):
+        declared(f"all(pick(WORTH, q) for q in ({listed}))", " ".join(months), before=before)
+
+
+@pytest.mark.parametrize(
+    ("body", "code"),
+    [
+        ("sum(WORTH[q] if q != 'kem' else 0 for q in (level, other))", "P172"),
+        ("sum({'kém': 0, **WORTH}[q] for q in (level, other)) + (other > 'kém')", "P173"),
+        ("sum(WORTH[q] for q in (level, other))", "P124"),
+    ],
+)
+def test_a_fault_beside_a_loop_is_still_refused(body, code):
+    with pytest.raises(cr.CovenantError, match=code):
+        declared(body, "level other")
+
+
+def test_a_look_up_that_never_finds_a_level_is_still_named():
+    _, rule = declared("sum(pick(WORTH, q) for q in (level, other)) + {'giỏi': 1}.get(other, 0)", "level other")
+
+    assert [warning.code for warning in rule.reading.warnings] == ["W346"]
+
+
+@pytest.mark.parametrize(("start", "codes"), [(0, []), (1, ["W346"])])
+def test_an_enum_of_numbers_that_are_not_the_ranks_must_name_the_levels(start, codes):
+    before = f"""Mark = enum.IntEnum("Mark", ["POOR", "FAIR", "GOOD"], start={start})
+FIGURES["mark"] = Annotated[Mark, Quantity("level", names=NAMES)]"""
+
+    _, rule = declared("mark == Mark.FAIR", "mark", before=before)
+
+    assert [warning.code for warning in rule.reading.warnings] == codes
+
+
+@pytest.mark.parametrize(
+    "test",
+    ["str(day).startswith('2026-04')", "f'ngày {day}' == 'ngày 2026-04-30'", "str(day).endswith('-31')", "re.search('-02-', str(day))"],
+)
+def test_points_that_depend_on_the_text_of_a_day_are_refused(test):
+    with pytest.raises(cr.CovenantError, match="P174"):
+        declared(f"1 if {test} else 0", "day")
+
+
+def test_a_day_may_be_logged_in_any_format():
+    function, rule = declared("logging.debug(f'{day:%d/%m}')\nreturn day.weekday()", "day")
+
+    assert rule.points("2026-04-30") == function(date(2026, 4, 30)) == 3
