@@ -53,7 +53,7 @@ def test_the_new_package_passes_its_kit(written):
     folder, said = written
     assert said["passed"] is True
     assert said["kit"].endswith(
-        "1 rule × 15 checks = 15 run, 15 passed, 0 expected failures, 0 failed, 0 skipped"
+        "2 rules × 15 checks = 30 run, 30 passed, 0 expected failures, 0 failed, 0 skipped"
     )
     files = [path.relative_to(folder) for path in folder.rglob("*") if path.is_file()]
     hidden = {".hypothesis", "__pycache__"}  # what tools leave behind
@@ -70,21 +70,21 @@ def test_the_new_package_passes_its_kit(written):
 
 
 def test_its_own_tests_pass_in_its_folder(written):
-    """Its author runs pytest at once: fifteen checks of one rule, four of its ready criterion, two cases."""
+    """Its author runs pytest at once: fifteen checks of each rule, four of its ready criterion, two cases."""
     done = run(sys.executable, "-m", "pytest", *QUIET, cwd=written[0], PYTHONPATH=str(written[0]))
     assert done.returncode == 0, done.stdout
-    assert "22 passed" in done.stdout
+    assert "37 passed" in done.stdout
 
 
 def test_a_rule_is_at_most_twenty_lines(tmp_path):
-    """The generated module shows a rule in at most twenty lines, and with a ready criterion in thirty."""
+    """The generated module shows a rule in at most twenty lines, and all of it in fifty-five."""
     folder = scaffold("tourism", tmp_path)
     text = (folder / "covenant_rules_tourism" / "__init__.py").read_text(encoding="utf-8")
     body = ast.parse(text).body
     (rule,) = [f for f in body if isinstance(f, ast.FunctionDef) and f.name == "visits"]
     assert rule.end_lineno - rule.decorator_list[0].lineno + 1 <= 20
     code = [line for line in text.splitlines() if line.strip()]
-    assert len(code) <= 30
+    assert len(code) <= 55
 
 
 def test_the_scaffold_in_process(tmp_path):
@@ -141,7 +141,7 @@ def test_from_wheels_in_a_fresh_environment(written, elsewhere, tmp_path):
         run(python, "-m", "covenant_rules", "plugins", "--json", cwd=tmp_path).stdout
     )
     found = {p["sector"]: (p["status"], p["package"], p["rules"]) for p in listed}
-    assert found["tourism"] == ("loaded", "covenant-rules-tourism", 1)
+    assert found["tourism"] == ("loaded", "covenant-rules-tourism", 2)
     done = run(python, "-m", "pytest", *QUIET, cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "22 passed" in done.stdout
+    assert "37 passed" in done.stdout
