@@ -101,6 +101,19 @@ def test_figures_with_one_title_keep_their_names():
     assert titles(load(release(LATE, LATE))) == titles(load(BEFORE))
 
 
+def test_an_answer_needs_only_its_title():
+    sector = Sector("office", vi="Văn phòng", en="Office", api=1)
+
+    @sector.rule(vi="Báo cáo", en="Reports")
+    def reports(late: Annotated[bool, LATE], /, *, points: Points) -> Points:
+        return 0 if late else points
+
+    bloc = load(cr.Registry.of(sector), rows=[{"unit": "a", "c": "không"}])
+
+    assert titles(bloc) == {"c": LATE.vi}
+    assert cr.score(bloc)["a"].total == 10
+
+
 def test_a_covenants_own_measure_wins():
     own = {"c_late": m.Measure("Trễ hạn", "count", low=0, high=9)}
 
