@@ -1,12 +1,14 @@
 """A level is the name or the member that its annotation says, and keeps its rank. Expected points are model-labelled."""
 
 from datetime import date
+from fractions import Fraction
 from itertools import product
 
 import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
+from covenant_rules.plugin import Band, Row, Table
 from covenant_rules.rules.rule import fingerprint_of, reading_by_guess
 
 pytestmark = pytest.mark.bulk
@@ -24,6 +26,14 @@ FIGURES |= {
     "place": Annotated[Number, Quantity("level", names=NAMES)],
     "day": Annotated[datetime.date, Quantity("date")],
 }
+
+class Effort(enum.Enum):
+    NONE, SOME, FULL = NAMES
+
+    def __int__(self):
+        return 5 * list(type(self)).index(self)
+
+FIGURES["effort"] = Annotated[Effort, Quantity("level", names=NAMES)]
 
 def pick(table, key):
     return table.get(key, 0)
@@ -47,6 +57,9 @@ BESIDE_A_RANK = [
     ("(rank == 'kém') + 2 * {1}.issuperset([rank, place])", "rank place", lambda a, b: (a == 0) + 2 * (a == b == 1)),
     ("10 * score + level", "score level", lambda a, b: 10 * (a + 1) + b),
     ("score + bands(score, {'tốt': 10, 'otherwise': 0}) + level", "score level", lambda a, b: a + 1 + 10 * (a == 2) + b),
+    ("int(effort) + level", "effort level", lambda a, b: 5 * a + b),
+    ("12 / score + level", "score level", lambda a, b: 12 // (a + 1) + b),
+    ("match member:\n    case Grade(value='tốt'):\n        return 9\nreturn member * level", "member level", lambda a, b: 9 if a == 2 else a * b),
     ("pick(WORTH, level) + (1 if other else 0)", "level other", lambda a, b: WORTH[a] + (b > 0)),
     ("sum(pick(WORTH, q) for q in (level, other)) + (1 if other else 0)", "level other", lambda a, b: WORTH[a] + WORTH[b] + 1),
     ("sum({'to\\u0302\\u0301t'}.isdisjoint([q]) for q in (level, other))", "level other", lambda a, b: (a < 2) + (b < 2)),
@@ -87,6 +100,16 @@ def test_a_difference_behind_narrow_conditions_is_found():
     assert rule.points("97.125", 43, "tốt", "kém") == 7
 
 
+def test_a_difference_is_found_whatever_table_the_covenant_gives():
+    before = f"""{BEFORE}
+def own(a: FIGURES["member"], b: FIGURES["member"], /, *, table: Annotated[Table, TableOver(Shape.BANDS, ("a",))]) -> Signed:
+    return bands(0.5 if Grade.POOR in {{a, b}} else 0, table)"""
+    _, rule = declare(function_of("0", before=before).__globals__["own"])
+    table = Table(("value",), (Row((Band.parse("> 0", Fraction),), Fraction(3)),), Fraction(0))
+
+    assert rule.points("kém", "tốt", table=table) == 3
+
+
 def test_too_many_levels_to_trace_are_refused_only_if_the_guess_is_wrong():
     months = [f"month_{number}" for number in range(8)]
     before = f"{BEFORE}\nFIGURES |= dict.fromkeys({months}, Level)"
@@ -105,6 +128,7 @@ def test_too_many_levels_to_trace_are_refused_only_if_the_guess_is_wrong():
         ("sum(WORTH[q] if q != 'kem' else 0 for q in (level, other))", "P172"),
         ("sum({'kém': 0, **WORTH}[q] for q in (level, other)) + (other > 'kém')", "P173"),
         ("sum(WORTH[q] for q in (level, other))", "P124"),
+        ("sum(pick(WORTH, q) if type(q) is str else q for q in (level, other))", "P163"),
     ],
 )
 def test_a_fault_beside_a_loop_is_still_refused(body, code):

@@ -262,6 +262,8 @@ def _scan_code(
                 yield test
         elif assigns_outer_variable:
             yield diagnostic(CHANGING_STATE, instruction_place(code, instruction.offset), used=name)
+        elif value is type and instructions[index + 1].argval == "self":
+            continue  # `type(self)` in a method, which tests no figure
         elif (hazard_code := _hazard_code(value, name)) is not None:
             place = instruction_place(code, instruction.offset)
             used = f"{name}()" if callable(value) else name

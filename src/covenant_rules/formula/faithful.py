@@ -17,7 +17,7 @@ from covenant_rules.formula.agreement import MANY_SAMPLES
 from covenant_rules.formula.levels import NO_SUCH_LEVEL, ORDER_OF_NAMES
 from covenant_rules.formula.paths import MAX_PATHS, TOO_MANY_PATHS, Trace
 from covenant_rules.formula.places import definition_place
-from covenant_rules.formula.real_levels import LevelType, RealLevels
+from covenant_rules.formula.real_levels import LevelType, RealLevels, is_own_number
 from covenant_rules.formula.tree import ZERO, Node
 from covenant_rules.text.diagnostics import CovenantError, FormulaError, diagnostic
 
@@ -96,6 +96,8 @@ def _uses_only_ranks(guessing: Reader, types: Mapping[str, LevelType]) -> bool:
 
     They do not for members, for levels of two scales, which `a == b` would mix up, or for digits, which `int` reads.
     """
+    if guessing.literally:  # it notes nothing
+        return False
     scale, *other_scales = {own_type.values for own_type in types.values()}
     are_words = all(type(value) is str and not value.isdecimal() for value in scale)
     return are_words and not other_scales and not guessing.spellings.has_guessed
@@ -107,7 +109,8 @@ def _in_place_of_refusal(guess: _Attempt, types: Mapping[str, LevelType]) -> _At
     The refusal stays where the caller goes on to read the rule as earlier releases did, and gets a right formula
     with the known fingerprint: by a stronger proof for a divisor, or literally.
     """
-    if _has_code(guess.error, MAY_DIVIDE_BY_ZERO):
+    computes_with_ranks = not any(is_own_number(own_type.values[0]) for own_type in types.values())
+    if computes_with_ranks and _has_code(guess.error, MAY_DIVIDE_BY_ZERO):
         return guess
     real = _real_attempt(guess.reader, types, refuses_typos=True)
     if real is None:
@@ -162,8 +165,7 @@ def _differs(real: _Attempt, former: Traced) -> bool:
     else:
         paths = [*former.trace.paths, *real.traced.trace.paths]
         count = LEAST_SAMPLES
-    trial = real.reader.trial(former.formula)
-    return any(trial.disagreements(trial.samples_on(paths, count)))
+    return real.reader.trial(former.formula).differs_on(paths, count)
 
 
 def _with_levels(guessing: Reader, types: Mapping[str, LevelType], plain: set[str]) -> Reader:

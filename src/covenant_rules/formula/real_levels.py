@@ -24,6 +24,7 @@ from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.language import normalise
 
 ANSWERS = 2  # yes and no
+_ARITHMETIC = ("__int__", "__float__", "__index__", "__add__", "__sub__", "__mul__")
 
 
 @frozen
@@ -88,6 +89,15 @@ def unmatched_enum(annotation: object, names: Sequence[str]) -> str | None:
     return None if sorted(enum) == list(range(len(names))) else enum.__name__
 
 
+def is_own_number(real: object) -> bool:
+    """Say whether a level's *real* value computes by itself, as the member of an `IntEnum` does."""
+    return isinstance(real, Number) or _defines_any(real, _ARITHMETIC)
+
+
+def _defines_any(real: object, methods: Sequence[str]) -> bool:
+    return any(isinstance(getattr(type(real), name, None), FunctionType) for name in methods)
+
+
 def _is_text_type(annotation: object) -> bool:
     if get_origin(annotation) is Literal:
         return all(type(word) is str for word in get_args(annotation))
@@ -148,9 +158,7 @@ def _ordering(compare: Callable[[Any, Any], Any]) -> Callable[[FlexibleLevel, An
 
     def method(self: FlexibleLevel, other: Any) -> Any:
         real_other = _real(other)
-        has_own_order = isinstance(self.real, Number) or isinstance(
-            type(self.real).__lt__, FunctionType
-        )
+        has_own_order = isinstance(self.real, Number) or _defines_any(self.real, ["__lt__"])
         if has_own_order and type(real_other) is not str:
             return compare(self.real, real_other)
         for level in _flexible_levels_in((self, other)):
@@ -195,11 +203,20 @@ class FlexibleLevel(Level):
 
     @property
     def figure(self) -> Any:
-        """The number to compute with: the rank, or the value of a member that is a number itself."""
-        return self.real.value if isinstance(self.real, Number) else self.rank  # type: ignore[attr-defined]
+        """What to compute with: the rank, unless the member computes by itself."""
+        return self.real if is_own_number(self.real) else self.rank
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> type:
+        """Pass for a member in `case Grade():`. As a number it would be taken for its value where its rank is meant."""
+        is_member = isinstance(self.real, Enum) and not isinstance(self.real, Number)
+        return type(self.real) if is_member else FlexibleLevel
+
+    def __deepcopy__(self, memo: object) -> FlexibleLevel:
+        return self
 
     def __index__(self) -> int:
-        if isinstance(self.real, int):
+        if is_own_number(self.real):
             return int(self.real)
         self.note_flexible_use()
         return self.number
