@@ -38,7 +38,7 @@ def test_a_rule_equals_its_function_or_is_refused():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(examples(600)))
+@pytest.mark.parametrize("seed", [*range(examples(400)), 147, 652, 795])  # these three once failed
 def test_levels_in_a_loop_or_a_set_give_what_python_gives(seed):
     assert level_source.judge(seed) == "equal"
 

@@ -268,6 +268,8 @@ class FlexibleLevel(Level):
     def _equals_word(self, word: str | Enum) -> bool:
         is_real_value = word in self.own_type.values
         number = number_of_level(word, self.names)
+        if self.real_levels.holds(word):
+            self.note_use_by_name()
         if is_real_value or number is not None:
             self.note_use_by_name()
             self.spellings.note_known_word(word)
@@ -299,7 +301,11 @@ class FlexibleLevel(Level):
     def _key_of_type(self, key_type: Spelling | None) -> object:
         """Return the key that stands for this level among keys of that type, which is None where it is not known."""
         own_key = self.own_type.keys[self.number]
-        if key_type in (None, type(own_key)) or isinstance(self.real, Number):
+        # Where some level is a number itself, the numbers that ranks have met may be its members.
+        has_numbers = any(
+            isinstance(other.values[0], Number) for other in self.real_levels.types.values()
+        )
+        if key_type in (None, type(own_key)) or has_numbers:
             return own_key
         if key_type is int:
             return self.number
