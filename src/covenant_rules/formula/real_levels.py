@@ -268,10 +268,10 @@ class FlexibleLevel(Level):
     def _equals_word(self, word: str | Enum) -> bool:
         is_real_value = word in self.own_type.values
         number = number_of_level(word, self.names)
-        if self.real_levels.holds(word):
+        is_own_word = is_real_value or number is not None
+        if is_own_word or self.real_levels.holds(word):
             self.note_use_by_name()
-        if is_real_value or number is not None:
-            self.note_use_by_name()
+        if is_own_word:
             self.spellings.note_known_word(word)
         # The member of another enum names none of these levels, however it is called.
         if isinstance(self.real, Enum) and (is_real_value or isinstance(word, Enum)):
