@@ -27,6 +27,8 @@ def text(value, pad=""):
         return "".join(f"\n{pad}-{text(v, pad + '  ')}" for v in value)
     if isinstance(value, dict | list | tuple):
         return " {}" if isinstance(value, dict) else " []"
+    if value is None:
+        return " null"
     if isinstance(value, Fraction):
         return f" {exact_text(value)}"
     if isinstance(value, bool):

@@ -21,15 +21,20 @@ from tests.properties import writing
 from tests.properties.effort import examples
 from tests.support import strategies
 from tests.support.diagnostic_cases import CASES
+from tests.support.unset_keys import with_empty_lists, with_nulls
 
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.policy.builder import compile_policy
+from covenant_rules.compiler.unset_keys import without_unset_keys
 from covenant_rules.files.json_schema import document_schema
 from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
+from covenant_rules.model.awards import Awards
 from covenant_rules.model.values import Scalar
 from covenant_rules.rules.registry import Registry
+from covenant_rules.testing import bloc_years
 from covenant_rules.text.diagnostics import SpecError
 
 from . import policies
@@ -144,13 +149,24 @@ def test_a_generated_sheet_is_accepted(covenant) -> None:
     assert said("covenant", as_json(parse_yaml(text, "covenant.yaml").value), core=True) == []
 
 
+@pytest.mark.slow
+@MANY
+@given(st.booleans().flatmap(lambda linked: bloc_years(units=2, complete=False, linked=linked)))
+def test_unset_keys_are_accepted(year) -> None:
+    """Every optional key may be `null`, and every empty mapping `[]`, as for the loader."""
+    for name in (*NAMES, "links"):
+        if (values := getattr(year, name)) is not None:
+            text = to_yaml_text(with_empty_lists(with_nulls(name, values)))
+            assert said(name, as_json(parse_yaml(text, name).value), core=True) == []
+
+
 def places(value, path=()):
     """Return the path of everything inside a file."""
     inside = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
     return [path, *(place for key, inner in inside for place in places(inner, (*path, key)))]
 
 
-OTHERS = ([], {}, [1], {"x": 1}, True, "không phải", -1, Fraction(1, 2), 10**30, "")
+OTHERS = ([], {}, [1], {"x": 1}, True, "không phải", -1, Fraction(1, 2), 10**30, "", None)
 
 
 def changed(data, value):
@@ -193,10 +209,11 @@ def bloc():
 def judged(value):
     """Return the codes that the loader finds in a policy, and what the schema says of it."""
     document = parse_yaml(writing.text(value).lstrip("\n"), "awards.yaml")
+    found = said("awards", as_json(document.value), core=True)
     problems = Problems(document.places)
-    compile_policy(document, bloc(), problems)
+    compile_policy(without_unset_keys(document, Awards), bloc(), problems)
     codes = {one.code for one in problems.diagnostics if one.code.startswith("E")}
-    return codes, said("awards", as_json(document.value), core=True)
+    return codes, found
 
 
 @MANY
@@ -224,6 +241,7 @@ def test_schema_and_loader_judge_a_changed_policy_alike(value, data) -> None:
 
 EVERY_KEY = Path(__file__).parent / "every_key.yaml"
 SECTIONS = ("", "classes", "vetoes", "conditions", "awards", "elections", "ballots", "reports", "shares", "facts")
+TAKEN_AWAY = object()
 
 
 def every_key():
@@ -258,12 +276,12 @@ def test_schema_and_loader_judge_every_change_of_a_policy_alike(section) -> None
     for path in places(given)[1:]:
         if (path[0] if len(path) > 1 else "") != section:
             continue
-        for other in (None, [], {}, -1, "không phải"):
+        for other in (TAKEN_AWAY, None, [], {}, -1, "không phải"):
             value = deepcopy(given)
             around = value
             for step in path[:-1]:
                 around = around[step]
-            if other is None:
+            if other is TAKEN_AWAY:
                 del around[path[-1]]
             else:
                 around[path[-1]] = other

@@ -54,7 +54,7 @@ def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | Path
         if name not in source.texts:
             raise SpecError(diagnostic(year_files.MISSING_FILE, file=name))
         source = source.texts[name].encode()
-    document = year_parts.read_part(name, source)
+    document = year_parts.read_part(name, source, kind)
     problems = Problems(document.places)
     result = structure(document, kind, problems, _hooks_for_programs)
     if result is None:

@@ -4,6 +4,7 @@ A *shape* is a class of `covenant_rules.model`; it gives the keys and their type
 the settings (`with`) and the evidence (`from`) that each asks for. *Definitions* are the entries of `$defs`.
 What only a proof or another file can tell, such as a table that leaves a value out or a measure that
 nobody declared, is left to `check`. Numbers are exact (`Decimal`) in the schema too.
+Like the loader, it takes `null` for an optional key that is left out, and `[]` for an empty mapping.
 """
 
 from __future__ import annotations
@@ -31,6 +32,7 @@ from covenant_rules.compiler.structuring import (
     MOST_DECIMALS,
     fields_by_key,
 )
+from covenant_rules.compiler.unset_keys import keys_of
 from covenant_rules.formula.quantity import (
     ANSWERS,
     UNITS_IN_WORDS,
@@ -55,7 +57,7 @@ from covenant_rules.model.policy import (
     Quota,
     Share,
 )
-from covenant_rules.model.terms import REGISTERED, Id, Whole
+from covenant_rules.model.terms import REGISTERED, Id, Slot, Whole
 from covenant_rules.scoring.evidence import AGGREGATES, MERGES
 from covenant_rules.text.language import Language, Text, word, words
 
@@ -67,7 +69,9 @@ FileName = Literal["covenant", "registrations", "awards", "links"]
 Schema = dict[str, Any]
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
+NULL: Schema = {"type": "null"}
 NUMBER: Schema = {"type": "number"}
+_MAPPING: Schema = {"type": ["object", "array"], "maxItems": 0}  # one that may be empty
 SCALAR: Schema = {"type": ["string", "number", "boolean"]}
 # The words for yes and no that `Quantity.read` takes, in either case: "no" becomes `[nN][oO]`.
 _LETTERS = ("".join(f"[{c}{c.upper()}]" if c.isalpha() else c for c in text) for text in ANSWERS)
@@ -83,12 +87,40 @@ def _ref(name: str) -> Schema:
 
 def one_object(properties: Mapping[str, Schema], required: Iterable[str] | None = None) -> Schema:
     """Return the schema of a mapping with these keys and no others; by default all of them are *required*."""
+    required = list(properties if required is None else required)
     return {
-        "type": "object",
-        "properties": dict(properties),
-        "required": list(properties if required is None else required),
+        **({"type": "object"} if required else _MAPPING),
+        "properties": {
+            key: schema if key in required else _or_null(schema)
+            for key, schema in properties.items()
+        },
+        "required": required,
         "additionalProperties": False,
     }
+
+
+def _free_form(properties: Mapping[str, Schema], required: Iterable[str] | None = None) -> Schema:
+    """Return `one_object` for a mapping without a class, such as settings, from which any `null` is left out."""
+    return one_object(properties, required) | {"additionalProperties": NULL}
+
+
+def _or_null(schema: Schema) -> Schema:
+    """Return *schema* with `null` among its values."""
+    widened = dict(schema)
+    if "$ref" in widened:
+        widened["anyOf"] = [{"$ref": widened.pop("$ref")}]
+    if isinstance(widened.get("type"), str):
+        widened["type"] = [widened["type"]]
+    for keyword, null in (("anyOf", NULL), ("enum", None), ("type", "null")):
+        if keyword in widened:
+            widened[keyword] = [*widened[keyword], null]
+    return widened
+
+
+def _has(*keys: str) -> Schema:
+    """Return the schema of a mapping in which each of *keys* is written, and is not `null`."""
+    not_null = {key: {"not": NULL} for key in keys}
+    return {"type": "object", "required": list(keys), "properties": not_null}
 
 
 def document_schema(document: FileName, registry: Registry, language: Language) -> Schema:
@@ -190,7 +222,7 @@ class Writer:
         if get_origin(kind) is tuple:
             return {"type": "array", "items": self.of(arguments[0])}
         if get_origin(kind) in (dict, Mapping):
-            return {"type": "object", "additionalProperties": self.of(arguments[1])}
+            return _MAPPING | {"additionalProperties": self.of(arguments[1])}
         if issubclass(kind, Enum):  # no file may write the unit `any`
             return {"enum": [member.value for member in kind if member is not Unit.ANY]}
         # What is left is a class of the model. It is defined once, under a name such as `award` for `AwardRule`.
@@ -214,7 +246,7 @@ class Writer:
             if isinstance(field.default, int | str) and field.default != "":
                 schema["default"] = field.default
             properties[key] = schema
-        required = [key for key, field in fields.items() if field.default is attrs.NOTHING]
+        required = [name for name, key in keys_of(shape).items() if not key.is_optional]
         return one_object(properties, required) | _EXTRA_FOR_SHAPE.get(shape, {})
 
 
@@ -228,10 +260,10 @@ def _key_descriptions() -> dict[str, Text]:
 
 def one_of(*names: str) -> Schema:
     """Return the schema that requires exactly one of these keys."""
-    return {"oneOf": [{"required": [name]} for name in names]}
+    return {"oneOf": [_has(name) for name in names]}
 
 
-_EVIDENCE: Schema = {"type": "object", "additionalProperties": _ref("source")}
+_EVIDENCE: Schema = _MAPPING | {"additionalProperties": _or_null(_ref("source"))}
 # Which keys of a shape go together.
 _EXTRA_FOR_SHAPE: Mapping[type, Schema] = {
     shapes.Criterion: {
@@ -239,26 +271,22 @@ _EXTRA_FOR_SHAPE: Mapping[type, Schema] = {
             *one_of("rule", "registered", "graded", "like", "criteria", "use", "indicator")[
                 "oneOf"
             ],
-            {
-                "required": ["lines"],
-                "not": {"anyOf": [{"required": ["use"]}, {"required": ["indicator"]}]},
-            },
+            _has("lines") | {"not": {"anyOf": [_has("use"), _has("indicator")]}},
         ],
-        "required": ["id", "points"],
-        "anyOf": [{"required": ["title"]}, {"required": ["use"]}],
+        "anyOf": [_has("title"), _has("use")],
     },
     shapes.Measure: {
         "anyOf": [
-            one_of("unit", "from") | {"properties": {"from": _ref("source"), "with": {"not": {}}}},
-            {"required": ["rule"], "properties": {"from": _EVIDENCE}},
+            one_of("unit", "from")
+            | {"properties": {"from": _or_null(_ref("source")), "with": NULL}},
+            {"allOf": [_has("rule")], "properties": {"from": _or_null(_EVIDENCE)}},
         ]
     },
     shapes.Line: one_of(*map(str, Effect), "best_of", "mean", "sum"),
-    Decided: {"required": ["unit", "authority", "because"]},
+    Decided: {"allOf": [_has("authority", "because")]},
     Quota: {
-        "required": [],
-        "if": {"properties": {"at_most": {"const": "none"}}, "required": ["at_most"]},
-        "else": {"required": ["order", "ties", "unused"]},
+        "if": _has("at_most") | {"properties": {"at_most": {"const": "none"}}},
+        "else": _has("order", "ties", "unused"),
     },
 }
 _PRECISION = [
@@ -267,7 +295,7 @@ _PRECISION = [
     {"type": "string", "pattern": "^[0-9]+$"},
 ]
 _MEASURES: Schema = {"propertyNames": {"pattern": f"^{MEASURE_ID}$"}}
-_TARGETS: Schema = {"type": "object", "additionalProperties": SCALAR}
+_TARGETS: Schema = _MAPPING | {"additionalProperties": _or_null(SCALAR)}  # null is still awaited
 # What the loader asks of a key beyond its type.
 _EXTRA_FOR_KEY: Mapping[tuple[type, str], Schema] = {
     (shapes.Covenant, "measures"): _MEASURES,
@@ -281,6 +309,7 @@ _EXTRA_FOR_KEY: Mapping[tuple[type, str], Schema] = {
     (shapes.Ranking, "ties"): {"enum": ["shared", "listed"]},
     (shapes.Ranking, "tie_breakers"): {"items": _ref("tie_breaker")},
     (shapes.Registration, "targets"): {"additionalProperties": _TARGETS},
+    (Slot, "with"): {"additionalProperties": _or_null(_TEXT)},
     (AwardRule, "when"): {"items": {"anyOf": [_ref("condition"), _ref("person_condition")]}},
 }
 
@@ -310,7 +339,8 @@ def _condition_schema(kinds: Mapping[str, Schema], inner: Schema, language: Lang
         kind: schema | {"description": word(f"keys.condition_{kind}").in_(language)}
         for kind, schema in kinds.items()
     }
-    return one_object(properties, required=()) | {"minProperties": 1, "maxProperties": 1}
+    only_key = {"type": "object", "minProperties": 1, "maxProperties": 1}  # it keeps a `null`
+    return _free_form(properties, required=()) | {"anyOf": [only_key, one_of(*kinds)]}
 
 
 # Rules
@@ -338,15 +368,20 @@ def _rule_definitions(registry: Registry, language: Language) -> dict[str, Schem
         "measure_id": {"anyOf": [*measures, SCALAR]},  # a covenant may declare its own
         "source": _SOURCE,
         "tie_breaker": _TIE_BREAKER,
-        **{f"with.{rule.id}": settings_object(rule, language) for rule in rules},
-        **{f"from.{rule.id}": _evidence_object(rule, language) for rule in rules},
+        **{f"with.{rule.id}": _or_unset(settings_object(rule, language)) for rule in rules},
+        **{f"from.{rule.id}": _or_unset(_evidence_object(rule, language)) for rule in rules},
     }
+
+
+def _or_unset(mapping: Schema) -> Schema:
+    """Return the schema of a *mapping*, which takes `null` too if it may be empty."""
+    return _or_null(mapping) if "array" in mapping["type"] else mapping
 
 
 def _requirements_of(rule: Rule, naming_keys: Sequence[str]) -> Schema:
     """Return the schema that says: if one of the *naming_keys* names *rule*, `with` and `from` must fit that rule."""
     names = "|".join(re.escape(name) for name in (rule.id, *rule.formerly))
-    name = {"pattern": f"^({names})(@[0-9]+)?$"}  # with or without an edition
+    name = {"type": "string", "pattern": f"^({names})(@[0-9]+)?$"}  # with or without an edition
     is_required = {
         "with": any(setting.default is None for setting in rule.settings),
         "from": bool(rule.evidence),
@@ -363,24 +398,24 @@ def _requirements_of(rule: Rule, naming_keys: Sequence[str]) -> Schema:
 _TIE_BREAKER: Schema = {
     "anyOf": [
         {"enum": [kind for kind in TIE_BREAKERS if kind != "points"]},
-        one_object(dict.fromkeys((*TIE_BREAKERS, *MEASURE_TIE_BREAKERS), SCALAR), ())
-        | {"minProperties": 1, "maxProperties": 1},
+        _free_form(dict.fromkeys((*TIE_BREAKERS, *MEASURE_TIE_BREAKERS), SCALAR), ())
+        | one_of(*TIE_BREAKERS, *MEASURE_TIE_BREAKERS),
     ]
 }
 _INNER, _MEASURE = _ref("source"), _ref("measure_id")
-_OF_BLOC: Schema = one_object({"bloc": {"enum": list(AGGREGATES)}, "of": _INNER})
+_OF_BLOC: Schema = _free_form({"bloc": {"enum": list(AGGREGATES)}, "of": _INNER})
 _SOURCE: Schema = {
     "anyOf": [
         _MEASURE,
-        one_object({"sum": {"type": "object", "minProperties": 1, "additionalProperties": NUMBER}}),
+        _free_form({"sum": {"type": "object", "minProperties": 1, "additionalProperties": NUMBER}}),
         *(
-            one_object({name: {"type": "array", "minItems": 1, "items": _INNER}})
+            _free_form({name: {"type": "array", "minItems": 1, "items": _INNER}})
             for name in ("mean", "least", "greatest", "count", "median")
         ),
-        one_object({"mean_without_extremes": {"type": "array", "minItems": 3, "items": _INNER}}),
-        one_object(
+        _free_form({"mean_without_extremes": {"type": "array", "minItems": 3, "items": _INNER}}),
+        _free_form(
             {
-                "ratio": one_object({"of": _INNER, "to": _INNER, "if_zero": NUMBER}),
+                "ratio": _free_form({"of": _INNER, "to": _INNER, "if_zero": NUMBER}),
                 "low": NUMBER,
                 "high": NUMBER,
                 "capped": {"type": "boolean"},
@@ -396,12 +431,13 @@ def _evidence_object(rule: Rule, language: Language) -> Schema:
     """Return the schema of `from:` for *rule*: a measure, or a computation of measures, for each piece of evidence."""
     description = {"description": rule.title.in_(language)}
     if rule.takes_every_evidence:  # any number of figures, under any names
-        return {"type": "object", "minProperties": 1, "additionalProperties": _INNER, **description}
+        figures = {"type": "object", "minProperties": 1, "additionalProperties": _or_null(_INNER)}
+        return figures | description
     properties = {
         evidence.name: _INNER | {"description": evidence.quantity.name.in_(language)}
         for evidence in rule.evidence
     }
-    return one_object(properties) | description
+    return _free_form(properties) | description
 
 
 def settings_object(rule: Rule, language: Language) -> Schema:
@@ -412,7 +448,7 @@ def settings_object(rule: Rule, language: Language) -> Schema:
         for setting in rule.settings
         if setting.default is None and not is_left_to_the_bloc(rule.id, setting.name)
     ]
-    return one_object(settings, required) | {"description": rule.title.in_(language)}
+    return _free_form(settings, required) | {"description": rule.title.in_(language)}
 
 
 _FROM_MEASURE: Schema = one_object({"from": {"anyOf": [{"type": "string"}, _OF_BLOC]}})
@@ -470,13 +506,11 @@ def _decimal(value: Fraction) -> int | Decimal:
 
 
 _BANDS: Schema = {"type": "object", "minProperties": 1, "additionalProperties": NUMBER}
-_ROWS = [
-    one_object({"when": {"type": "object"}, "points": NUMBER}),
-    one_object({"otherwise": NUMBER}),
-]
+_ROWS = [_free_form({"when": _MAPPING, "points": NUMBER}), _free_form({"otherwise": NUMBER})]
+_OTHERWISE: Schema = {"properties": {"otherwise": _or_null(NUMBER)}}
 _TABLES: Mapping[Shape, Schema] = {
-    Shape.BANDS: _BANDS,
-    Shape.LEVELS: _BANDS,
-    Shape.GRID: {**_BANDS, "properties": {"otherwise": NUMBER}, "additionalProperties": _BANDS},
+    Shape.BANDS: _BANDS | _OTHERWISE,
+    Shape.LEVELS: _BANDS | _OTHERWISE,
+    Shape.GRID: _BANDS | _OTHERWISE | {"additionalProperties": _BANDS},
     Shape.DECISION: {"type": "array", "minItems": 1, "items": {"oneOf": _ROWS}},
 }
