@@ -13,7 +13,7 @@ from wsgiref.simple_server import make_server
 import covenant_rules as cr
 import pytest
 
-from .conftest import FOLDER
+from .conftest import FOLDER, ROOT
 
 FILES = {"covenant": "covenant.yaml", "registrations": "registrations.yaml", "reports": "reports.csv", "awards": "awards.yaml"}
 YEAR = {part: (FOLDER / name).read_text("utf-8") for part, name in FILES.items()}
@@ -114,21 +114,46 @@ def test_what_is_wrong_is_told_with_its_path(post):
     assert told(post("score", form, "multipart/form-data; boundary=x")) == [("E201", "")]
 
 
+FIRST_REQUEST = """
+import createClient from "openapi-fetch";
+import type { paths } from "./api.js";
+const body = { covenant_object: covenant, awards_object: awards, rows };
+const { data } = await createClient<paths>({ baseUrl: server }).POST("/api/v1/score", { body });
+console.log(data?.units.map(({ unit }) => unit).join(" "));
+"""
+
+
 @pytest.mark.external
 def test_a_client_in_another_language(tmp_path):
-    """TypeScript, generated from the description that the server gives of itself, type-checked and run."""
+    """The manual's host and its first request compile under `--strict`, on the types that the server describes."""
     if not shutil.which("npm"):
         assert os.environ.get("COVENANT_RULES_NODE") != "required", "apt-get install nodejs npm"
         pytest.skip("no Node.js on this machine: apt-get install nodejs npm")
     from django.core.wsgi import get_wsgi_application
 
     place = shutil.copytree(Path(__file__).with_name("client"), tmp_path / "client")
+    manual = (ROOT / "docs/json-and-http.md").read_text("utf-8")
+    host, _, after_host = manual.partition("```typescript\n")[2].partition("```\n")
+    (place / "host.ts").write_text(host, "utf-8")
+    values = (ROOT / "examples/score.mjs").read_text("utf-8").partition("const response")[0]
+    (place / "request.ts").write_text(values + FIRST_REQUEST, "utf-8")
+
     with make_server("127.0.0.1", 0, get_wsgi_application()) as listening:
         Thread(target=listening.serve_forever, daemon=True).start()
-        where = {"SERVER": f"http://127.0.0.1:{listening.server_port}", "FOLDER": str(FOLDER)}
-        for step in ("ci", "test"):
-            done = subprocess.run(["npm", step], cwd=place, env=os.environ | where, capture_output=True, text=True, check=False)
+        server = f"http://127.0.0.1:{listening.server_port}"
+
+        def run(*command):
+            environment = os.environ | {"SERVER": server, "FOLDER": str(FOLDER)}
+            done = subprocess.run(command, cwd=place, env=environment, capture_output=True, text=True, check=False)
             assert done.returncode == 0, done.stdout + done.stderr
+            return done.stdout
+
+        run("npm", "ci")
+        run("npm", "test")
+        outputs = {name: run("node", f"{name}.js", server) for name in ("host", "request", "score")}
         listening.shutdown()
+
+    assert outputs["host"] == after_host.partition("```text\n")[2].partition("```")[0]
+    assert outputs["request"] == "hoa-loi an-binh\n"
     units = cr.score(cr.load(FOLDER)).to_dict()["units"]
-    assert done.stdout.splitlines()[-6:] == [f"{one['rank']} {one['unit']} {one['total']}" for one in units]
+    assert outputs["score"].splitlines() == [f"{one['rank']} {one['unit']} {one['total']}" for one in units]

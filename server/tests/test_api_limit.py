@@ -7,6 +7,9 @@ import pytest
 from covenant_rules import model
 from django.test import Client, override_settings
 
+from .conftest import SMALL
+from .processes import Remote
+
 CRITERIA = [cr.Criterion(f"c{number}", f"Rate {number}", 10, rule="core.percentage") for number in range(12)]
 COVENANT = model.to_dict(cr.covenant_of("Covenant", CRITERIA))
 UNITS = ("an", "binh", "chau")
@@ -62,3 +65,12 @@ def test_a_source_counts_and_so_do_the_units_taken_from_it():
     links = {"sources": {"bloc": {}}, "units": ["bloc"]}
 
     assert_counts_as(72, "/api/v1/check", {"covenant_object": COVENANT, "links_object": links, "sources": [source]})
+
+
+@pytest.mark.slow
+def test_the_operator_sets_the_limit_of_requests(installation):
+    server = installation()
+    server.environment["COVENANT_RULES_MAX_REQUESTS"] = "3"
+    program = Remote(server.start(SMALL).url)
+
+    assert [program.get("/api/v1/results").status for _ in range(4)] == [401, 401, 401, 429]

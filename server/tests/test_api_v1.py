@@ -56,6 +56,36 @@ def test_plain_json_scores_and_records_like_text():
     assert post("verify", post("record", year).json()).json()["units"] == units
 
 
+@pytest.mark.parametrize("prefix", ["", "/api/v1"])
+@pytest.mark.parametrize("route", ["check", "score", "explain", "record", "verify"])
+def test_an_optional_key_of_a_request_may_be_null(prefix, route):
+    description = Client().get(f"{prefix}/openapi.json").json()
+    schema = description["paths"][f"{prefix}/{route}"]["post"]["requestBody"]["content"]["application/json"]["schema"]
+    keys = description["components"]["schemas"][schema["$ref"].rpartition("/")[2]]["properties"]
+    needed = PARTS | {"unit": "xa-a", "record": cr.record(cr.load(SMALL)).decode()}
+    body = {key: value for key, value in needed.items() if key in keys}
+
+    plain, with_nulls = (
+        Client().post(f"{prefix}/{route}", sent, content_type="application/json")
+        for sent in (body, dict.fromkeys(keys) | body)
+    )
+
+    assert (with_nulls.status_code, with_nulls.content) == (200, plain.content)
+
+
+def test_a_null_that_is_required_or_unknown_is_refused():
+    problems = post("explain", OBJECTS | {"unit": None, "stgae": None}).json()
+    assert [(problem["code"], problem["path"]) for problem in problems] == [("E201", "unit"), ("E203", "stgae")]
+
+
+def test_an_empty_list_is_an_empty_object():
+    def answer(empty):
+        covenant = OBJECTS["covenant_object"] | {"limits": empty, "source": None}
+        return post("score", OBJECTS | {"covenant_object": covenant, "rows": [*ROWS, empty]})
+
+    assert (answer([]).status_code, answer([]).content) == (200, answer({}).content)
+
+
 @pytest.mark.parametrize("value", ["50.0000000001", "1e-999999999", "1e999999999", "NaN", "[1]", '{"a": 1}', "-1"])
 def test_a_wrong_figure_is_named_by_row_and_key(value):
     body = json.dumps(OBJECTS | {"rows": [ROWS[0], {"unit": "xa-b", "rate": "VALUE"}]})
@@ -184,11 +214,12 @@ def test_schemathesis_finds_nothing(published, tmp_path, prefix):
     description = json.loads(Remote(server.url).get(f"{prefix}/openapi.json").content)
     year = YEAR if prefix else YEAR | {"reports": TABLES[0]}
     examples = {"explain": year | {"unit": "xa-a"}, "verify": {"record": cr.record(cr.load(SMALL)).decode()}}
-    for name in ("check", "score", "explain", "record", "verify"):
+    examples["questions"] = examples["explain"]
+    for name in ("check", "score", "explain", "record", "verify", *(["questions"] if prefix else [])):
         description["paths"][f"{prefix}/{name}"]["post"]["requestBody"]["content"]["application/json"]["example"] = examples.get(name, year)
     (tmp_path / "openapi.json").write_text(json.dumps(description))
     (tmp_path / "schemathesis.toml").write_text(
-        '[[operations]]\ninclude-path-regex = "/(check|score|explain|record|verify)$"\nchecks.positive_data_acceptance.expected-statuses = [200, 422]\n'
+        '[[operations]]\ninclude-path-regex = "/(check|questions|score|explain|record|verify)$"\nchecks.positive_data_acceptance.expected-statuses = [200, 422]\n'
     )
     options = "--phases examples,fuzzing --max-examples 20 --generation-deterministic --checks all --suppress-health-check all --request-timeout 300"
     command = [sys.executable, "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run", "openapi.json", "--url", server.url]
@@ -196,7 +227,7 @@ def test_schemathesis_finds_nothing(published, tmp_path, prefix):
     assert run.returncode == 0, run.stdout + run.stderr
 
 
-@pytest.mark.parametrize("route", ["check", "score", "explain", "record"])
+@pytest.mark.parametrize("route", ["check", "questions", "score", "explain", "record"])
 def test_the_example_in_the_description_is_answered(route):
     description = Client().get("/api/v1/openapi.json").json()
     schema = description["paths"][f"/api/v1/{route}"]["post"]["requestBody"]["content"]["application/json"]["schema"]

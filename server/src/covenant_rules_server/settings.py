@@ -13,6 +13,7 @@ POSTGRESQL = os.environ.get("COVENANT_RULES_DATABASE")
 PUBLIC_URL = os.environ.get("COVENANT_RULES_PUBLIC_URL", "").rstrip("/")
 OPEN_API = os.environ.get("COVENANT_RULES_OPEN_API") != "off"
 MAX_SCORES = whole_number("COVENANT_RULES_MAX_SCORES", default=1_000_000)
+MAX_REQUESTS = whole_number("COVENANT_RULES_MAX_REQUESTS", default=300)  # to the API, from one address in a minute
 
 SECRET_KEY = (DATA / "secret.key").read_text(encoding="ascii")
 ALLOWED_HOSTS = ["*"]  # an office reaches it by any name or number of its machine; a public URL replaces the host

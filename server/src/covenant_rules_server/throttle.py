@@ -3,6 +3,7 @@
 from hashlib import sha256
 
 from attrs import frozen
+from django.conf import settings
 from django.core.cache import cache
 
 
@@ -31,4 +32,4 @@ class Throttle:
         return f"{self.name}:{sha256(repr(subject).encode()).hexdigest()}"
 
 
-PROGRAMS = Throttle("programs", 300, 60)
+PROGRAMS = Throttle("programs", settings.MAX_REQUESTS, 60)

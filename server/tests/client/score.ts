@@ -1,8 +1,8 @@
-// Score the bloc-year's folder $FOLDER on $SERVER.
+// Score the bloc-year's folder $FOLDER on $SERVER, by the routes without a version.
 
 import { readFileSync } from "node:fs";
 import createClient from "openapi-fetch";
-import type { paths } from "./api.js";
+import type { paths } from "./unversioned.js";
 
 const text = (name: string) => readFileSync(`${process.env.FOLDER}/${name}`, "utf8");
 const server = createClient<paths>({ baseUrl: process.env.SERVER });

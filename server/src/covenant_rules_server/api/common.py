@@ -75,11 +75,22 @@ def _in_portions(items: Any, validate: ValidatorFunctionWrapHandler) -> Any:
 
 
 FEW_ERRORS = WrapValidator(_in_portions)
-Rows = Annotated[list[dict[str, Any]], FEW_ERRORS]
+# PHP writes an empty object as `[]`.
+Values = Annotated[dict[str, Any], BeforeValidator(lambda value: {} if value == [] else value)]
+Rows = Annotated[list[Values], FEW_ERRORS]
 
 
 class FewUnknownKeys(BaseModel):
-    """A request of whose unknown keys only the first are looked at."""
+    """A request of whose unknown keys only the first are looked at, and in which an optional key may be null."""
+
+    @model_validator(mode="before")
+    @classmethod
+    def _without_unset_keys(cls, body: Any) -> Any:
+        """Leave out each optional key that is null, which is how C# and Java write one that was not set."""
+        if not isinstance(body, dict):
+            return body
+        optional = {name for name, field in cls.model_fields.items() if not field.is_required()}
+        return {name: value for name, value in body.items() if value is not None or name not in optional}
 
     @model_validator(mode="before")
     @classmethod

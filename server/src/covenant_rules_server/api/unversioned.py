@@ -15,6 +15,7 @@ from covenant_rules_server.api.common import (
     FewUnknownKeys,
     FileText,
     Rows,
+    Values,
     make_api,
     remarks_of,
     warnings_of_results,
@@ -25,8 +26,6 @@ from covenant_rules_server.api.size_limit import check_record, check_year
 Loaded = TypeVar("Loaded")
 
 # What is asked
-
-Values = dict[str, Any]
 
 
 class Year(FewUnknownKeys, extra="forbid"):

@@ -8,10 +8,8 @@ from typing import Annotated, Any, Literal
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 from pydantic.json_schema import SkipJsonSchema
 
-from covenant_rules_server.api.common import FEW_ERRORS, Day, FewUnknownKeys, FileText, Rows
+from covenant_rules_server.api.common import FEW_ERRORS, Day, FewUnknownKeys, FileText, Rows, Values
 from covenant_rules_server.api.documents import Diagnostic, Status, Text
-
-Values = dict[str, Any]
 
 EXAMPLE_COVENANT = """\
 covenant: xa
@@ -55,19 +53,21 @@ class BlocYear(FewUnknownKeys):
         None, description="The text of `registrations.yaml`; without it, the units are those of the reports."
     )
     awards: FileText | None = Field(None, description="The text of `awards.yaml`: classes and awards.")
+    # Some generators of clients require a field whose default is in the description; a factory is not.
     reports: Annotated[list[FileText], FEW_ERRORS] = Field(
-        [],
+        default_factory=list,
         description="Tables of figures or of tasks, each as CSV. Figures have the column `unit` and one for each"
         " measure, or the columns `unit,measure,value`. A criterion with `graded` is its own measure.",
     )
     links: FileText | None = Field(None, description="The text of `links.yaml`: figures taken from other years.")
-    sources: Annotated[list[Source], FEW_ERRORS] = Field([], description="The years that `links` names.")
+    sources: Annotated[list[Source], FEW_ERRORS] = Field(
+        default_factory=list, description="The years that `links` names."
+    )
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
     covenant_object: Values | None = Field(None, description="Instead of `covenant`: the same as an object.")
     registrations_object: Values | None = Field(None, description="Instead of `registrations`: the same as an object.")
     awards_object: Values | None = Field(None, description="Instead of `awards`: the same as an object.")
     links_object: Values | None = Field(None, description="Instead of `links`: the same as an object.")
-    # Some generators of clients require a field whose default is in the description; a factory is not.
     rows: Rows = Field(
         default_factory=list, description="Instead of `reports`: an object for each row, with its columns as keys."
     )
@@ -80,7 +80,9 @@ class UnitOfYear(BlocYear):
 
     unit: Annotated[str, BeforeValidator(_key_as_text)] = Field(description="The id of the unit.")
     notes: bool = Field(default_factory=bool, strict=True, description="Whether to give the note on each figure.")
-    language: Literal["vi", "en"] | None = Field(None, description="Asks for the account's `rows` in this language.")
+    language: Literal["vi", "en"] | None = Field(
+        None, description="The language of `rows` in the answer. Without it, an account has none, and a form has `vi`."
+    )
 
 
 class Decision(BlocYear):
@@ -261,6 +263,40 @@ class Explanation(BaseModel):
     warnings: list[Diagnostic]
     notes: list[FigureNote] = Field(default_factory=list, description="Only if the request asks for them.")
     rows: list[AccountRow] = Field(default_factory=list, description="Only if the request names a `language`.")
+
+
+class FormField(BaseModel):
+    """A figure to fill in, and the values that it takes."""
+
+    key: str = Field(description="Its name in `rows`.")
+    unit: str = Field(description="Such as `percent`, `count`, `money`, `points`, `date`, `yes_no` or `level`.")
+    choices: list[str] = Field(description="The words to choose among; empty for a number or a day.")
+    low: str | None = Field(description="The least value, such as `0.5` or `2026-01-01`; null for no limit.")
+    high: str | None
+    step: str | None = Field(description="The value must be a multiple of it.")
+    decimals: int | None = Field(description="The most decimals that it may have.")
+
+
+class FormRow(BaseModel):
+    """A row of a form. Its texts are for printing, and empty where it has none."""
+
+    kind: str = Field(description="`content`, `section`, `criterion`, `measure` or `remark`.")
+    id: str = Field(description="The id of a content, heading or criterion.")
+    title: str
+    points: str = Field(description="The standard points of a content, heading or criterion.")
+    target: str = Field(description="The target that the unit signed.")
+    how: str = Field(description="The rule in words. That of a criterion ends with its documents.")
+    documents: str = Field(description="The documents to hand in for a criterion, by themselves.")
+    field: FormField | None = Field(description="Null unless `kind` is `measure`.")
+
+
+class Form(BaseModel):
+    """The figures that a unit is asked for, under their contents and criteria."""
+
+    unit: str
+    title: str = Field(description="The name of the unit.")
+    rows: list[FormRow]
+    warnings: list[Diagnostic]
 
 
 class Published(BaseModel):
