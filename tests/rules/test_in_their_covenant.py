@@ -104,6 +104,22 @@ def test_fixed_points_must_fit_a_bonus_and_a_slot():
     assert codes(cr.covenant_of("Covenant", [slot], measures=measures), registrations=[unit]) == ["E341"]
 
 
+@rule
+def one_point(people: Count, /) -> Points:
+    return 1 if people >= 100 else 0
+
+
+@pytest.mark.parametrize(("function", "most"), [(without_standard, 3), (one_point, 1)])
+def test_the_points_of_a_fixed_bonus_are_called_unused_only_where_it_loads_without_them(function, most):
+    def codes_of(standard, points):
+        lines = [m.Line(award="core.percentage")] if standard else []
+        criterion = m.Criterion("1", "Extra", standard, lines=[*lines, m.Line(bonus=function, points=points)])
+        return {problem.code for problem in cr.check(cr.covenant_of("Covenant", [criterion]))} & {"E341", "W165"}
+
+    assert (codes_of(standard=0, points=None), codes_of(standard=0, points=most)) == ({"E341"}, set())
+    assert (codes_of(standard=10, points=None), codes_of(standard=10, points=most)) == (set(), {"W165"})
+
+
 def test_the_help_for_a_penalty_beyond_its_criterion_leads_to_the_whole_deduction():
     def as_points(late: Count, /) -> Points:
         return min(late, 50)
