@@ -9,9 +9,12 @@ from shutil import copytree
 
 import pytest
 from openpyxl import load_workbook
+from tests.support.diagnostic_cases import CASES
 from tests.support.percent_years import write_year
 
+import covenant_rules as cr
 from covenant_rules.cli import run, workers
+from covenant_rules.compiler.covenant import lints
 
 TABLE = """\
 folder,bloc,unit,title,stage,status,total,low,high,rank,class,awards,undecided_classes,undecided_awards,themed,edition,covenant_title
@@ -44,6 +47,38 @@ def test_the_table_as_csv(capsys):
 
     assert capsys.readouterr().out == TABLE
     assert Path("out.csv").read_bytes() == BOM_UTF8 + TABLE.encode()
+
+
+@pytest.mark.slow
+def test_the_advice_that_the_command_skips_never_affects_results(tmp_path, monkeypatch):
+    """Each warning has a case among the faulty inputs, so these show what `check_covenant` can say."""
+    advice = [cr.Diagnostic("W273")]  # the only one whose case stands elsewhere
+    check_covenant = lints.check_covenant
+
+    def noting(covenant, registry, problems):
+        before = len(problems.diagnostics)
+        check_covenant(covenant, registry, problems)
+        advice.extend(problems.diagnostics[before:])
+
+    monkeypatch.setattr(lints, "check_covenant", noting)
+    for name, case in CASES.items():
+        if name.startswith("W"):
+            cr.check(case.write(tmp_path))
+
+    assert {"W304", "W315", "W316"} <= {warning.code for warning in advice}
+    assert [warning for warning in advice if warning.affects_results] == []
+
+
+def test_only_programs_get_advice(nation, monkeypatch):
+    monkeypatch.setattr(lints, "check_covenant", lambda _covenant, _registry, problems: problems.add("W315", ()))
+    write_year(nation / "c", title="Not yet compiled")
+    seen = []
+    monkeypatch.setattr("covenant_rules.cli.score_folders.warn_of_copies", lambda folders: seen.extend(folders) or seen)
+
+    assert score("--format", "csv") == 0
+
+    assert seen[-1].diagnostics == ()
+    assert [warning.code for warning in next(cr.score_folders([nation / "c"])).diagnostics] == ["W315"]
 
 
 def test_json_names_the_faulty_folders(nation):

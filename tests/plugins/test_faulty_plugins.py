@@ -5,6 +5,7 @@ is told by the loader, a `K` code by the conformance kit.
 """
 
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -96,3 +97,16 @@ def test_the_neighbour_alone(undisturbed):
         "b": {"1.1": "10", "1.2": "5", "1.3": "10", "total": "25"},
     }
     assert (undisturbed["status"], undisturbed["rules"]) == ("loaded", 2)
+
+
+@pytest.mark.parametrize(("ending", "loads"), [("return parks", 1), ("raise OSError", 3)], ids=["sound", "faulty"])
+def test_many_folders_load_a_sound_plugin_once_and_try_a_faulty_one_for_each(environment, ending, loads):
+    hook = f"print('asked for the sector')\n    {ending}"
+    environment.install("parks", FAULTY.with_name("healthy_neighbour.py"), change=("return parks", hook))
+    for name in ("a", "b", "c"):
+        shutil.copytree(environment.bloc, environment.folder / "year" / name)
+
+    done = environment.run("-m", "covenant_rules", "score", "year", "--jobs", "1", "--format", "csv")
+
+    assert done.stderr.count("asked for the sector") == loads
+    assert done.stdout.count("\n") == (1 + 3 * 2 if loads == 1 else 1)

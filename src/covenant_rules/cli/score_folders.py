@@ -11,6 +11,7 @@ from contextlib import contextmanager, redirect_stdout
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryFile
+from uuid import UUID, uuid4
 
 from covenant_rules.cli import screen
 from covenant_rules.cli.codes import UNSUPPORTED_FILE_TYPE
@@ -19,7 +20,7 @@ from covenant_rules.cli.workers import usable_cores, worker_pool
 from covenant_rules.files.folder_search import Folder
 from covenant_rules.folders.copies import warn_of_copies
 from covenant_rules.folders.results import ScoredFolder
-from covenant_rules.folders.scoring import map_in_order, score_folder
+from covenant_rules.folders.scoring import map_in_order, score_for_table
 from covenant_rules.folders.tables import csv_pieces, json_pieces
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import WriteError, check_writable, write_atomically
@@ -82,7 +83,7 @@ def _scoring(
     folders: Sequence[Folder], stage: str | None, jobs: int
 ) -> Iterator[Iterator[ScoredFolder]]:
     """Yield the results of *folders*, in order, while up to *jobs* processes score them; one job needs no workers."""
-    task = partial(_score_quietly, stage=stage)
+    task = partial(_score_quietly, stage=stage, run=uuid4())
     workers = min(jobs, len(folders))
     if workers == 1:
         yield map(task, folders)
@@ -91,9 +92,9 @@ def _scoring(
         yield map_in_order(pool, task, folders, pending=deque())
 
 
-def _score_quietly(folder: Folder, stage: str | None) -> ScoredFolder:
+def _score_quietly(folder: Folder, stage: str | None, run: UUID) -> ScoredFolder:
     with redirect_stdout(sys.stderr):  # what a plugin prints must not get into the table
-        return score_folder(folder, stage)
+        return score_for_table(folder, stage, run)
 
 
 def _unless_empty(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:

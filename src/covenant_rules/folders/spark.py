@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Any
+from uuid import UUID, uuid4
 
 from attrs import evolve
 
 from covenant_rules.files.folder_search import Folder
-from covenant_rules.folders.scoring import Paths, find_folders, score_folder
+from covenant_rules.folders.scoring import Paths, find_folders, score_for_table
 from covenant_rules.text.diagnostics import render_diagnostics
 from covenant_rules.text.language import Language
 
@@ -44,13 +45,15 @@ def score_folders(
     context = session.sparkContext
     partitions = min(len(absolute), PARTITIONS_PER_CORE * context.defaultParallelism)
     spread = context.parallelize(absolute, max(partitions, 1))
-    rows = spread.flatMap(partial(_rows, stage=stage, language=language))
+    rows = spread.flatMap(partial(_rows, stage=stage, language=language, run=uuid4()))
     return session.createDataFrame(rows, SCHEMA)
 
 
-def _rows(folder: Folder, stage: str | None, language: Language) -> Iterator[dict[str, Any]]:
+def _rows(
+    folder: Folder, stage: str | None, language: Language, run: UUID
+) -> Iterator[dict[str, Any]]:
     """Score one folder and yield a row for each unit; a faulty or empty folder gets one row without a unit."""
-    scored = score_folder(folder, stage)
+    scored = score_for_table(folder, stage, run)
     # Errors have their own column, so their codes are not repeated among the warnings.
     codes = {problem.code for problem in scored.diagnostics if problem.affects_results}
     warnings = sorted(codes - {error.code for error in scored.errors})
