@@ -13,7 +13,7 @@ from fractions import Fraction
 from math import inf
 from typing import Protocol
 
-from attrs import evolve, frozen
+from attrs import define, evolve, frozen
 
 from covenant_rules.compiled.covenant import Computed, Line, Source
 from covenant_rules.compiled.targets import TargetComparison, target_uses
@@ -115,7 +115,7 @@ def _has_float_precision(quantity: Quantity) -> bool:
     return (quantity.decimals or 0) >= RELIABLE_FLOAT_DIGITS
 
 
-@frozen
+@define
 class Setting:
     """The setting *name* of a *rule* in one line; *bound* holds that line's settings."""
 

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
 from functools import partial
 
-from attrs import evolve, frozen
+from attrs import define, evolve, frozen
 
 from covenant_rules.compiled.covenant import Item
 from covenant_rules.formula import tree
@@ -44,7 +44,7 @@ def chosen(condition: Node, then: Parts, otherwise: Parts) -> Parts:
     return _each(partial(tree.when, condition), then, otherwise, applies=then.applies)
 
 
-@frozen
+@define
 class Child:
     """A criterion or content, ready to be combined with its siblings; *not_applicable* says what an exemption does."""
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import define, evolve, frozen
 
 from covenant_rules.compiled.bloc import Filling
 from covenant_rules.compiled.covenant import Criterion, Line, Source
@@ -47,7 +47,7 @@ _UNCACHEABLE_CRITERION_KEYS = ("graded", "like", "registered")
 Shape = shapes.Criterion | shapes.Filling
 
 
-@frozen
+@define
 class _Use:
     """One use of a ready criterion, which *shape* writes at *path*.
 
