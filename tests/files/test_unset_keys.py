@@ -159,15 +159,16 @@ INDICATOR = {"figure": "rate", "better": "lower"}
     [
         ({"with_": {"target": "registered"}}, {"targets": {"a": {"target": None}}}),
         (SLOT, {"slots": {"a": {"indicator": INDICATOR, "with": {"target": None}}}}),
+        (SLOT, {"slots": {"a": {"use": "courts.quashed_or_amended", "with": {"ceiling": None}}}}),
     ],
-    ids=["target", "slot"],
+    ids=["target", "slot", "a sector's name for it"],
 )
 def test_a_null_target_is_still_awaited_and_stays_in_the_text(keys, registered):
     registrations = to_yaml_text({"covenant": "xa", "units": [{"unit": "u", "title": "U", **registered}]})
 
-    bloc = cr.load(covenant(**keys), registrations=registrations.encode(), reports=[{"unit": "u", "rate": 60}])
+    bloc = cr.load(covenant(**keys), registrations=registrations.encode())
 
-    assert cr.score(bloc)["u"].total is None
+    assert any(name.startswith("target:") for name in cr.score(bloc)["u"].card.missing)
     assert bloc.texts["registrations.yaml"] == registrations
 
 
