@@ -52,9 +52,11 @@ def test_help_shows_an_example(words, language, example, capsys):
     assert max(map(len, out.splitlines())) <= 80
 
 
-@pytest.mark.slow
 def test_help_is_told_in_vietnamese(monkeypatch, capsys):
-    """Every paragraph of the help of every command has its Vietnamese, and help.toml holds nothing else."""
+    """Every paragraph of the help of every command has its Vietnamese, and help.toml holds nothing else.
+
+    It is not marked `slow`, so that `just check` notices an edit of help that lost its Vietnamese.
+    """
     told = set()
 
     def heard(described):
