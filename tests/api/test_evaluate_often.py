@@ -333,3 +333,16 @@ print(*sys.modules)
     }
     assert "covenant_rules.files.reports.by_id" in imported
     assert readers.isdisjoint(imported)
+
+
+@pytest.mark.parametrize(("step", "on_step", "off_step"), [("0.5", 7.5, 7.3), (2, 8, 7)], ids=["float", "int"])
+def test_a_figure_off_the_step_of_its_measure_is_refused_after_many_calls_too(step, on_step, off_step):
+    sector = Sector("marks", vi="Điểm", en="Marks", api=1)
+    quantity = Quantity("percent", low=0, high=100, decimals=1, step=Fraction(step))
+    sector.measure("share", quantity, vi="Tỷ lệ", en="Share")
+    bloc = cr.load(covenant("marks.share"), registry=cr.Registry.of(sector))
+
+    for _ in range(OFTEN):
+        assert cr.evaluate(bloc, {"marks.share": on_step}).points == 60 * Fraction(on_step) / 100
+    with pytest.raises(cr.CovenantError, match="E158"):
+        cr.evaluate(bloc, {"marks.share": off_step})

@@ -257,3 +257,13 @@ def test_brackets_in_a_cell_of_facts_get_an_ordinary_error(workbook, section, te
     codes = [problem.code for problem in cr.check(typed(workbook, section, text))]
     assert "E599" not in codes
     assert section != "violations" or any(code.startswith("E") for code in codes)
+
+
+def test_a_covenant_without_dates_takes_its_officers_from_the_last_known_election(tmp_path):
+    folder = write_year(tmp_path / "year", facts={"earlier": [held("a", "head", 2023), held("b", "head", 2024)]})
+    covenant = yaml.safe_load((folder / "covenant.yaml").read_text("utf-8"))
+    del covenant["year"]
+
+    bloc = cr.load(covenant, registrations=folder / "registrations.yaml", awards=folder / "awards.yaml")
+
+    assert officers(bloc) == {"head": {"b"}, "deputy": set()}

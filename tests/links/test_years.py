@@ -7,7 +7,7 @@ import pytest
 
 import covenant_rules as cr
 
-from .years import award, links_to, parts, year
+from .years import award, links_to, parts, state, year
 
 MEASURE = {"title": "Số hộ", "unit": "percent", "low": 0, "high": 100, "decimals": 1}
 SUCCESSORS = [
@@ -105,3 +105,14 @@ def test_a_unit_that_its_bloc_does_not_rank_keeps_no_rank_open():
     # Written before extracts listed such units: it still verifies as it was decided.
     earlier = Path(__file__).with_name("unranked-member.json").read_bytes()
     assert [result.rank for result in cr.verify(earlier, sources=sources).standings] == [None] * 3
+
+
+def test_an_undecided_earlier_award_leaves_only_conditions_on_that_award_open():
+    cup = award("cup", {"points": ">= 95"})
+    before = year({"a": 10, "b": None}, awards=[cup])  # a may still be first, but has missed the cup
+    awards = [cup, *(award(f"after-{name}", {"earlier": {"award": name, "within": 1}}) for name in ("flag", "cup"))]
+    links = {"sources": {"s": {}}, "earlier": ["s"]}
+
+    now = year({"a": 50, "b": 50}, year=2026, awards=awards, links=links, sources={"s": before})
+
+    assert [state(now, name, "a") for name in ("after-flag", "after-cup")] == ["open", "refused"]

@@ -320,3 +320,14 @@ def test_an_own_setting_that_is_called_like_a_choice_is_not_named(caplog):
 
     assert quiet.filling(below=500)["lines"][0]["with"]["target"] == 500
     assert caplog.messages == []
+
+
+def test_a_line_that_allows_no_case_is_an_indicator_with_the_target_0():
+    sector = Sector("safety", vi="An toàn", en="Safety", api=1)
+    fires = sector.measure("fires", Quantity("count", low=0, high=100), vi="Vụ cháy", en="Fires")
+    line = {"award": "core.none_allowed", "from": {"count": fires}}
+    sector.criterion("no_fire", vi="Không cháy", en="No fire", source=Citation("Kế hoạch 1", read="text"), lines=[line])
+    covenant = covenant_of({"use": "safety.no_fire", "with": {"below": "nothing"}})
+    figures = {"none": {"safety.fires": 0}, "one": {"safety.fires": 1}}
+
+    assert points(scored(covenant, figures, registry=cr.Registry.of(sector))) == {"none": 10, "one": 0}

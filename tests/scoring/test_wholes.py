@@ -127,3 +127,12 @@ def test_a_whole_called_total_is_no_row_of_totals_in_a_workbook(tmp_path: Path) 
     bloc = cr.load(tmp_path, reports=[{"unit": "a", "good": 1}], registry=REGISTRY)
 
     assert "total" in {row.key for page in cr.questions(bloc, "a") for row in page.rows}
+
+
+def test_a_frame_refuses_every_part_above_its_whole_however_many_there_are() -> None:
+    units = [f"u{number}" for number in range(600)]
+    frame = pl.DataFrame({"unit": units, "good": [5, 3] * 300, "done": [4] * 600, "given": [4] * 600})
+
+    scored = cr.score(cr.load(CHAIN, registry=REGISTRY), frame)
+
+    assert sorted({cell.row for cell in scored.bad}) == list(range(1, 601, 2))

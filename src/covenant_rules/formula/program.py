@@ -149,10 +149,8 @@ class Builder:
 
     def _known_selection(self, condition: int, then: int, otherwise: int) -> int | None:
         """Return the argument that `then if condition else otherwise` always equals, or None."""
-        least, most = self.bounds[condition]
-        # There is nothing to select if the condition is constant, or both branches are one step.
-        if least == most or then == otherwise:
-            return then if least else otherwise
+        if then == otherwise:
+            return then
         is_one_or_zero = self.bounds[then] == (1, 1) and self.bounds[otherwise] == (0, 0)
         return condition if is_one_or_zero else None
 
