@@ -4,19 +4,19 @@
 from __future__ import annotations
 
 from covenant_rules import Registry, Text
-from covenant_rules.files.json_schema import FileName, Schema, document_schema
+from covenant_rules.files.json_schema import NULL, FileName, Schema, document_schema
 from covenant_rules.text.language import Language
 
 FILES: tuple[FileName, ...] = ("covenant", "registrations", "awards", "links")
 INTRODUCTION = Text(
     en="""# Keys of the files
 
-A dash means no default: without the key, its feature is off.
+A dash means no default: without the key, its feature is off. `null` means the same as leaving the key out.
 Another key may make it required, and `covenant-rules check` then says so.
 """,
     vi="""# Các khóa trong tệp
 
-Dấu gạch nghĩa là không có giá trị mặc định: không ghi khóa thì không dùng tính năng đó.
+Dấu gạch nghĩa là không có giá trị mặc định: không ghi khóa thì không dùng tính năng đó. Ghi `null` cũng như không ghi khóa.
 Khóa ấy vẫn có thể bắt buộc khi đi cùng khóa khác; `covenant-rules check` sẽ báo.
 """,
 )
@@ -105,10 +105,14 @@ def _type(schema: Schema, mappings: Schema, language: Language) -> str:
     if "$ref" in schema:
         name = _target(schema)
         return f"[{name}](#{name})" if name in mappings else name
+    # Every optional key takes `null`, which the introduction says once.
     if "enum" in schema:
-        return ", ".join(dict.fromkeys(f"`{word}`".lower() for word in schema["enum"]))
+        words = (word for word in schema["enum"] if word is not None)
+        return ", ".join(dict.fromkeys(f"`{word}`".lower() for word in words))
     if "anyOf" in schema:
-        choices = (_type(choice, mappings, language) for choice in schema["anyOf"])
+        choices = (
+            _type(choice, mappings, language) for choice in schema["anyOf"] if choice != NULL
+        )
         return " / ".join(dict.fromkeys(choices))
     if "properties" in schema:
         return "`{" + ", ".join(schema["properties"]) + "}`"

@@ -15,6 +15,7 @@ import attrs
 
 from covenant_rules.compiler.documents.cutting import cut_out
 from covenant_rules.compiler.documents.problems import Document, PathKey
+from covenant_rules.compiler.policy.structuring import NAMED_CONDITIONS
 from covenant_rules.compiler.structuring import fields_by_key
 from covenant_rules.model.conditions import Condition
 from covenant_rules.model.covenant import Criterion, Filling, Free
@@ -170,9 +171,10 @@ def _unset_in_condition(value: Plain, path: PathKey) -> Iterator[PathKey]:
     elif isinstance(value, dict):
         for key, inner in value.items():
             at = (*path, key)
-            # Nothing else can stand in place of these, and the loader may read their `null` as a name.
-            is_required = len(value) == 1 or at[-2:] == ("earlier", "award")
+            # These need a name, and any word may be one, as in `violation: ~`.
+            is_only_name = len(value) == 1 and key in NAMED_CONDITIONS
+            is_name = is_only_name or at[-2:] == ("earlier", "award")
             if not _is_null(inner):
                 yield from _unset_in_condition(inner, at)
-            elif not is_required:
+            elif not is_name:
                 yield at

@@ -283,7 +283,10 @@ _EXTRA_FOR_SHAPE: Mapping[type, Schema] = {
         ]
     },
     shapes.Line: one_of(*map(str, Effect), "best_of", "mean", "sum"),
-    Decided: {"allOf": [_has("authority", "because")]},
+    Decided: {
+        "required": ["unit", "authority", "because"],
+        "allOf": [_has("authority", "because")],
+    },
     Quota: {
         "if": _has("at_most") | {"properties": {"at_most": {"const": "none"}}},
         "else": _has("order", "ties", "unused"),
@@ -339,7 +342,7 @@ def _condition_schema(kinds: Mapping[str, Schema], inner: Schema, language: Lang
         kind: schema | {"description": word(f"keys.condition_{kind}").in_(language)}
         for kind, schema in kinds.items()
     }
-    only_key = {"type": "object", "minProperties": 1, "maxProperties": 1}  # it keeps a `null`
+    only_key = {"type": "object", "minProperties": 1, "maxProperties": 1}  # even a `null`
     return _free_form(properties, required=()) | {"anyOf": [only_key, one_of(*kinds)]}
 
 
