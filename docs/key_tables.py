@@ -16,7 +16,8 @@ Another key may make it required, and `covenant-rules check` then says so.
 """,
     vi="""# Các khóa trong tệp
 
-Dấu gạch nghĩa là không có giá trị mặc định: không ghi khóa thì không dùng tính năng đó. Ghi `null` cũng như không ghi khóa.
+Dấu gạch nghĩa là không có giá trị mặc định: không ghi khóa thì không dùng tính năng đó.
+Ghi `null` cũng như không ghi khóa.
 Khóa ấy vẫn có thể bắt buộc khi đi cùng khóa khác; `covenant-rules check` sẽ báo.
 """,
 )

@@ -510,10 +510,12 @@ def _decimal(value: Fraction) -> int | Decimal:
 
 _BANDS: Schema = {"type": "object", "minProperties": 1, "additionalProperties": NUMBER}
 _ROWS = [_free_form({"when": _MAPPING, "points": NUMBER}), _free_form({"otherwise": NUMBER})]
-_OTHERWISE: Schema = {"properties": {"otherwise": _or_null(NUMBER)}}
+_OTHERWISE = _or_null(NUMBER)
+# A pattern, so that a table stays a plain map of rows, without declared keys.
+_ONE_COLUMN: Schema = _BANDS | {"patternProperties": {"^otherwise$": _OTHERWISE}}
 _TABLES: Mapping[Shape, Schema] = {
-    Shape.BANDS: _BANDS | _OTHERWISE,
-    Shape.LEVELS: _BANDS | _OTHERWISE,
-    Shape.GRID: _BANDS | _OTHERWISE | {"additionalProperties": _BANDS},
+    Shape.BANDS: _ONE_COLUMN,
+    Shape.LEVELS: _ONE_COLUMN,
+    Shape.GRID: {**_BANDS, "properties": {"otherwise": _OTHERWISE}, "additionalProperties": _BANDS},
     Shape.DECISION: {"type": "array", "minItems": 1, "items": {"oneOf": _ROWS}},
 }
