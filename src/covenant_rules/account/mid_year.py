@@ -6,6 +6,11 @@ from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import is_half_year
 
 
+def is_six_months(stage: str, *, themed: bool) -> bool:
+    """Say whether *stage* covers the first six months of a year; a themed movement has its own calendar."""
+    return is_half_year(stage) and not themed
+
+
 def mid_year_notice(stage: str, *, themed: bool) -> Text | None:
     """Return the sentence that calls the results of *stage* provisional; None at the year's end."""
     if not is_half_year(stage):

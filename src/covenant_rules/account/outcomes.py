@@ -18,6 +18,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.computed_figures import computed_figure_lines
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
+from covenant_rules.compiled.setting_units import AMOUNT_UNITS
 from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
@@ -70,6 +71,17 @@ class Outcome:
             return GoalVerdict.MISSED
         # 0/0 may count as 100 %, but a unit that had nothing to do has exceeded nothing.
         return GoalVerdict.EXCEEDED if self.has_cases else GoalVerdict.JUST_MET
+
+    @property
+    def is_yearly_amount(self) -> bool:
+        """Whether an amount is held against all of the year's. An amount grows with the months, as a rate does not."""
+        _, due_share = self.indicator.reference_and_due_share
+        return self.indicator.quantity.unit in AMOUNT_UNITS and due_share == 1
+
+    @property
+    def is_yearly_ceiling(self) -> bool:
+        """Whether an amount, such as that of accidents, is limited over the whole year."""
+        return self.indicator.less_is_better and self.is_yearly_amount
 
 
 def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:

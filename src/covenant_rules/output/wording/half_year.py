@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 
+from covenant_rules.account.mid_year import is_six_months
 from covenant_rules.awards.conclude import Conclusions
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import numbered_title
@@ -19,12 +20,11 @@ from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Text
-from covenant_rules.text.stages import is_half_year
 
 
 def is_half_year_of_bloc(standings: Standings) -> bool:
     """Say whether six months of a year are scored; a themed movement has its own calendar."""
-    return is_half_year(standings.stage) and not standings.covenant.themed
+    return is_six_months(standings.stage, themed=standings.covenant.themed)
 
 
 def is_progress_review(standings: Standings) -> bool:

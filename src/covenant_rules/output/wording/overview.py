@@ -25,7 +25,6 @@ from covenant_rules.compiled.printed_numbers import (
     printed_points,
     round_without_crossing,
 )
-from covenant_rules.compiled.setting_units import AMOUNT_UNITS
 from covenant_rules.compiled.titles import (
     bare_title,
     bracketed_addition,
@@ -34,12 +33,7 @@ from covenant_rules.compiled.titles import (
 )
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
-from covenant_rules.output.wording.half_year import (
-    is_half_year_of_bloc,
-    is_open,
-    is_progress_review,
-    quoted_titles,
-)
+from covenant_rules.output.wording.half_year import is_open, is_progress_review, quoted_titles
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
 from covenant_rules.output.wording.read_reports import has_reported
@@ -299,7 +293,7 @@ class Overview:
         """Say whether a target seems met only because half of the year's cases are still to come."""
         if not self.is_interim or verdict_of(outcomes) not in MET_VERDICTS:
             return False
-        return any(map(is_yearly_ceiling, goals_of(outcomes)))
+        return any(goal.is_yearly_ceiling for goal in goals_of(outcomes))
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"overview.{key}", self.language, *values)
@@ -426,8 +420,7 @@ class Overview:
 
     def phrases(self, card: Scorecard, period: str | None = None) -> Phrases:
         """Return what words the outcomes of a unit."""
-        is_mid_year = is_half_year_of_bloc(self.standings)
-        return Phrases(self.evidence(card.unit), period, self.language, is_mid_year)
+        return Phrases(self.evidence(card.unit), period, self.language)
 
     def result(self, card: Scorecard, criterion: Criterion) -> str:
         """Return a unit's results in a criterion in words, period by period; of many periods, just the mean points."""
@@ -673,18 +666,10 @@ def goals_of(outcomes: Sequence[Outcome]) -> list[Outcome]:
     return required or goals
 
 
-def is_yearly_ceiling(goal: Outcome) -> bool:
-    """Say whether a goal limits an amount over the whole year. An amount grows with the months, as a rate does not."""
-    indicator = goal.indicator
-    _, pace = indicator.reference_and_due_share
-    return indicator.less_is_better and indicator.quantity.unit in AMOUNT_UNITS and pace == 1
-
-
 def is_over_ceiling(outcomes: Sequence[Outcome]) -> bool:
     """Say whether a target is lost, whatever the rest of the year brings."""
     return any(
-        is_yearly_ceiling(goal) and goal.verdict is GoalVerdict.MISSED
-        for goal in goals_of(outcomes)
+        goal.is_yearly_ceiling and goal.verdict is GoalVerdict.MISSED for goal in goals_of(outcomes)
     )
 
 
