@@ -107,6 +107,18 @@ TABLES = {
         "I|Chuyên môn|10||Báo cáo số 7\n1|Kế hoạch|4||Số 15\n|Đúng hạn|4|x|\n|Trễ hạn|2||\n2|Dự họp|6|5,5¶thiếu một buổi|\n||||Số 16",
         [None, None],
     ),
+    "a rule is no document, nor is a ditto of it": (
+        "1|Báo cáo|4||Mỗi báo cáo chậm trừ 2 điểm\n2|Dự họp|6||Như trên\n3|Kế hoạch|3||^\n4|Hội thi|4||Ảnh",
+        [None, None, None, "Ảnh"],
+    ),
+    "nor is a rule in a further row or beside a longer title": (
+        "1|Báo cáo¶(theo quý)|4||Sổ văn bản\n||||Không gửi trừ 4 điểm\n2|Dự họp¶(cả năm)|6||- Có: 6 điểm¶- Không: 0 điểm",
+        ["Sổ văn bản", None],
+    ),
+    "a document stays one with a remark on points in brackets": (
+        "1|Trung tâm|4||Quyết định (không có trụ sở tối đa 3 điểm)\n2|Dự họp|6||Vắng trừ 1 điểm (mỗi buổi)",
+        ["Quyết định (không có trụ sở tối đa 3 điểm)", None],
+    ),
     "the sum of an empty form is no score": (
         "I|Chuyên môn|10|0|\n1|Dự họp|4||Biên bản\n2|Kế hoạch|6||Không cần",
         ["Biên bản", "Không cần"],
@@ -117,6 +129,12 @@ TABLES = {
 @pytest.mark.parametrize(("drawing", "expected"), TABLES.values(), ids=TABLES)
 def test_each_cell_reaches_the_criteria_that_it_speaks_of(drawing, expected):
     assert imported_documents(HEAD + drawing) == expected
+
+
+def test_a_column_of_rules_and_evidence_gives_only_its_documents():
+    drawing = "TT|Nội dung|Điểm|Cách chấm điểm và minh chứng\n1|Kế hoạch|4|Có (4 điểm); không (0 điểm)\n2|Dự họp|6|Biên bản"
+
+    assert imported_documents(drawing) == [None, "Biên bản"]
 
 
 def test_a_section_beside_its_criteria_does_not_spread_the_first_ones_documents():

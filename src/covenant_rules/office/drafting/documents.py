@@ -11,8 +11,9 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.items import MAX_RULE_TEXT, Item
 from covenant_rules.office.drafting.reviews import Drafted
+from covenant_rules.office.drafting.row_items import rules_in_remarks
 from covenant_rules.office.drafting.rule_text import MAX_WORDING
 from covenant_rules.office.drafting.selection import Candidate
 from covenant_rules.office.drafting.stated_once import AS_ABOVE, merged_from_above
@@ -30,6 +31,7 @@ _ABOUT_CHECKING = re.compile(
     r"(don vi|co quan|bo phan|nguoi|ngay|thoi (gian|han))\b.*(minh|kiem) chung"
     r"|ket qua kiem chung|co minh chung"
 )
+_SCORING = re.compile(r"(?i)chấm|điểm|\d ?đ\b|scor|points?\b")
 _WORD = re.compile(r"[^\W\d_]\w")  # a dash, dots or an `x` name no document
 _TICKS = ("x", "X", "✓", "✔")
 
@@ -108,7 +110,8 @@ def _requested_documents(
     for name, row in rows.items():
         for column in columns[row.table]:
             text = row.cell(column)
-            if name in filled_rows:  # a unit's own evidence is neither asked for nor repeated
+            # Neither a rule nor a unit's own evidence is asked for, here or by a ditto below.
+            if name in filled_rows or _is_rule(row, column):
                 above[column] = ""
                 continue
             if (ditto := search_pattern(AS_ABOVE, text)) and column in above:
@@ -119,6 +122,20 @@ def _requested_documents(
             if _WORD.search(text):  # a dash or an `x` names no document
                 above[column] = text
                 yield name, text
+
+
+def _is_rule(row: PrintedRow, column: int) -> bool:
+    """Say whether a cell was read as its row's rule, as under `Cách chấm và minh chứng` (scoring and evidence).
+
+    In a column of evidence alone, a cell that speaks of points only in brackets still names a document.
+    """
+    text = row.cell(column)[:MAX_RULE_TEXT]
+    if text not in rules_in_remarks(row):
+        return False
+    header = " ".join(row.table.headers[column])
+    outside_brackets = re.sub(r"\([^()]*\)", "", text)
+    is_aside = outside_brackets != text and not _SCORING.search(f"{header} {outside_brackets}")
+    return not is_aside
 
 
 def _document_columns(table: ScoringTable) -> list[int]:

@@ -137,7 +137,7 @@ def _with_scoring_words(
 
 def _all_rules(row: PrintedRow, method: str) -> str:
     """Return *method* with the rules in a row's remarks and headers; each once, since columns may repeat them."""
-    passages = dict.fromkeys([method, *_remarks(row), *_header_rules(row)])
+    passages = dict.fromkeys([method, *rules_in_remarks(row), *_header_rules(row)])
     return "\n".join(filter(None, passages))[:MAX_RULE_TEXT]
 
 
@@ -210,7 +210,7 @@ def unread_rules(row: PrintedRow) -> list[int]:
     return [column for column, _ in _words_about_points(row) if not _may_hold_rules(row, column)]
 
 
-def _remarks(row: PrintedRow) -> list[str]:
+def rules_in_remarks(row: PrintedRow) -> list[str]:
     """Return the words about a row's points in those further columns that are read as part of its rule."""
     return [text for column, text in _words_about_points(row) if _may_hold_rules(row, column)]
 
