@@ -12,10 +12,11 @@ from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.printed_numbers import format_figure
-from covenant_rules.compiled.titles import bare_title, numbered_title, upper_first
+from covenant_rules.compiled.titles import numbered_title, upper_first
 from covenant_rules.formula.tree import Node
 from covenant_rules.office.docx.tables import TEXT_WIDTH, Row, table
 from covenant_rules.output.wording.overview import HIGHEST_LISTED, Overview
+from covenant_rules.output.wording.report_phrases import title_before
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import say
@@ -78,7 +79,7 @@ def unit_table(overview: Overview, card: Scorecard, slots: Sequence[Criterion]) 
     for slot in slots:
         title = numbered_title(slot.id, card.filled.nodes[slot.id].title).in_(language)
         result = upper_first(overview.result(card, slot)) or "—"
-        rows.append(Row([title, result, overview.points_text(card, slot)]))
+        rows.append(Row([title_before(result, title), result, overview.points_text(card, slot)]))
     keys = ("papers.head_target", "sentences.result", "papers.points")
     heads = [upper_first(say(key, language)) for key in keys]
     return table(heads, rows, [55, 0, POINTS_WIDTH], "llr", caption=card.title.in_(language))
@@ -89,7 +90,7 @@ def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
     result = overview.result(card, criterion) or "—"
     title = card.filled.nodes[criterion.id].title
     if title != criterion.title:  # a slot that the unit named itself
-        return f"{bare_title(title.in_(overview.language))}: {result}"
+        return f"{title_before(result, title.in_(overview.language))}: {result}"
     return upper_first(result)
 
 

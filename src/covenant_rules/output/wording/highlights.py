@@ -15,7 +15,7 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.account.outcomes import MET_VERDICTS, GoalVerdict, Outcome
-from covenant_rules.account.phrases import Phrases, figure_title, printed_result
+from covenant_rules.account.phrases import figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import (
     format_figure,
@@ -23,8 +23,9 @@ from covenant_rules.compiled.printed_numbers import (
     round_without_crossing,
 )
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS
-from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter
+from covenant_rules.compiled.titles import title_ends_in_parameter
 from covenant_rules.formula.quantity import POINTS, Unit
+from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.units_of_measure import states_denomination
 from covenant_rules.output.wording.overview import (
     MAX_LISTED,
@@ -34,9 +35,9 @@ from covenant_rules.output.wording.overview import (
     joined_names,
     verdict_of,
 )
-from covenant_rules.output.wording.sum_words import title_and_unit
+from covenant_rules.output.wording.report_phrases import title_before
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import say
 from covenant_rules.text.stages import is_half_year
 
 # A result that more units share, or most of a bloc, singles out nobody.
@@ -199,12 +200,9 @@ class Highlights:
         key = "against_own_target" if goal.indicator.more_is_better else "against_own_ceiling"
         return self._say(key, result, target)
 
-    def _phrases(self, card: Scorecard, language: Language) -> Phrases:
-        return Phrases(self.overview.evidence(card.unit), period=None, language=language)
-
     def _is_percent_of_target(self, card: Scorecard, goal: Outcome) -> bool:
         """Say whether a result is reported as the per cent of its target that was done."""
-        return bool(self._phrases(card, self.overview.language).completion(goal))
+        return bool(self.overview.phrases(card).completion(goal))
 
     def _points(self, card: Scorecard, criterion: Criterion) -> str:
         points = self.overview.points(card, criterion).exact
@@ -219,27 +217,20 @@ class Highlights:
 
     def _result(self, card: Scorecard, outcome: Outcome) -> str:
         """Return a result with its unit of measure. An amount takes it from its title: "120 ha" for "Forest (ha)"."""
-        language = self.overview.language
         quantity = outcome.indicator.quantity
-        number = format_figure(printed_result(outcome), quantity, language)
-        is_reported = outcome.indicator.result in outcome.figures
-        # Only a reported amount has its unit in its title. A computed rate, say, is printed with its own.
-        if quantity.unit not in AMOUNT_UNITS or not is_reported:
-            return number
-        if any(title_ends_in_parameter(card.filled, figure.name) for figure in outcome.figures):
-            return number  # "Forest (actual)" ends in a rule's parameter, and in no unit
-        # Whether brackets hold a unit is judged by the Vietnamese title too, in either language.
-        vietnamese = self._phrases(card, "vi").title_of(outcome)
-        title = self._phrases(card, language).title_of(outcome)
-        _, unit = title_and_unit(title, quantity.unit, vietnamese, language)
-        if unit:
-            return f"{number} {unit}"
+        value = printed_result(outcome)
+        symbol = outcome.indicator.result
+        # Only a reported figure has its unit in its title. A computed rate, say, is printed with its own.
+        if not isinstance(symbol, Symbol):
+            return format_figure(value, quantity, self.overview.language)
+        title, figure = self.overview.phrases(card).title_and_figure(symbol, value, quantity)
+        is_bare_amount = quantity.unit in AMOUNT_UNITS and figure[-1].isdigit()
+        if not is_bare_amount or title_ends_in_parameter(card.filled, symbol.name):
+            return figure
         # A unit that cannot be cut out is shown by quoting the title: "120 (revenue in million đồng)".
-        names_currency_or_scale = states_denomination(vietnamese)
+        names_currency_or_scale = states_denomination(figure_title(card.filled, symbol.name, "vi"))
         may_hold_unit = quantity.unit is Unit.NUMBER and title.endswith(")")
-        if names_currency_or_scale or may_hold_unit:
-            return f"{number} ({title})"
-        return number
+        return f"{figure} ({title})" if names_currency_or_scale or may_hold_unit else figure
 
     def _slot_text(self, card: Scorecard, slot: Criterion) -> str:
         """Return a unit's own target with its results: "“Files on time” 95 % (target 90 %)".
@@ -247,7 +238,6 @@ class Highlights:
         To keep it short, only the results with a target are told, or else the rates, and any changes from last year.
         If there is nothing to tell, or each period has its own results, the slot's points stand in.
         """
-        title = bare_title(card.filled.nodes[slot.id].title.in_(self.overview.language))
         outcomes = [] if card.filled.periods else self.overview.outcomes(card, slot)
         main = goals_of(outcomes)
         if not main:
@@ -255,7 +245,9 @@ class Highlights:
                 outcome for outcome in outcomes if outcome.indicator.quantity.unit is Unit.PERCENT
             ]
         results = list(self._slot_results(card, main, outcomes)) or [self._points(card, slot)]
-        return f"“{title}” {', '.join(results)}".strip()
+        text = ", ".join(results)
+        title = card.filled.nodes[slot.id].title.in_(self.overview.language)
+        return f"“{title_before(text, title)}” {text}".strip()
 
     def _beside_target(self, card: Scorecard, goal: Outcome) -> str:
         """Return a result beside its target, as "95 % (target 90 %)" or "120 ha (120 % of the plan)"."""
@@ -285,7 +277,7 @@ class Highlights:
         """
         language = self.overview.language
         last_year = self.overview.last_year
-        phrases = self._phrases(card, language)
+        phrases = self.overview.phrases(card)
         changes = {
             change.indicator.result: change for change in last_year.changes(card.unit, outcomes)
         }
@@ -300,13 +292,14 @@ class Highlights:
                 part, _ = share
                 yield f"{figure_title(card.filled, part.name, language)}: {text}"
             else:
-                yield f"{phrases.title_of(outcome)}: {text}"
+                yield f"{title_before(text, phrases.title_of(outcome))}: {text}"
             if change := changes.pop(outcome.indicator.result, None):
                 yield last_year.change_text(change, language)
         # The changes that were not popped above are of figures that have not been named yet.
         for change in changes.values():
-            now = format_figure(printed_result(change), change.indicator.quantity, language)
-            yield f"{phrases.title_of(change)}: {now}, {last_year.change_text(change, language)}"
+            now = self._result(card, change)
+            title = title_before(now, phrases.title_of(change))
+            yield f"{title}: {now}, {last_year.change_text(change, language)}"
 
 
 def _is_planned_amount(goal: Outcome) -> bool:

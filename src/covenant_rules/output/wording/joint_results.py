@@ -21,6 +21,7 @@ from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
 from covenant_rules.output.wording.read_reports import has_reported
+from covenant_rules.output.wording.report_phrases import title_before
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import say
@@ -266,8 +267,8 @@ def _summed(
         cell = words.without_title
         verdicts = list(_counts(with_goal)) if with_goal else []
     elif entries:  # the target of a single unit keeps its own title
-        title = entries[0].title
-        cell = words.under_heading(title)
+        cell = words.under_heading(entries[0].title)
+        title = title_before(cell, entries[0].title)
         verdicts = list(_own_verdict(entries[0]))
     else:  # a single unit's figure without a target
         cell = words.under_heading(title)
@@ -293,6 +294,7 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
     title = upper_first(first.title)
     if len(entries) == 1:
         cell = upper_first(first.overview.result(first.card, first.criterion)) + "."
+        title = title_before(cell, title)
     else:
         # At mid-year it may be too early to count: "3 units are still working on the target."
         cell = " ".join(_counts(entries)) or say("overview.under_way", language, len(entries))

@@ -25,18 +25,14 @@ from covenant_rules.compiled.printed_numbers import (
     printed_points,
     round_without_crossing,
 )
-from covenant_rules.compiled.titles import (
-    bare_title,
-    bracketed_addition,
-    measure_title,
-    states_points,
-)
+from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.half_year import is_open, is_progress_review, quoted_titles
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
 from covenant_rules.output.wording.read_reports import has_reported
+from covenant_rules.output.wording.report_phrases import ReportPhrases, title_before
 from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.assessment import assess, standards_of
@@ -259,8 +255,7 @@ class Overview:
         for card in self.taking_part(content):
             for slot in slots:
                 if any(outcome.result is not None for outcome in self.outcomes(card, slot)):
-                    title = bare_title(card.filled.nodes[slot.id].title.in_(self.language))
-                    results[card.unit].append(f"{title}: {self.result(card, slot)}.")
+                    results[card.unit].append(f"{self.titled_result(card, slot)}.")
         return results
 
     def achievements(self, card: Scorecard) -> Iterator[str]:
@@ -278,16 +273,8 @@ class Overview:
             is_met = verdict_of(outcomes) in MET_VERDICTS or (
                 is_slot_without_goal and self.reaches(card, criterion)
             )
-            if not is_met:
-                continue
-            title = bare_title(criterion.title.in_(self.language))
-            result = self.result(card, criterion)
-            # If the result begins with the same title plus a unit, say it once: "Forest (ha): 120".
-            figure_title, _, values = result.partition(": ")
-            if addition := bracketed_addition(figure_title, title):
-                yield f"{title} ({addition}): {values}."
-            else:
-                yield f"{title}: {result}."
+            if is_met:
+                yield f"{self.titled_result(card, criterion)}."
 
     def is_under_ceiling_so_far(self, outcomes: Sequence[Outcome]) -> bool:
         """Say whether a target seems met only because half of the year's cases are still to come."""
@@ -420,7 +407,13 @@ class Overview:
 
     def phrases(self, card: Scorecard, period: str | None = None) -> Phrases:
         """Return what words the outcomes of a unit."""
-        return Phrases(self.evidence(card.unit), period, self.language)
+        return ReportPhrases(self.evidence(card.unit), period, self.language)
+
+    def titled_result(self, card: Scorecard, criterion: Criterion) -> str:
+        """Return a unit's results after its own title of the criterion: "Forest: 120 ha, …"."""
+        result = self.result(card, criterion)
+        title = card.filled.nodes[criterion.id].title.in_(self.language)
+        return f"{title_before(result, title)}: {result}"
 
     def result(self, card: Scorecard, criterion: Criterion) -> str:
         """Return a unit's results in a criterion in words, period by period; of many periods, just the mean points."""
@@ -447,15 +440,15 @@ class Overview:
         """Return a line "A, B: RESULT." for each different result, or "Each unit: RESULT." if the bloc has only one."""
         names_by_result = defaultdict[str, list[str]](list)
         for card in cards:
-            result = self.result(card, criterion)
+            if card.filled.nodes[criterion.id].title == criterion.title:
+                result = self.result(card, criterion)
+            else:  # a slot that the unit named itself
+                result = self.titled_result(card, criterion)
             if with_points and self._adds_points(card, criterion):
                 key = "earned_in_all" if self.standings.covenant.periods else "earned"
                 points = format_points(self.points(card, criterion), self.language)
                 result = self._say(key, result, points)  # "RESULT; points: 24"
                 result = self._with_standard(result, self._portion(card, criterion), criterion)
-            own_title = card.filled.nodes[criterion.id].title
-            if own_title != criterion.title:  # a slot that the unit named itself
-                result = f"{own_title.in_(self.language)}: {result}"
             names_by_result[result].append(card.title.in_(self.language))
         is_whole_bloc = len(cards) == len(self.standings) > 1
         if is_whole_bloc and len(names_by_result) == 1:

@@ -60,7 +60,9 @@ def _may_be_unit(bracketed: str, kind: Unit, vietnamese_title: str) -> bool:
     if kind is Unit.MONEY:  # it takes no other unit
         return False
     if kind is Unit.COUNT and vietnamese_title.lower().startswith("số "):
-        return False  # "Số vụ (hình sự)", "number of cases (criminal)", has said what it counts
+        # "Số vụ (hình sự)", "number of cases (criminal)", has said what it counts.
+        # Its brackets are a unit only if they repeat that, as in "Số cây trồng mới (cây)".
+        return vietnamese_title.lower().startswith(f"số {last_brackets(vietnamese_title)} ")
     is_abbreviation = bracketed.isupper()
     return not is_abbreviation and len(bracketed.split()) <= MAX_UNIT_WORDS
 

@@ -1,0 +1,54 @@
+"""A unit's results as a report words them: "Forest: 120 ha, above the target of 100 by 20 (20 %)".
+
+An account names a figure as its form does, "Forest (ha): 120". A report is read aloud, so the unit of measure
+follows the number, and leaves the title.
+"""
+
+from __future__ import annotations
+
+import re
+from fractions import Fraction
+
+from covenant_rules.account.phrases import Phrases, figure_title
+from covenant_rules.compiled.setting_units import AMOUNT_UNITS
+from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.formula.units_of_measure import last_brackets
+from covenant_rules.output.wording.sum_words import title_and_unit
+
+
+class ReportPhrases(Phrases):
+    """Words the outcomes of one unit in one period, for a place where the criterion's title precedes them."""
+
+    def title_and_figure(
+        self, symbol: Symbol, value: Fraction, quantity: Quantity
+    ) -> tuple[str, str]:
+        """Return the title and the value of a reported figure, such as `("forest", "120 ha")`."""
+        title, figure = super().title_and_figure(symbol, value, quantity)
+        covenant = self.evidence.covenant
+        if title_ends_in_parameter(covenant, symbol.name):
+            return title, figure  # "Forest (actual)" ends in a rule's parameter, and in no unit
+        if quantity.unit in AMOUNT_UNITS:  # any other number, such as a rate, has its unit already
+            # Whether brackets hold a unit is judged by the Vietnamese title too, in either language.
+            vietnamese = figure_title(covenant, symbol.name, "vi")
+            _, unit = title_and_unit(title, quantity.unit, vietnamese, self.language)
+            figure = f"{figure} {unit}".strip()
+        return title_before(figure, title), figure
+
+    def stands_after_title(self, *, brief: bool) -> bool:  # noqa: ARG002  (also a result in full does)
+        """Say that the criterion's title stands just before its results."""
+        return True
+
+
+def title_before(result: str, title: str) -> str:
+    """Return a *title* without the unit of measure in its brackets, if the *result* says that after a number.
+
+    >>> title_before("120 ha", "Forest (ha):"), title_before("no", "Forest (ha)")
+    ('Forest', 'Forest (ha)')
+    """
+    title = bare_title(title)
+    unit = last_brackets(title)
+    if unit and re.search(rf"\d ?{re.escape(unit)}(?!\w)", result):
+        return title[: title.rindex(unit)].rstrip("([ ") or title
+    return title
