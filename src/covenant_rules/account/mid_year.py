@@ -1,4 +1,4 @@
-"""The words that mark results as provisional when they are printed at mid-year."""
+"""Whether results are of six months, and the words that mark them as provisional."""
 
 from __future__ import annotations
 
