@@ -106,7 +106,9 @@ class Highlights:
                 if progress_of.get(slot.id) is progress
             ]
             if targets:
-                count = self._say("met_of", len(targets), len(progress_of))
+                # Nobody writes "1/1 targets".
+                count_key = "only_target" if len(progress_of) == 1 else "met_of"
+                count = self._say(count_key, len(targets), len(progress_of))
                 sentences.append(self._say(f"own_{progress}", count, "; ".join(targets)))
         return " ".join(sentences)
 

@@ -9,31 +9,49 @@ from __future__ import annotations
 import re
 from fractions import Fraction
 
-from covenant_rules.account.phrases import Phrases, figure_title
+from covenant_rules.account.phrases import Phrases, figure_title, lower_first
+from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS
 from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.units_of_measure import last_brackets
 from covenant_rules.output.wording.sum_words import title_and_unit
+from covenant_rules.output.wording.typed_targets import TYPED_PREFIX, as_registered
+from covenant_rules.text.language import Language
+from covenant_rules.wording.conditions import PERCENT
 
 
 class ReportPhrases(Phrases):
     """Words the outcomes of one unit in one period, for a place where the criterion's title precedes them."""
+
+    def _title(self, symbol: Symbol) -> str:
+        return self._title_in(symbol, self.language)
+
+    def _title_in(self, symbol: Symbol, language: Language) -> str:
+        """Return the title of a figure inside a sentence; that of a target typed on the server is the unit's own."""
+        covenant = self.evidence.covenant
+        if symbol.name.startswith(TYPED_PREFIX) and symbol.name in covenant.measures:
+            measure = as_registered(covenant.measures[symbol.name], self.evidence.registration)
+            return lower_first(bare_title(measure.title.in_(language)))
+        return figure_title(covenant, symbol.name, language)
 
     def title_and_figure(
         self, symbol: Symbol, value: Fraction, quantity: Quantity
     ) -> tuple[str, str]:
         """Return the title and the value of a reported figure, such as `("forest", "120 ha")`."""
         title, figure = super().title_and_figure(symbol, value, quantity)
-        covenant = self.evidence.covenant
-        if title_ends_in_parameter(covenant, symbol.name):
+        if title_ends_in_parameter(self.evidence.covenant, symbol.name):
             return title, figure  # "Forest (actual)" ends in a rule's parameter, and in no unit
         if quantity.unit in AMOUNT_UNITS:  # any other number, such as a rate, has its unit already
             # Whether brackets hold a unit is judged by the Vietnamese title too, in either language.
-            vietnamese = figure_title(covenant, symbol.name, "vi")
+            vietnamese = self._title_in(symbol, "vi")
             _, unit = title_and_unit(title, quantity.unit, vietnamese, self.language)
-            figure = f"{figure} {unit}".strip()
+            # A target that was typed on the server may be a plain number although it is a rate.
+            if unit == "%":
+                figure = format_figure(value, PERCENT, self.language)
+            elif unit:
+                figure = f"{figure} {unit}"
         return title_before(figure, title), figure
 
     def stands_after_title(self, *, brief: bool) -> bool:  # noqa: ARG002  (also a result in full does)

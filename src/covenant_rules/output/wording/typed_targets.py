@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from attrs import evolve
 
+from covenant_rules.compiled.bloc import Registration
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.formula.units_of_measure import last_brackets
 from covenant_rules.scoring.evidence import evidence_of
@@ -24,9 +25,13 @@ def measure_of(standings: Standings, unit: str, name: str) -> Measure | None:
     measure = standings.covenant.measures.get(name)
     if measure is None or not name.startswith(TYPED_PREFIX):
         return measure
-    registration = evidence_of(standings.bloc, standings.stage).registrations[unit]
+    return as_registered(measure, evidence_of(standings.bloc, standings.stage).registrations[unit])
+
+
+def as_registered(measure: Measure, registration: Registration) -> Measure:
+    """Return the *measure* of a typed target under the title that the unit gave that target."""
     for filling in registration.slots.values():
-        if {used for line in filling.lines for used in line.measures} == {name}:
+        if {used for line in filling.lines for used in line.measures} == {measure.id}:
             # This slot measures nothing else. Its title serves, unless the measure's has a unit in brackets.
             title = measure.title
             if filling.title is not None and not last_brackets(title.vi):
