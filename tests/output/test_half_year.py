@@ -4,7 +4,9 @@ import json
 import re
 from io import BytesIO
 
+import attrs
 import docx
+import openpyxl
 import pytest
 from hypothesis import given
 from tests.output.provinces import DRIVE, prose
@@ -12,7 +14,11 @@ from tests.output.reading import english_page, word_tables, word_text
 from tests.properties.effort import seeded
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules.cli.papers import papers_command
+from covenant_rules.office.docx.account import write_account
+from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.overview import Overview
 from covenant_rules.testing import bloc_years
 
 NAMES = ("An", "Binh", "Cam", "Dong")
@@ -112,7 +118,10 @@ def test_the_minutes_of_any_half_year_rank_if_its_page_does(year):
     standings = cr.score(bloc, stage="half_year")
     papers = cr.papers(standings, language="en", warnings=[])
     ranking = sum(has_ranking(papers[name]) for name in papers if name.startswith("bien-ban"))
-    assert ranking == len(english_page(standings).xpath('//table[@class="standings"]'))
+    page = english_page(standings)
+    assert ranking == len(page.xpath('//table[@class="standings"]'))
+    if not standings.covenant.themed:  # nor has any account a range, whether it ranks or not
+        assert "–" not in "".join(page.xpath('//*[@class="chapter"]//*[@class="amount"]//text()'))
 
 
 @pytest.mark.slow
@@ -150,7 +159,9 @@ def test_a_sure_award_keeps_its_line():
     assert who_ranks(standings) == {False}
     assert "Flag (half-year, provisional): An." in paper(standings, "bien-ban")
     assert "Flag (half-year, provisional): An." in paper([standings], "tong-hop")
-    assert "Flag" in paper(standings, "to-trinh")
+    proposal = paper(standings, "to-trinh")
+    assert "Flag" in proposal
+    assert not re.search(r"\d–\d", proposal)
     assert english_page(standings).xpath('//*[@id="awards"]//tbody//th//text()') == ["Flag"]
 
 
@@ -172,7 +183,7 @@ def test_a_review_has_the_files_of_a_scored_half_year_and_its_workbook_still_ran
     assert list(review) == list(cr.papers(june(graded=NAMES), warnings=[]))
     assert "Flag" not in word_text(review["to-trinh.docx"])
     assert june()["an"].position.shown == "1–4"
-    assert "short of" in june()["an"].ledger.text("en")
+    assert "Total: 26.22–66.22" in june()["an"].ledger.text("en")  # 60 × 874/2,000, and up to 40 more
 
 
 @pytest.mark.slow
@@ -307,3 +318,168 @@ def test_a_name_with_a_comma_is_set_apart_from_its_equals(name, both):
     review = cr.score(cr.load(files.pop("covenant"), **files, reports=rows), stage="half_year")
     assert f"Best: {both} (" in paper(review, "bao-cao-so-ket")
     assert f"{both}: " in english_page(review).get_element_by_id("progress").text_content()
+
+
+def own_targets(*targets, stage="half_year"):
+    """Return a year whose units each registered (title, unit, better, target, result), and lack a year-end mark."""
+    slot = m.Slot(unfilled="pending", with_={"below": "proportion"})
+    criteria = [m.Criterion("1", "Own target", 80, registered=slot), m.Criterion("2", "Party", 20, graded=1)]
+    units, rows, measures = [], [], {}
+    for name, (title, unit, better, target, result) in zip(NAMES, targets, strict=False):
+        figure = f"of-{name.lower()}"
+        filling = m.Filling(title=title, indicator=m.Indicator(figure, better), with_={"target": target})
+        measures[figure] = m.Measure(title, unit, low=0, high=100 if unit == "percent" else 9999)
+        units.append(m.Registration(name.lower(), name, slots={"1": filling}))
+        rows.append({"unit": name.lower(), "stage": stage, figure: result})
+    bloc = cr.load(cr.covenant_of("Covenant of 2026", criteria, measures=measures), registrations=units, reports=rows)
+    return cr.score(bloc, stage=stage)
+
+
+FOREST = ("Forest (ha)", "number", "higher", 120, 48)
+ACCIDENTS = ("Accidents (cases)", "count", "lower", 40, 35)
+BROKEN = ("Fires (cases)", "count", "lower", 4, 5)
+
+
+@pytest.mark.parametrize(
+    ("target", "in_june", "in_december"),
+    [
+        (FOREST, "48, reaching 40 % of the target (120)", "short of the target"),
+        (ACCIDENTS, "35, still within the year's limit (40)", "which meets it"),
+        (("Accidents", "count", "lower", 40, 40), "40, still within the year's limit (40)", "meeting the target"),
+        (BROKEN, "which misses it", "which misses it"),
+        (("On time", "percent", "higher", 95, 90), "short of the target", "short of the target"),
+        (("Late", "percent", "lower", 5, 3), "which meets it", "which meets it"),
+    ],
+)
+def test_an_account_judges_in_june_only_what_june_decides(target, in_june, in_december):
+    assert in_june in own_targets(target)["an"].ledger.text("en")
+    assert in_december in own_targets(target, stage="final")["an"].ledger.text("en")
+
+
+def test_a_rate_of_completion_is_no_shortfall_in_junes_account():
+    plan = REVENUE | {"with": {"target": 100}}
+    measures = {"done": {"title": "Plan done", "unit": "percent", "low": 0, "high": 999}}
+    year = {"criteria": (plan, PARTY), "measures": measures, "done": {"An": 41}}
+    assert "41 %, against the target of 100 %" in june(**year)["an"].ledger.text("en")
+    assert "short of" in june(**year, stage="final")["an"].ledger.text("en")
+
+
+def test_the_account_of_a_movement_keeps_its_shortfall():
+    assert "short of the target of 2,000 by 1,126" in june(**DRIVE)["an"].ledger.text("en")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("targets", "count"),
+    [
+        ((ACCIDENTS, ACCIDENTS, BROKEN), "After six months, 2/3 units are still within the year's limit."),
+        ((ACCIDENTS, FOREST, ("Wells", "count", "higher", 9, 9)), "1/3 units met the target."),
+        ((ACCIDENTS, FOREST, FOREST), ""),
+        ((BROKEN, FOREST, FOREST), ""),
+    ],
+)
+def test_only_units_that_all_have_a_limit_are_counted_as_within_it(targets, count):
+    progress = english_page(own_targets(*targets)).get_element_by_id("progress").text_content()
+    assert "".join(re.findall(r"(?:After six months, )?(?:\d/\d units|No unit) [^.]*\.", progress)) == count
+
+
+@pytest.mark.slow
+def test_a_review_counts_only_the_units_that_reported_and_lists_none_by_its_points():
+    plan = {"id": "1.1", "title": "Plan", "points": 60, "rule": "core.target_met", "from": {"actual": "done"},
+            "with": {"target": 1000, "better": "higher"}}  # fmt: skip
+    contents = [
+        {"id": "1", "title": "Tasks", "points": 60, "criteria": [plan]},
+        {"id": "2", "title": "Building", "points": 40, "criteria": [PARTY]},
+    ]
+    review = june(done=THREE, contents=contents)
+    report = paper(review, "bao-cao-so-ket")
+    for text in (report, paper([review], "tong-hop"), english_page(review).get_element_by_id("progress").text_content()):
+        assert set(re.findall(r"\d/\d units", text)) == {"2/3 units"}
+    assert not re.search("In detail|scored \\d", report)
+    assert report.count("Dong") == 2  # among the members, and as having sent nothing
+    assert "In detail: Binh, Cam each scored 60" in paper(june(graded=NAMES, contents=contents), "bao-cao-so-ket")
+
+
+@pytest.mark.slow
+def test_the_page_and_the_account_of_a_review_ask_for_nothing_and_have_no_range():
+    files = parts()
+    rows = [{"unit": unit.lower(), "stage": stage, "done": DONE[unit]} for unit in THREE for stage in ("self", "half_year")]
+    review = cr.score(cr.load(files.pop("covenant"), **files, reports=rows), stage="half_year")
+    page = english_page(review)
+    for figures in page.find_class("facts"):  # these have the values that a missing figure may take
+        figures.drop_tree()
+    for text in (page.get_element_by_id("main").text_content(), word_text(write_account(Year(review, "en"), "an"))):
+        assert "26.22" in text
+        assert not re.search(r"\d–\d|\d to [+−]\d|[Mm]issing|A range holds", text)
+    assert page.xpath('//details[@class="unit"]/@id') == [f"unit-{name.lower()}" for name in NAMES]
+    assert review["an"].ledger.to_dict()["total"] == ["26.22", "66.22"]
+
+
+def test_what_was_read_names_in_a_review_only_the_silent():
+    review = cr.describe_reports(june(done=THREE), language="en")
+    assert "No report has come from: Dong." in review
+    assert "An; Binh" not in review
+    assert "An; Binh" in cr.describe_reports(june(done=THREE, stage="final"), language="en")
+
+
+@pytest.mark.slow
+def test_rules_of_awards_that_the_record_lacks_only_name_people():
+    facts = {"registered": {"flag": ["cam"]}, "ballots": {"head": {"present": 4, "votes": {"dong": 4}}}}
+    whole = june(graded=NAMES, facts=facts)
+    assert all(word in paper(whole, "bien-ban") for word in ("Flag", "Good", "First vote"))
+    texts = {name: text for name, text in whole.bloc.texts.items() if name != "awards.yaml"}
+    added_later = attrs.evolve(whole, bloc=attrs.evolve(whole.bloc, texts=texts))
+    assert not re.search("Flag|Good|First vote", paper(added_later, "bien-ban") + paper(added_later, "to-trinh"))
+    assert "registered for “Flag”: Cam." in paper(added_later, "bao-cao-so-ket")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("year", "says_it"), [({}, True), ({"stage": "final"}, False), (DRIVE, False)])
+def test_the_excel_form_of_june_says_which_months_it_covers(tmp_path, year, says_it):
+    standings = june(**year)
+    cr.write_form(standings.bloc, tmp_path / "form.xlsx", unit="an", stage=standings.stage, language="en")
+    cells = openpyxl.load_workbook(tmp_path / "form.xlsx").worksheets[0]["A"]
+    assert any("first six months; leave blank" in str(cell.value) for cell in cells) == says_it
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("year", "heading"),
+    [
+        ({"title": "Khối Nội chính"}, "Sơ kết 6 tháng đầu năm thực hiện\nGiao ước thi đua Khối Nội chính năm 2026"),
+        ({"title": "Các trường THPT", "stage": "final"}, "Tổng kết thực hiện\nGiao ước thi đua Các trường THPT năm 2026"),
+        ({"title": "Bản giao ước của Cụm 2"}, "Sơ kết 6 tháng đầu năm thực hiện\nBản giao ước của Cụm 2 năm 2026"),
+        ({"title": "Quy chế thi đua", "stage": "final"}, "Tổng kết thực hiện\nQuy chế thi đua năm 2026"),
+        ({"title": "Khối 1", "year": {"from": "2026-01-01", "to": "2030-12-31"}}, "Sơ kết thực hiện\nGiao ước thi đua Khối 1 năm 2026–2030"),
+        ({"title": "Trồng cây", **DRIVE}, "Sơ kết phong trào thi đua theo chuyên đề\nTrồng cây ("),
+    ],
+)
+def test_a_heading_names_the_covenant_and_its_months(year, heading):
+    papers = cr.papers(june(**year), warnings=[])
+    report = next(name for name in papers if name.startswith("bao-cao"))
+    assert f"BÁO CÁO\n{heading}" in word_text(papers[report])
+    covenant = word_text(papers["giao-uoc.docx"])
+    name = heading.partition("\n")[2]
+    assert f"Kèm theo {name}" in covenant
+    assert "GIAO ƯỚC THI ĐUA\nGiao ước thi đua" not in covenant
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("title", "unit", "said"),
+    [
+        ("Kiến nghị (kiến nghị)", "count", "Kiến nghị: 63 kiến nghị, "),
+        ("Số cây trồng mới (cây)", "count", "Số cây trồng mới: 63 cây, "),
+        ("Thu ngân sách (tỷ đồng)", "money", "Thu ngân sách: 63 tỷ đồng, "),
+        ("Đúng hạn (%)", "percent", "Đúng hạn: 63%, "),
+        ("Số vụ (hình sự)", "count", "Số vụ (hình sự): 63, "),  # these brackets hold no unit
+    ],
+)
+def test_a_result_says_its_unit_once_after_the_number(title, unit, said):
+    standings = own_targets((title, unit, "higher", 60, 63), FOREST, stage="final")
+    assert next(Overview(standings, "vi").achievements(standings["an"].card)).startswith(said)
+    bare, _, result = said.rstrip(", ").partition(": ")
+    report = cr.papers(standings, warnings=[])["bao-cao-tong-ket.docx"]
+    assert f"Đã đạt chỉ tiêu đăng ký: “{bare}” {result} (" in word_text(report)
+    (row,) = (row for table in word_tables(report) for row in table if row[0] == f"1. {bare}")
+    assert row[1].startswith(f"{result}, ")

@@ -267,9 +267,9 @@ def test_users_text_stays_text():
     files = cr.papers(
         revenue({name: (1, 1)}, title=name), office={"kind": "bloc", "signer": {"name": name}}
     )
-    assert (
-        word_text(files["bien-ban.docx"]).splitlines().count(name) == 4
-    )  # title, attendance, ranking, signer
+    lines = word_text(files["bien-ban.docx"]).splitlines()
+    assert f"Giao ước thi đua {name}" in lines
+    assert lines.count(name) == 3  # attendance, ranking, signer
 
 
 @pytest.mark.parametrize(

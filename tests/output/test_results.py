@@ -281,4 +281,4 @@ def test_the_minutes_speak_english_too(completed):
 def test_no_control_character_breaks_the_minutes(two_stages):
     """A character that no document may hold is shown by a sign in its place."""
     paragraphs, _ = texts(minutes(score(with_words(two_stages, "Giao\x0bước\x00")), "vi"))
-    assert "Giao\ufffdước\ufffd năm 2026" in paragraphs
+    assert any(text.endswith("Giao\ufffdước\ufffd năm 2026") for text in paragraphs)

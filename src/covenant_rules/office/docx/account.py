@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from covenant_rules.account.rows import statement_rows
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.titles import printed_number
 from covenant_rules.office.docx.tables import Row, number_width, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.letterhead import text_or
+from covenant_rules.output.wording.printed_account import printed_rows
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.text.language import say
 
@@ -18,8 +18,11 @@ def write_account(year: Year, unit: str) -> bytes:
     language = year.language
     result = year.standings[unit]
     rounding = year.standings.covenant.rounding
+    account = printed_rows(result.ledger, language)
+    # An account of six months may have no total yet, and then tells nothing that follows from one.
+    awaits_year_end = result.card.is_classified and account[-1].points is None
     rows = []
-    for row in statement_rows(result.ledger, language):
+    for row in account:
         standard = "" if row.standard is None else format_points(row.standard, language)
         points = row.amount(language, rounding.decimals)
         rows.append(
@@ -35,14 +38,14 @@ def write_account(year: Year, unit: str) -> bytes:
     ]
     widths = [number_width(rows), 0, 19, 20]  # in millimetres; 0 takes what is left
     policy = year.standings.bloc.awards  # None if the year has no classes or awards
-    class_id = year.classes.get(unit)
+    class_id = None if awaits_year_end else year.classes.get(unit)
     return year.write(
         "giai-trinh",
         name=year.names[unit],
         account=table(heads, rows, widths, alignments="clrr", together=False, signed=True),
         rating=policy.title(class_id).in_(language) if policy and class_id else "",
-        reasons=year.own_reasons(unit),
+        reasons=[] if awaits_year_end else year.own_reasons(unit),
         representative=text_or(year.member(unit).name, "", language),
-        total=total_text(result.card, rounding, language),
+        total="—" if awaits_year_end else total_text(result.card, rounding, language),
         rank=result.rank or "",
     )

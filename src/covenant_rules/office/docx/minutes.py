@@ -69,7 +69,7 @@ def _progress(year: Year) -> list[str]:
 
 def _ballots(year: Year) -> Iterator[str]:
     """Yield a line for each ballot that was held: "TITLE: 9 present; …; An Bình: 8 of 9 votes (88.9 %)"."""
-    policy = year.standings.bloc.awards
+    policy = year.deciding_policy
     if policy is None:
         return
     # Go by the policy's order, since that of the stored counts may be lost: PostgreSQL sorts their keys by length.

@@ -38,7 +38,7 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
     years = [year for year in blocs if not year.is_running] or [issuer]
     # Whether the proposal covers any covenant other than the issuer's own.
     is_joint = any(year.standings.bloc is not issuer.standings.bloc for year in years)
-    titles = dict.fromkeys(year.standings.covenant.title.in_(year.language) for year in years)
+    titles = dict.fromkeys(year.covenant_name for year in years)
     return issuer.write(
         "to-trinh",
         awards=_awards(issuer, years, is_joint=is_joint),
@@ -85,7 +85,7 @@ def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
     Elections are no awards, and are left out. A year without a policy has no named awards. Its first-ranked units
     are then proposed under None, which prints a blank, unless they are vetoed or too many to stand out.
     """
-    policy = year.standings.bloc.awards
+    policy = year.deciding_policy
     if policy is None:
         leaders = [
             result.unit for result in year.standings if result.rank == 1 and not result.card.vetoes
@@ -102,6 +102,8 @@ def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
 def _result(year: Year, unit: str) -> str:
     """Return the total and the rank of a unit: "91.5 points, rank 2 of 3"."""
     result = year.standings[unit]
+    if year.is_review and result.total is None:  # the award is sure, though the total is a range
+        return year.say("by_six_months")
     text = year.say("reached", total_text(result.card, result.card.filled.rounding, year.language))
     if result.rank is not None:
         ranked = sum(  # a rank is among the ranked units of the unit's own bloc
@@ -134,7 +136,8 @@ def _content_points(year: Year, unit: str) -> Iterator[str]:
     if len(card.contents) == 1:  # its points would only repeat the total
         return
     for content in card.filled.contents:
-        if applies_to_unit(card, content.id):
+        awaits_year_end = year.is_review and card.contents[content.id].points.exact is None
+        if applies_to_unit(card, content.id) and not awaits_year_end:
             earned = printed_points(card.contents[content.id].points, card.filled.rounding)
             points = format_points(earned, year.language)
             if content.points:  # a content of only bonuses or penalties has no standard

@@ -253,7 +253,7 @@ def _tally_awards(council: Year, blocs: Sequence[Year]) -> _AwardTally:
     """Count the units and people that *blocs* propose for each award."""
     tally = _AwardTally()
     for bloc in blocs:
-        policy = bloc.standings.bloc.awards
+        policy = bloc.deciding_policy
         if policy is None:
             continue
         without_post = {person.person for person in policy.year.people if not person.leader}

@@ -16,13 +16,12 @@ from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import Body
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.half_year import unreported
 from covenant_rules.output.wording.joint_results import JointResult, KeyedBloc, joint_results
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.predecessors import predecessors_of
 from covenant_rules.output.wording.read_reports import lacking_figures
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.text.language import Language, Text, say
+from covenant_rules.text.language import say
 from covenant_rules.text.stages import FINAL, HALF_YEAR, is_half_year, stage_name
 
 
@@ -123,7 +122,8 @@ def results_of(council: Year, seats: Sequence[Seat]) -> Results:
     notes = [council.say("about_means")] if any(total.is_mean for total in totals) else []
     if blank_titles:
         notes.append(say("overview.without_figures", language, "; ".join(blank_titles)))
-    notes += _gaps(seats, language)
+    blocs = dict.fromkeys(seat.bloc for seat in seats)
+    notes += lacking_figures((bloc.standings for bloc in blocs), language)
     notes += _namesakes(council, seats)
     in_common = [result for result in results if len(result.units) > 1]
     return Results(council, in_common, _single_rows(results, seats), notes)
@@ -154,19 +154,6 @@ def _single_rows(results: Sequence[JointResult], seats: Sequence[Seat]) -> list[
             (key,) = result.units
             by_unit[key].append(Row([names[key], result.title, result.cell]))
     return [row for rows in by_unit.values() for row in rows]
-
-
-def _gaps(seats: Sequence[Seat], language: Language) -> Iterator[str]:
-    """Yield the notes on units whose figures are missing from the sums.
-
-    In a half-year that ranks nobody, most units lack some figure, so only those that sent no report are named.
-    """
-    ranked = (seat.bloc.standings[seat.unit] for seat in seats if not seat.bloc.is_review)
-    yield from lacking_figures(ranked, language)
-    reviews = dict.fromkeys(seat.bloc for seat in seats if seat.bloc.is_review)
-    silent = [name for bloc in reviews for name in unreported(bloc.standings)]
-    if silent:
-        yield say("overview.unreported", language, Text.joined("; ", silent))
 
 
 def _keyed_blocs(seats: Sequence[Seat]) -> list[KeyedBloc]:

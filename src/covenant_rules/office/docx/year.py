@@ -23,7 +23,8 @@ from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.links.movements import began_before, is_running
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
-from covenant_rules.model.policy import AwardRule, ClassRule
+from covenant_rules.files.year_files import AWARDS
+from covenant_rules.model.policy import AwardRule, ClassRule, Policy
 from covenant_rules.office.docx.notices import Notices
 from covenant_rules.office.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.office.docx.template_builder import default_template
@@ -51,6 +52,11 @@ MIN_REPEATS = 3  # cells with the same remark, for a general term to be shorter
 _YEARS = re.compile(r"(?<!\d)(?:19|20)\d\d(?![\d/])")  # not that in the number of a decree
 _BEFORE_NAME = re.compile(
     r"(?i)^(giao ước thi đua|emulation covenant)( (năm|of) \d{4})?,? (của )?(?=khối|cụm|bloc|cluster)"
+)
+# A title that says what it is: a covenant, or else a table, regulation, plan, list of criteria or assessment.
+_NAMES_A_PAPER = re.compile(
+    r"(?i)giao ước|covenant|^(bảng|biểu|phiếu|quy chế|quy định|kế hoạch|hướng dẫn|(bộ )?tiêu chí"
+    r"|thang điểm|thi đua|phong trào|chấm điểm|đánh giá|xếp loại|thống kê)\b"
 )
 
 
@@ -121,9 +127,22 @@ class Year:
         return say("terms.cluster" if self.body is Body.CLUSTER else "terms.bloc", self.language)
 
     @property
-    def title(self) -> str:
-        """The title of the covenant, with its year if it does not name that; a movement's has its dates."""
+    def covenant_name(self) -> str:
+        """The title of the covenant, after “Giao ước thi đua” (emulation covenant) if it only names the bloc.
+
+        The server takes the bloc's name as the title, and a Vietnamese heading needs the noun.
+        """
         title = self.standings.covenant.title.in_(self.language)
+        is_province = bool(self.standings.bloc.links.member_blocs)
+        is_signed_by_bloc = not (self.is_movement or is_province or self.body is Body.STAFF)
+        if self.language == "vi" and is_signed_by_bloc and not _NAMES_A_PAPER.search(title):
+            return f"Giao ước thi đua {title}"
+        return title
+
+    @property
+    def title(self) -> str:
+        """The name of the covenant, with its year if it does not name that; a movement's has its dates."""
+        title = self.covenant_name
         if self.is_movement and self.dates:
             return f"{title} ({self.dates})"
         if not self.years or any(year in self.years for year in _YEARS.findall(title)):
@@ -217,12 +236,24 @@ class Year:
         bloc = self.standings.bloc
         return bloc.illustrative or (bloc.awards is not None and is_illustrative(bloc.awards))
 
+    @property
+    def deciding_policy(self) -> Policy | None:
+        """The rules by which classes, awards and ballots are told, if there are any.
+
+        The server scores and records a half-year without such rules. It adds them afterwards, so that the papers can
+        name the officers and who registered. They are then not among the bloc's texts, and decide nothing,
+        since no record could verify that.
+        """
+        bloc = self.standings.bloc
+        is_added_later = bool(bloc.texts) and AWARDS not in bloc.texts
+        return None if is_added_later and is_half_year_of_bloc(self.standings) else bloc.awards
+
     @cached_property
     def conclusions(self) -> Conclusions | None:
         """Classes and awards; quotas may span blocs, so they are concluded for all together."""
         if self.whole is not None:
             return self.whole.conclusions
-        return None if self.standings.bloc.awards is None else conclude(self.standings)
+        return None if self.deciding_policy is None else conclude(self.standings)
 
     @cached_property
     def classes(self) -> Mapping[str, str | None]:

@@ -26,6 +26,7 @@ from covenant_rules.compiled.printed_numbers import (
 )
 from covenant_rules.compiled.titles import content_number, printed_number
 from covenant_rules.formula.interval import Interval
+from covenant_rules.output.wording.half_year import is_half_year_of_bloc
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import stage_name
@@ -102,6 +103,8 @@ def environment(standings: Standings) -> Environment:
 
     def points_of_entry(entry: Entry) -> Markup:
         """Return what an entry of an account adds. That of a line has the line's effect, such as bonus, as its kind."""
+        if entry.points.exact is None and is_half_year_of_bloc(standings):
+            return Markup("—")  # as in the rows of its account
         return added_points(entry.points, is_line=entry.kind in EFFECTS)
 
     jinja.globals |= {

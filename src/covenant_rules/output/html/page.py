@@ -20,7 +20,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.account.ledger import Accounts, Ledger
 from covenant_rules.account.mid_year import mid_year_notice
-from covenant_rules.account.rows import StatementRow, requirements_in, statement_rows
+from covenant_rules.account.rows import StatementRow, requirements_in
 from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.analysis.reasons import Peers
 from covenant_rules.analysis.review import Review, review_for_stage
@@ -41,12 +41,14 @@ from covenant_rules.output.wording.advice import (
 )
 from covenant_rules.output.wording.grounds import Grounds, names_of
 from covenant_rules.output.wording.half_year import (
+    in_order_of_registration,
     is_left_to_year_end,
     is_progress_review,
     printed_receivers,
     units_and_people,
 )
 from covenant_rules.output.wording.missing import missing_items
+from covenant_rules.output.wording.printed_account import printed_rows
 from covenant_rules.output.wording.review import ReviewWording
 from covenant_rules.output.wording.standings import node_names, standings_notes
 from covenant_rules.output.wording.tables import (
@@ -93,9 +95,6 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     """
     bloc = standings.bloc
     conclusions = conclude(standings) if bloc.awards is not None and bloc.awards.decisions else None
-    stages = None  # their points side by side, if there are several
-    if len(bloc.stages) > 1:
-        stages = ReviewWording(review_for_stage(bloc, standings.stage))
 
     # A bloc whose half-year has too few figures is not ranked. It shows its progress instead of a table,
     # and its units and people, the `reviewed`, get no rank or class.
@@ -104,6 +103,12 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     reviewed = {who for part in unranked.values() for who in units_and_people(part)}
     verdicts = _printed_verdicts(conclusions, reviewed) if conclusions else []
     is_all_unranked = bool(unranked) and len(unranked) == len(blocs)
+
+    stages = (
+        None  # their points side by side, if there are several; a review would have only ranges
+    )
+    if len(bloc.stages) > 1 and not unranked:
+        stages = ReviewWording(review_for_stage(bloc, standings.stage))
 
     # One unit's page has no standings.
     only_card = None if scope.unit is None else standings[scope.unit].card
@@ -187,18 +192,21 @@ def _unit_sections(
     accounts = Accounts(bloc, standings.stage)
     # To find what would gain points takes many trials, so a page on many units leaves that to each unit's own.
     with_gains = scope.unit is not None or _is_quick_to_search(standings)
-    for result in sort_best_first(standings):
+    ranked = [result for result in sort_best_first(standings) if result.unit not in reviewed]
+    unranked = [result for result in in_order_of_registration(standings) if result.unit in reviewed]
+    for result in (*ranked, *unranked):
         card = result.card
         if scope.unit not in (None, card.unit):
             continue
         ledger = accounts.of(card)
         advice = _advice(bloc, peers, card, with_gains=with_gains)
         review = reviews.get(card.unit)
+        is_reviewed = card.unit in reviewed  # the figures that it lacks are not due yet
         yield {
             "card": card,
-            "position": None if card.unit in reviewed else result.position,
+            "position": None if is_reviewed else result.position,
             "remarks": list(_remarks(card, covenant)),
-            "missing": list(missing_items(card, reports)),
+            "missing": [] if is_reviewed else list(missing_items(card, reports)),
             "advice": [
                 *advice,
                 *(goal_section(search, bloc, card) for search in scope.goal_searches),
@@ -263,8 +271,8 @@ def _award_rows(
 def _account_rows(ledger: Ledger, named: str | None) -> list[tuple[StatementRow, StatementRow]]:
     """Return each row of an account in Vietnamese and English, the total first."""
     requirements = requirements_in(ledger, named)
-    vietnamese = statement_rows(ledger, "vi", named, requirements=requirements)
-    english = statement_rows(ledger, "en", named, requirements=requirements)
+    vietnamese = printed_rows(ledger, "vi", named, requirements=requirements)
+    english = printed_rows(ledger, "en", named, requirements=requirements)
     return sorted(zip(vietnamese, english, strict=True), key=lambda pair: pair[0].kind != "total")
 
 

@@ -14,10 +14,9 @@ from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import numbered_title
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.wording.awards import receivers
-from covenant_rules.output.wording.read_reports import has_reported
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Text
 
@@ -63,6 +62,11 @@ def is_open(card: Scorecard, criterion: Criterion) -> bool:
     return earned is not None and earned.applies and earned.points.exact is None
 
 
+def has_reported(evidence: UnitEvidence) -> bool:
+    """Say whether a unit has sent any figure or points."""
+    return bool(evidence.report.values or evidence.report.stated or evidence.merged_figures)
+
+
 def reporting_cards(standings: Standings) -> list[Scorecard]:
     """Return the units that have reported."""
     cards = [result.card for result in standings]
@@ -70,6 +74,12 @@ def reporting_cards(standings: Standings) -> list[Scorecard]:
         return cards
     evidence = evidence_of(standings.bloc, standings.stage)
     return [card for card in cards if has_reported(evidence.of(card.unit))]
+
+
+def in_order_of_registration(standings: Standings) -> list[Result]:
+    """Return the results as a review of progress lists them, since the order of points would be a ranking."""
+    units = (registration.unit for registration in standings.bloc.registrations)
+    return [standings[unit] for unit in units if unit in standings]
 
 
 def unreported(standings: Standings) -> list[Text]:

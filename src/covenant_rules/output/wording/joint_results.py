@@ -20,7 +20,6 @@ from covenant_rules.compiled.titles import bare_title, upper_first
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
-from covenant_rules.output.wording.read_reports import has_reported
 from covenant_rules.output.wording.report_phrases import title_before
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
@@ -84,11 +83,6 @@ class _Entry:
     @property
     def is_blank(self) -> bool:
         return self.overview.is_review and not self.overview.has_figures(self.card, self.criterion)
-
-    @property
-    def sent_nothing_to_review(self) -> bool:
-        """Whether the unit sent nothing to a review of progress, which says that once for all targets."""
-        return self.overview.is_review and not has_reported(self.overview.evidence(self.card.unit))
 
     @property
     def subjects(self) -> list[Subject]:
@@ -322,8 +316,7 @@ def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
         # There is no number to meet, so a unit has just met the target if it has the standard points.
         at_standard = verdicts.count(GoalVerdict.JUST_MET)
         yield say("overview.at_any_standard", overview.language, at_standard, len(entries))
-    # Units that sent no report at all are named once elsewhere, so they alone do not call for this sentence.
-    if any(entry.verdict is None and not entry.sent_nothing_to_review for entry in entries):
+    if undecided:
         yield say("overview.undecided", overview.language, undecided, len(entries))
 
 

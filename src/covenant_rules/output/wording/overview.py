@@ -28,10 +28,16 @@ from covenant_rules.compiled.printed_numbers import (
 from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
-from covenant_rules.output.wording.half_year import is_open, is_progress_review, quoted_titles
+from covenant_rules.output.wording.half_year import (
+    has_reported,
+    in_order_of_registration,
+    is_open,
+    is_progress_review,
+    quoted_titles,
+    reporting_cards,
+)
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
-from covenant_rules.output.wording.read_reports import has_reported
 from covenant_rules.output.wording.report_phrases import ReportPhrases, title_before
 from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.output.wording.typed_targets import measure_of
@@ -86,6 +92,16 @@ class Overview:
         return is_progress_review(self.standings)
 
     @cached_property
+    def _silent(self) -> Mapping[str, Scorecard]:
+        """The units that sent nothing to a review of progress. It names them once, and counts them nowhere."""
+        if not self.is_review:
+            return {}
+        reported = {card.unit for card in reporting_cards(self.standings)}
+        return {
+            result.unit: result.card for result in self.standings if result.unit not in reported
+        }
+
+    @cached_property
     def last_year(self) -> LastYear:
         """The figures with which this year's are compared."""
         predecessors = self.predecessors
@@ -96,6 +112,8 @@ class Overview:
     def of_content(self, content: Content) -> str:
         """Return the paragraph on a content: "2/3 units reached the standard points (30). In detail: …"."""
         cards = self.taking_part(content)
+        if self.is_review:
+            return " ".join(self._of_content_in_review(content, cards))
         sentences = [*self._at_standard(content, cards)]
         if cards:
             sentences += self._exempt(content)
@@ -103,9 +121,18 @@ class Overview:
         if len(cards) > MAX_LISTED:  # too many to name all, so count them by ranges of points
             sentences += self._distribution(content, cards)
         sentences += self._points_of_units(cards, content)
-        if blank := self.without_figures(content):
-            sentences.append(self._say("without_figures", quoted_titles(blank)))
         return " ".join(sentences)
+
+    def _of_content_in_review(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
+        """Yield who has a content's standard points already, and what has no figures yet.
+
+        The units' points are not told, since points against the year's targets would be a ranking.
+        """
+        if cards and all(card.score(content.id).points.exact is not None for card in cards):
+            yield from self._at_standard(content, cards)
+        yield from self._exempt(content)
+        if blank := self.without_figures(content):
+            yield self._say("without_figures", quoted_titles(blank))
 
     def _at_standard_in_all_criteria(
         self, content: Content, cards: Sequence[Scorecard]
@@ -134,7 +161,8 @@ class Overview:
         blank = []
         for criterion in content.criteria:
             cards = self.scored_in(content, criterion)
-            if cards and not any(self.has_figures(card, criterion) for card in cards):
+            is_asked = cards or any(self.applies(card, criterion) for card in self._silent.values())
+            if is_asked and not any(self.has_figures(card, criterion) for card in cards):
                 blank.append(criterion)
         return blank
 
@@ -250,7 +278,7 @@ class Overview:
         return card.filled.nodes[slot.id].title.vi.casefold(), frozenset(figures)
 
     def of_targets(self, content: Content, slots: Sequence[Criterion]) -> dict[str, list[str]]:
-        """Return the results of each unit in the *slots* of a content, in the order of rank."""
+        """Return the results of each unit in the *slots* of a content, in the order of rank if there is one."""
         results = defaultdict[str, list[str]](list)
         for card in self.taking_part(content):
             for slot in slots:
@@ -290,8 +318,9 @@ class Overview:
         return evidence_of(self.standings.bloc, self.standings.stage).of(unit)
 
     def taking_part(self, content: Content) -> list[Scorecard]:
-        """Return the classified units to which a content applies."""
-        cards = (result.card for result in self.standings)
+        """Return the classified units to which a content applies; in a review, those of them that reported."""
+        results = in_order_of_registration(self.standings) if self.is_review else self.standings
+        cards = (result.card for result in results if result.unit not in self._silent)
         return [card for card in cards if card.is_classified and self.applies(card, content)]
 
     def applies(self, card: Scorecard, node: Content | Criterion) -> bool:
@@ -472,12 +501,10 @@ class Overview:
             yield self._say("nobody")
             return
         # A unit is undecided while its missing figures could still put it on either side.
+        reached = sum(self.reaches(card, node) for card in cards)
         if node.points:
-            reached = sum(self.reaches(card, node) for card in cards)
             missed = sum(self.misses(card, node) for card in cards)
             undecided = len(cards) - reached - missed
-            if not reached and isinstance(node, Content) and self.is_review:
-                return  # nobody is expected to have a year's points yet
             key = "at_standard" if reached else "none_at_standard"
             standard = format_points(node.points, self.language)
             sentence = self._say(key, reached, len(cards), standard)
@@ -486,7 +513,9 @@ class Overview:
             known = [points.exact for points in ranges if points.exact is not None]
             undecided = len(cards) - len(known)
             sentence = self._gained_and_lost(known, len(cards))
-        if undecided < len(cards):  # while all are undecided, "0/3 reached" would mislead
+        # "Nobody reached them" would mislead while all are undecided, or have had only six months.
+        is_too_early = self.is_review and node.points and not reached
+        if undecided < len(cards) and not is_too_early:
             yield sentence
         partly_exempt = sum(self._portion(card, node) != 1 for card in cards)
         if partly_exempt and node.points:
@@ -540,20 +569,29 @@ class Overview:
         self, units: Sequence[Sequence[Outcome]], verdicts: Sequence[GoalVerdict | None]
     ) -> Iterator[str]:
         """Yield how many *units* met their target, in words that fit its kind and whether anybody did better."""
-        exceeded = verdicts.count(GoalVerdict.EXCEEDED)
-        met = exceeded + verdicts.count(GoalVerdict.JUST_MET)
         goals = [goal.indicator for outcomes in units for goal in goals_of(outcomes)]
         # Less is better in all, and against a set limit rather than against an earlier figure.
         are_limits = all(goal.less_is_better and goal.basis is not Basis.BEFORE for goal in goals)
-        if any(map(self.is_under_ceiling_so_far, units)):
+        # A yearly ceiling that holds so far is not met yet.
+        settled = [
+            verdict
+            for outcomes, verdict in zip(units, verdicts, strict=True)
+            if not self.is_under_ceiling_so_far(outcomes)
+        ]
+        holding = len(units) - len(settled)
+        exceeded = settled.count(GoalVerdict.EXCEEDED)
+        met = exceeded + settled.count(GoalVerdict.JUST_MET)
+        if are_limits and holding:
             # "After six months, 2/3 units are still within the year's limit."
             key = "within_movement" if self.standings.covenant.themed else "within_so_far"
-            yield self._say(key, met, len(units))
+            yield self._say(key, met + holding, len(units))
         elif are_limits:  # "… met the target by staying within the limit", "… broke the limit"
             if met:
                 yield self._say("within", met, len(units))
             if GoalVerdict.MISSED in verdicts:
                 yield self._say("beyond", verdicts.count(GoalVerdict.MISSED), len(units))
+        elif not met and self.is_interim:
+            return  # only some units have a limit, and it is too early for the targets of the others
         elif not exceeded:
             yield self._say("met" if met else "none_met", met, len(units))
         elif any(goal.less_is_better for goal in goals):

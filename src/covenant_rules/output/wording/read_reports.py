@@ -13,10 +13,12 @@ from covenant_rules.compiled.printed_numbers import (
 )
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiled.titles import title_with_period, upper_first
-from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.output.wording.half_year import has_reported, is_progress_review, unreported
+from covenant_rules.output.wording.tables import standings_by_bloc
+from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.arguments import require_type
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import FINAL, stage_name
 from covenant_rules.wording.targets import describe_target
 
@@ -51,7 +53,7 @@ def _lines(standings: Standings, language: Language) -> Iterator[str]:
         yield say("targets.units_read", language, *numbers)
     else:
         yield say("targets.units_read_at", language, stage_name(standings.stage), *numbers)
-    yield from lacking_figures(standings, language)
+    yield from lacking_figures([standings], language)
     yield from _lacking(standings, "targets.lack_targets", (Role.TARGET, Role.SLOT), language)
     gaps = farthest_results(units)
     if gaps:
@@ -60,14 +62,21 @@ def _lines(standings: Standings, language: Language) -> Iterator[str]:
         yield _gap_text(gap, language)
 
 
-def has_reported(evidence: UnitEvidence) -> bool:
-    """Say whether a unit has sent any figure or points."""
-    return bool(evidence.report.values or evidence.report.stated or evidence.merged_figures)
+def lacking_figures(blocs: Iterable[Standings], language: Language) -> Iterator[str]:
+    """Yield the lines that name the units of *blocs* which lack figures, if there are any.
 
-
-def lacking_figures(results: Iterable[Result], language: Language) -> Iterator[str]:
-    """Yield the line that names the units which lack figures, if there are any."""
-    return _lacking(results, "targets.lack_figures", (None,), language)
+    In a review of progress most units lack some figure, so only those that sent no report are named.
+    """
+    ranked: list[Result] = []
+    silent: list[Text] = []
+    for standings in blocs:
+        reviews = list(filter(is_progress_review, standings_by_bloc(standings).values()))
+        reviewed = {result.unit for review in reviews for result in review}
+        ranked += (result for result in standings if result.unit not in reviewed)
+        silent += (name for review in reviews for name in unreported(review))
+    yield from _lacking(ranked, "targets.lack_figures", (None,), language)
+    if silent:
+        yield say("overview.unreported", language, Text.joined("; ", silent))
 
 
 def _lacking(

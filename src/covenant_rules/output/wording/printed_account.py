@@ -1,0 +1,41 @@
+"""The rows of a unit's account as pages and Word papers print them.
+
+After six months they show no range, which would only hold the points that December may bring. That depends on the
+stage alone, so a unit's account does not change as other units report.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from attrs import evolve
+
+from covenant_rules.account.ledger import Ledger
+from covenant_rules.account.mid_year import is_six_months
+from covenant_rules.account.rows import StatementRow, statement_rows
+from covenant_rules.account.sums import RowKind
+from covenant_rules.advice.requirements import Requirement
+from covenant_rules.text.language import Language
+
+
+def printed_rows(
+    ledger: Ledger,
+    language: Language,
+    named: str | None = None,
+    *,
+    requirements: Mapping[str, Requirement] | None = None,
+) -> list[StatementRow]:
+    """Return the `statement_rows` of an account; after six months, open points are a dash."""
+    rows = statement_rows(ledger, language, named, requirements=requirements)
+    card = ledger.card
+    if not is_six_months(card.stage, themed=card.filled.themed):
+        return rows
+    return [_without_range(row) for row in rows]
+
+
+def _without_range(row: StatementRow) -> StatementRow:
+    if row.points is None or row.points.exact is not None:
+        return row
+    # The sentences of an open total are about its range.
+    sentences = () if row.kind is RowKind.TOTAL else row.sentences
+    return evolve(row, points=None, sentences=sentences)
