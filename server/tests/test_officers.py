@@ -38,6 +38,8 @@ def test_the_signers_stay_only_with_the_same_head(database, present, elected, is
     assert successor.office == (OFFICE if is_copied else WITHOUT_NAMES)
     assert Year.objects.get(pk=year.pk).office == OFFICE
     assert ("được để trống" in page.text) != is_copied
+    links = page.main.getparent().xpath(".//*[@role='status']//a/@href")
+    assert [link.rpartition("/")[2] for link in links] == ([] if is_copied else ["members"])
     assert officers(standings_of(successor).bloc) == {"khoi-truong": {f"xa-{elected}"} if elected else set()}
 
 
@@ -61,6 +63,23 @@ def test_the_papers_of_june_name_the_head_and_nothing_of_decembers_meeting(datab
     for text in map(text_of, papers):
         assert re.findall(r"Khối trưởng[^.]*\.", text) == ["Khối trưởng: Xã A."]
         assert "Cờ" not in text
+
+
+def test_an_election_leads_to_the_roles_also_without_signers(database):
+    meeting = Meeting()
+    meeting.head.submit("votes", count(ELECTION, b=4))
+    (link,) = meeting.head.post("next-year").main.getparent().xpath(".//*[@role='status']//a/@href")
+    assert "2027" in meeting.head.get(link).content.decode()
+    assert "Ai có vai trò gì" in meeting.head.get(link).text
+
+
+def test_junes_report_names_who_registered(database):
+    meeting = Meeting()
+    add_row(meeting.head, "registered", unit="xa-b", award="co")
+    meeting.head.at(meeting.bloc.year.rounds.get(kind="midyear"))
+    report = text_of(meeting.head.get("papers?name=bao-cao-so-ket.docx&pressed=1").content)
+    assert "Có 1/4 đơn vị đăng ký “Cờ”: Xã B." in report
+    assert "Giao ước thi đua Khối năm 2026" in report
 
 
 def test_every_round_gives_the_same_covenant_with_its_head_and_awards(database):

@@ -202,3 +202,10 @@ def test_an_account_gives_the_total_first(bloc):
     page = head.get(f"/results/{Publication.objects.get().pk}/units/xa-a")
 
     assert "Diễn giải điểm Xã A · Tổng 95 " in page.text
+
+
+def test_a_replaced_publication_leads_to_the_one_in_force(bloc):
+    head = bloc.enter("@head")
+    head.approve("xa-a", "xa-b", "xa-c")
+    first, second = head.publish().url, head.publish().url
+    assert head.get(first).main.xpath(".//a[.='Đã có bản mới hơn.']/@href") == [second]

@@ -210,3 +210,22 @@ units:
     for outsider in (clerk, account("ban", (None, "board", "")).at(bloc.round)):
         assert {outsider.get(path).status for path in ("units/b", "history", f"{published}/units/b", f"{published}/record", f"{published}/page")} == {403}
     assert Person().get(published).status == 403
+
+
+@pytest.mark.parametrize(
+    ("reader", "locks", "criterion", "total"),
+    [
+        ("xa-a", True, "30 / 50 (tự chấm: 45)", "Tổng 80 (tự chấm: 95)"),
+        ("@head", True, "30 / 50 (tự chấm: 45)", "Tổng 80 (tự chấm: 95)"),
+        ("xa-a", False, "45 / 50 (sau thẩm định: 30)", "Tổng 95 (sau thẩm định: 80)"),  # its fields hold its claim
+    ],
+)
+def test_after_a_cut_the_points_that_count_stand_beside_the_claim(bloc, reader, locks, criterion, total):
+    bloc.set(locks="on" if locks else None)
+    bloc.enter("xa-a").fill("xa-a", then="hand-in")
+    bloc.enter("@appraiser").fill("xa-a", {"rate": "60"}, "theo sổ", then="appraise")
+    bloc.enter("@head").approve("xa-a")
+    text = bloc.enter(reader).get("units/xa-a").text
+    assert f"Hồ sơ {criterion}" in text
+    assert total in text
+    assert "Trồng cây 40 / 40 (" not in text

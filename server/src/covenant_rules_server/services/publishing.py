@@ -32,7 +32,7 @@ def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
     continued = next(filter(is_intact, records), None)
     bloc, stage = results.current_bloc(snapshot)
     standings = results.standings(snapshot)
-    papers = cr.papers(results.with_officers(snapshot, standings), office=round_.year.office or None)
+    papers = cr.papers(results.with_policy(snapshot, standings), office=round_.year.office or None)
     contents = {
         "summary": list(results.summarise(standings)),
         "record": cr.record(bloc, stage=stage, at=localdate(), previous=continued),

@@ -127,15 +127,18 @@ def _next_office(year: Year, next_rules: Rules) -> dict[str, Any]:
     """
     office: dict[str, Any] = deepcopy(year.office)
     signers = [office[signer] for signer in ("signer", "secretary") if "name" in office.get(signer, {})]
-    if not signers:
-        return office
-    standings = next_rules.bloc.sources.get(LAST_YEAR)
-    if standings is None:  # a covenant without dates gets no link to last year, so this year is scored here
-        standings = results.standings(Snapshot.of(year.final_round()))
-    if cr.elects_other_officers(standings):
+    if signers and has_other_officers(year, next_rules):
         for signer in signers:
             del signer["name"]
     return office
+
+
+def has_other_officers(year: Year, next_rules: Rules) -> bool:
+    """Say whether *year* has elected another head or deputy for the year that has the *next_rules*."""
+    standings = next_rules.bloc.sources.get(LAST_YEAR)
+    if standings is None:  # a covenant without dates gets no link to last year, so this year is scored here
+        standings = results.standings(Snapshot.of(year.final_round()))
+    return cr.elects_other_officers(standings)
 
 
 def _next_rules(year: Year, warnings: list[cr.Diagnostic] | None) -> Rules:

@@ -30,6 +30,11 @@ class MovedTotal:
     now: cr.Interval | None = None
     by_rule: bool = False
 
+    @property
+    def is_range(self) -> bool:
+        """Whether either total is a range."""
+        return any(total is not None and total.exact is None for total in (self.approved, self.now))
+
 
 def total_of(snapshot: Snapshot, unit: str) -> cr.Interval | None:
     """Return the total of a unit. Targets have none, nor has a unit that is scored within its successor."""

@@ -111,11 +111,12 @@ def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing:
     awaits_appraiser = not progress.is_appraised and staffing.has_appraiser(unit) and not may_appraise
     if awaits_appraiser and snapshot.round.part_of_id:  # an approved year-end has shut the appraiser out already
         awaits_appraiser = not FormRights.of(snapshot, unit, FINAL).lock
+    has_gaps = is_undetermined(snapshot, unit) and bool(missing_keys(snapshot, unit) - marks.keys())
     return Debts(
         unit,
         jurors_among(snapshot, marks),
         submission=awaits_submission,
-        figures=is_undetermined(snapshot, unit) and bool(missing_keys(snapshot, unit) - marks.keys()),
+        figures=has_gaps and not results.is_progress_review(snapshot),  # a review leaves them to the year's end
         appraisal=awaits_appraiser,
     )
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 import covenant_rules as cr
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
@@ -190,7 +190,9 @@ def _moves(
         new_class = _class_title(new_standings.bloc, new_classes[after.unit]) if changes_class else None
         if _signed_result(before) != _signed_result(after) or new_class:
             is_revoked = unit in appraised
-            yield Move(snapshot.round, renames.unit(unit), before.total, after.total, is_revoked, new_class)
+            move = Move(snapshot.round, renames.unit(unit), before.total, after.total, is_revoked, new_class)
+            # A review of progress has no totals to print.
+            yield evolve(move, before=None, after=None) if results.is_progress_review(snapshot) else move
 
 
 def _class_title(bloc: cr.Bloc, class_id: str | None) -> cr.Text:

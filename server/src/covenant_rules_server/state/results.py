@@ -19,14 +19,7 @@ from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.reports import join_reports, stored_reports
-from covenant_rules_server.state.rules import (
-    HALF_YEAR,
-    Rules,
-    as_list,
-    bloc_of_period,
-    recorded_standings,
-    without_awards,
-)
+from covenant_rules_server.state.rules import HALF_YEAR, Rules, bloc_of_period, recorded_standings, without_awards
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.stated_points import Overruled, without_impossible_points
 from covenant_rules_server.wording import both_languages, points
@@ -65,9 +58,20 @@ def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc)
     return cr.score_unit(scorable(bloc, stage), rules.registrations[unit].unit, stage=stage)
 
 
-def node_points(card: cr.Scorecard) -> dict[str, str]:
-    """Return the points of each content and criterion, for a reader."""
-    return {node: points(earned.points) for node, earned in {**card.contents, **card.criteria}.items()}
+def points_on_form(snapshot: Snapshot, earned: cr.Interval) -> str:
+    """Return points as a unit's form prints them. A form of six months has no ranges, since its blanks may stay."""
+    return "—" if snapshot.is_six_months and earned.exact is None else points(earned)
+
+
+def total_on_form(snapshot: Snapshot, card: cr.Scorecard) -> str:
+    """Return the total that a unit's form prints; a unit that is not classified has none."""
+    return points_on_form(snapshot, card.total) if card.is_classified else "—"
+
+
+def node_points(snapshot: Snapshot, card: cr.Scorecard) -> dict[str, str]:
+    """Return the points of each content and criterion, as a unit's form prints them."""
+    scores = {**card.contents, **card.criteria}
+    return {node: points_on_form(snapshot, earned.points) for node, earned in scores.items()}
 
 
 @cached(MAX_YEARS)
@@ -127,24 +131,17 @@ def standings(snapshot: Snapshot) -> cr.Standings:
     return cr.score(bloc, stage=stage, period=snapshot.round.period or None)
 
 
-def with_officers(snapshot: Snapshot, scored: cr.Standings) -> cr.Standings:
-    """Return the standings *scored*, with what the papers of a mid-year review need to name the bloc's head and deputy.
+def with_policy(snapshot: Snapshot, scored: cr.Standings) -> cr.Standings:
+    """Return the standings *scored*, with the rules of awards that the report and the minutes of six months need.
 
-    That round is scored without the rules of awards, which also hold the elections and who won them earlier.
-    So just those are put back. The standings of any other round, or of a themed movement, stay as they are.
+    That round is recorded without them, yet they say who heads the bloc and who registered for an award.
+    Papers decide nothing by rules that the record lacks.
     """
-    rules = snapshot.rules_with_facts
-    policy = rules.policy()
-    if snapshot.round.kind != Round.Kind.MIDYEAR or not policy.get("elections") or rules.bloc.covenant.themed:
+    bloc = snapshot.rules_with_facts.bloc
+    if not snapshot.is_six_months:
         return scored
-    # An election's conditions (`when`) may name classes and awards, which are left out here.
-    elections = {election["id"]: {**election, "when": []} for election in policy["elections"]}
-    earlier_winners = [fact for fact in as_list(rules.facts().get("earlier")) if fact["award"] in elections]
-    short_policy: dict[str, Any] = {key: policy[key] for key in ("covenant", "compare", "ballots") if key in policy}
-    short_policy |= {"elections": list(elections.values()), "facts": {"earlier": earlier_winners}}
-    awards = without_awards(rules).replace(awards=short_policy).bloc.awards
-    links = evolve(scored.bloc.links, earlier=rules.bloc.links.earlier)
-    return evolve(scored, bloc=evolve(scored.bloc, awards=awards, links=links))
+    links = evolve(scored.bloc.links, earlier=bloc.links.earlier)
+    return evolve(scored, bloc=evolve(scored.bloc, awards=bloc.awards, links=links))
 
 
 @cached(MAX_YEARS)
@@ -181,15 +178,15 @@ def open_decisions(snapshot: Snapshot) -> list[cr.Text]:
 
 
 @cached(MAX_YEARS)
-def shows_ranks(snapshot: Snapshot) -> bool:
-    """Say whether a round's page has ranks. Like the papers, it has none in a review of progress."""
-    return snapshot.round.kind != Round.Kind.MIDYEAR or not cr.is_progress_review(standings(snapshot))
+def is_progress_review(snapshot: Snapshot) -> bool:
+    """Say whether a round only reviews progress, and so has neither totals nor ranks, for any of its readers."""
+    return snapshot.is_six_months and cr.is_progress_review(standings(snapshot.whole))
 
 
 def has_open_ranks(snapshot: Snapshot) -> bool:
     """Say whether a round shows ranks, and a unit that is ranked has none yet."""
     is_open = any(position.best and not position.rank for position in positions(snapshot).values())
-    return is_open and shows_ranks(snapshot)
+    return is_open and not is_progress_review(snapshot)
 
 
 def is_incomplete(snapshot: Snapshot) -> bool:
@@ -266,6 +263,19 @@ def summary_of(publication: Publication) -> list[dict[str, Any]]:
     if publication.summary is None:  # version 0.1 kept only the record
         return list(summarise(recorded_standings(bytes(publication.record))))
     return list(publication.summary)
+
+
+def has_reviewed_progress(publication: Publication) -> bool:
+    """Say whether a publication is a review of progress. Its summary may still hold the totals of a few units."""
+    if publication.round.kind != Round.Kind.MIDYEAR:
+        return False
+    rows = summary_of(publication)
+    if any(row["rank"] for row in rows):  # a review has none, so the record need not be read
+        return False
+    try:
+        return cr.is_progress_review(recorded_standings(bytes(publication.record)))
+    except cr.CovenantError:  # such as a missing plugin, which a publication does not need
+        return not any(row["total"] for row in rows)
 
 
 def total_decimals(publication: Publication) -> int:

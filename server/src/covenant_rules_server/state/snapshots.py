@@ -71,6 +71,11 @@ class Snapshot:
         """The rules with the ballots and violations that were entered, for classes and awards."""
         return stored_rules(self.cache_key, self.version.sheet, self.version.votes)
 
+    @property
+    def is_six_months(self) -> bool:
+        """Whether the round covers the first six months of a year; a themed movement has its own calendar."""
+        return self.round.kind == Round.Kind.MIDYEAR and not self.rules.bloc.covenant.themed
+
     @cached_property
     def _last_figures(self) -> Mapping[str, int]:
         return _last_figures(self.rules, self.round.holder_id, self.version.figure)

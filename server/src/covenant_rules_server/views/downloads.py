@@ -118,9 +118,9 @@ def _papers(
     """
     round_ = snapshot.round
     standings = results.standings(snapshot)
-    # A mid-year round has no awards or elections, but these papers must still name the bloc's head and deputy.
+    # A mid-year round has no awards or elections, but these papers must still name the bloc's head, and who registered.
     if request.GET.get("name") in NAMING_OFFICERS:
-        standings = results.with_officers(snapshot, standings)
+        standings = results.with_policy(snapshot, standings)
     office = round_.year.office or None
 
     # Last year's results, to compare with; None if the reader may not see their figures.

@@ -82,10 +82,13 @@ def home(request: Request) -> HttpResponse:
     snapshot = access.view_of(round_)
     progress = {unit: state for unit, state in progress_of_all(snapshot).items() if access.lists(unit)}
 
-    # Registering targets earns no points. Only overseers see the standings, and a review of progress has no ranks.
+    # Registering targets earns no points. Only overseers see the standings.
     has_points = round_.kind != Round.Kind.TARGETS
     has_results = has_points and access.oversees and bool(results.positions(snapshot))
-    positions = results.positions(snapshot) if has_results and results.shows_ranks(snapshot) else {}
+    # A review of progress has no totals or ranks, and neither has a half-year in which nobody has reported yet.
+    is_untouched_june = snapshot.is_six_months and not snapshot.version.figure
+    has_totals = has_points and not is_untouched_june and not results.is_progress_review(snapshot)
+    positions = results.positions(snapshot) if has_results and has_totals else {}
 
     publication = publication_in_force(round_)
     is_outdated = publication and age_of(publication)  # it was replaced, or what it rests on has changed
@@ -109,6 +112,7 @@ def home(request: Request) -> HttpResponse:
         "page": page,
         "rows": [_as_published(row, published.get(row.unit)) for row in rows],
         "has_points": has_points,
+        "has_totals": has_totals,
         "has_results": has_results,
         "has_ranks": bool(positions),
         "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),

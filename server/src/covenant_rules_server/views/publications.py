@@ -6,6 +6,7 @@ figure and note. Its *audience* says who may see which.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from io import BytesIO
 from typing import Any, Literal
 
@@ -25,7 +26,7 @@ from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.services import publishing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
-from covenant_rules_server.state.publications import age_of
+from covenant_rules_server.state.publications import age_of, publication_in_force
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import check_sources
@@ -34,9 +35,10 @@ from covenant_rules_server.views.confirmations import QUESTION, is_first_press
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_overseers, seen_version
 from covenant_rules_server.views.notices import published_warnings
-from covenant_rules_server.wording import language
+from covenant_rules_server.wording import language, printed_number, spoken
 
 PER_PAGE = 30
+INDENT = 4  # spaces for each level, as in the text of an account
 FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
 
 
@@ -93,12 +95,18 @@ def summary(request: Request, number: int) -> HttpResponse:
     if access.takes_part:  # so that the menu shows the pages of that year
         request.round = publication.round
         request.access = access
-    rows = results.summary_of(publication)
+    rows = [row for row in results.summary_of(publication) if access.lists(row["unit"])]
+    is_review = results.has_reviewed_progress(publication)
+    if is_review:  # the stored order is that of the ranks that the units can still get
+        rows.sort(key=lambda row: (row["bloc"] or "", row["unit"]))
+    newer = publication_in_force(publication.round)
     context = {
         "publication": publication,
-        "units": [row for row in rows if access.lists(row["unit"])],
-        # A mid-year review may be published without ranks.
+        "units": rows,
+        "is_review": is_review,
+        # A half-year that awaits a late unit has totals, but no ranks yet.
         "has_ranks": publication.round.kind != Round.Kind.MIDYEAR or any(row["rank"] for row in rows),
+        "newer": newer if newer and access.reads_summary(newer) else None,
         "has_details": access.reads_details(publication),
         "audiences": audiences if access.is_head else (),
         "warnings": published_warnings(access, publication),
@@ -134,12 +142,33 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     standings = recorded_standings(bytes(publication.record))
     if publication.round.period:  # the publication of a month or quarter explains only that period
         standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
-    text = standings[unit].ledger.text(language())
-    # Each line of the account as (indentation, text).
-    lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
+    is_six_months = publication.round.kind == Round.Kind.MIDYEAR and not standings.covenant.themed
+    if is_six_months and standings[unit].card.total.exact is None:
+        lines = list(_lines_without_ranges(standings[unit]))
+    else:
+        text = standings[unit].ledger.text(language())
+        # Each line of the account as (indentation, text).
+        lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
     sentences = _own_sentences(standings, result, names_rivals=access.reads_details(publication))
     context = {"publication": publication, "result": result, "sentences": sentences, "lines": lines}
     return render(request, "account.html", context)
+
+
+def _lines_without_ranges(result: cr.Result) -> Iterator[tuple[int, str]]:
+    """Yield the lines of an account of six months that has no total, each with its indentation."""
+    account = result.ledger.to_dict(language=language())
+    yield 0, spoken(result.title)
+    # The data hold a range as the list of its two ends.
+    points_by_node = {node["id"]: node["points"] for node in account["nodes"]} | account.get("subtotals", {})
+    for row in account["rows"]:
+        if row["kind"] == "total":
+            continue
+        heading = f"{printed_number(row['id'])} {row['title']}".strip()
+        if not isinstance(points_by_node.get(row["id"]), list):
+            heading += f": {row['points']}" + (f" / {row['standard']}" if row["standard"] else "")
+        yield INDENT * row["depth"], heading
+        for sentence in row["sentences"]:
+            yield INDENT * (row["depth"] + 1), sentence
 
 
 def _own_sentences(standings: cr.Standings, published: dict[str, Any], *, names_rivals: bool) -> list[str]:

@@ -50,6 +50,7 @@ def review(request: Request, unit: str) -> HttpResponse:
         # The months or quarters that have rounds of their own, with how many figures each lacks.
         "months": [(part, count) for part in request.round.parts.all() if (count := gaps_by_period[part.period])],
         "warnings": form_warnings(request.access, snapshot, unit),
+        "is_six_months": snapshot.is_six_months,
         "gap_count": gaps_by_period.total(),
     }
     if request.round.kind != Round.Kind.TARGETS:  # registered targets earn no points

@@ -40,7 +40,6 @@ from covenant_rules_server.views.form_steps import form_steps
 from covenant_rules_server.views.guards import Request, actor, for_members, seen_version
 from covenant_rules_server.views.next_steps import prompt_for
 from covenant_rules_server.views.notices import form_warnings
-from covenant_rules_server.wording import points
 
 STAGE_OF_STEP: dict[str, str] = {Step.SUBMIT: SELF, Step.APPRAISE: FINAL}
 
@@ -105,8 +104,8 @@ def points_while_typing(request: Request, unit: str) -> HttpResponse:
         trial = try_entry(snapshot, unit, stage, form.changes())
         card = results.trial_scorecard(snapshot, unit, stage, trial.reports)
         answer["wrong"] |= trial.problems
-        answer["total"] = points(card.total) if card.is_classified else "—"
-        answer["nodes"] = results.node_points(card)
+        answer["total"] = results.total_on_form(snapshot, card)
+        answer["nodes"] = results.node_points(snapshot, card)
     return JsonResponse(answer)
 
 
@@ -165,12 +164,13 @@ def render_form(
     progress = rights.progress
     context: dict[str, Any] = {"hides_points": not access.reads_points(snapshot, unit, progress)}
     if request.round.kind != Round.Kind.TARGETS and not context["hides_points"]:  # registered targets earn none
-        context |= _points_context(snapshot, unit, rights.stage or FINAL)
+        context |= _points_context(snapshot, unit, rights)
     missing = missing_keys(snapshot, unit)
     sections = form_sections(snapshot, unit, rights, unsaved, problems, missing, with_drafts=access.is_insider(unit))
     rows = [row for section in sections for row in section.rows]
     context |= {
         "unit": unit,
+        "is_six_months": snapshot.is_six_months,
         "periods": list(_periods(request, snapshot, unit)),
         "sends_back": access.sends_back(unit),
         "rules": snapshot.rules,
@@ -195,15 +195,31 @@ def render_form(
     return render(request, "unit.html", context)
 
 
-def _points_context(snapshot: Snapshot, unit: str, stage: str) -> dict[str, Any]:
-    """Return the points for a unit's page: `card` at the *stage* that the reader sees, and `counted` at the last."""
+def _points_context(snapshot: Snapshot, unit: str, rights: FormRights) -> dict[str, Any]:
+    """Return the points for a unit's page: those of the figures that it shows, and those of the other stage `beside`.
+
+    A unit that may still write has its own figures in the fields. Any other page shows the figures that count.
+    """
     counted = results.scorecard(snapshot, unit)
-    card = results.scorecard(snapshot, unit, stage)
+    claimed = results.scorecard(snapshot, unit, SELF)
+    shows_claim = rights.stage == SELF and not rights.lock
+    card, other = (claimed, counted) if shows_claim else (counted, claimed)
+    # The total has the key "", as in the page's script.
+    shown = results.node_points(snapshot, card) | {"": results.total_on_form(snapshot, card)}
+    beside = results.node_points(snapshot, other) | {"": results.total_on_form(snapshot, other)}
+    if not shows_claim:  # where the unit left a blank, it claimed no points
+        scores = {**claimed.contents, **claimed.criteria}
+        blanks = {node for node, earned in scores.items() if earned.points.exact is None}
+        if claimed.total.exact is None:
+            blanks.add("")
+        beside = {node: text for node, text in beside.items() if node not in blanks}
     return {
         "card": card,
         "counted": counted,
         "awaited": awaited_figures(snapshot, unit),
-        "nodes": results.node_points(card),
+        "nodes": shown,
+        "beside": {node: text for node, text in beside.items() if text != shown.get(node)},
+        "beside_label": _("sau thẩm định") if shows_claim else _("tự chấm"),
         "leaves_drafts_out": snapshot.hides_figures_for(unit),
         "lacks_targets": lacks_targets(snapshot.rules, unit),
     }

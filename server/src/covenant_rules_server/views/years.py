@@ -14,6 +14,8 @@ from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
@@ -141,6 +143,11 @@ def next_year(request: Request) -> HttpResponse:
     warnings: list[cr.Diagnostic] = []
     successor = year_services.copy_to_next_year(actor(request), request.round.year, warnings)
     messages.warning(request, explain(warnings))
+    if year_services.has_other_officers(request.round.year, Snapshot.of(successor.final_round()).rules):
+        notice = _("Đã có kết quả bầu mới, nhưng quyền Trưởng khối và thẩm định vẫn thuộc các tài khoản năm trước.")
+        page = reverse("members", args=[due_round(successor).pk])
+        link = _("Giao quyền cho Trưởng khối mới ở trang Thành viên")
+        messages.warning(request, format_html('{} <a href="{}">{}</a>.', notice, page, link))
     if successor.office != request.round.year.office:  # after an election, the signers' names were left blank
         notice = _(
             "Đã có kết quả bầu mới, nên họ tên người ký và thư ký được để trống. "
