@@ -63,8 +63,9 @@ def assert_is_its_number(points, operand):
 
 def assert_is_no_number(points, operand):
     assert points not in (operand, points.low, points.high)
-    assert (points + operand).low == points.low + Fraction(operand)
-    assert (operand - points).low == Fraction(operand) - points.high
+    if None not in (points.low, points.high):  # a range may have no end
+        assert (points + operand).low == points.low + Fraction(operand)
+        assert (operand - points).low == Fraction(operand) - points.high
     for holds in ORDERINGS:
         for left, right in ((points, operand), (operand, points), (points, points)):
             with pytest.raises(TypeError, match="open range"):

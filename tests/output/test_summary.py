@@ -107,7 +107,7 @@ def test_a_years_ceiling_is_not_met_after_six_months():
     assert "\nAfter six months, 1/2 units are still within" in report(
         bloc("north", units, stage="half_year")
     )
-    assert re.search("still working on [^.]*“Order” 14", bodies)
+    assert re.search("still within the year's limit for [^.]*“Order” 14", bodies)
     assert "not met 1/5 targets: “Order” 21 (limit 20)." in bodies
 
 

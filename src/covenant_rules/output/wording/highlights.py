@@ -49,6 +49,7 @@ class _Progress(StrEnum):
 
     MET = "met"
     UNDER_WAY = "under_way"
+    WITHIN_LIMIT = "within_limit"
     MISSED = "missed"
     OPEN = "open"
 
@@ -138,7 +139,7 @@ class Highlights:
     ) -> _Progress:
         """Return how one target stands.
 
-        Before the year's end it may be *under way*: a yearly ceiling that holds so far is not met yet,
+        A yearly ceiling that holds so far is not met yet,
         and at mid-year nothing is missed yet but a ceiling that is already broken.
         """
         goals = goals_of(outcomes)
@@ -149,7 +150,8 @@ class Highlights:
             is_met = self.overview.reaches(card, criterion)
             is_open = card.score(criterion.id).points.exact is None
         if self.overview.is_under_ceiling_so_far(outcomes):
-            return _Progress.UNDER_WAY
+            # Nobody works towards a limit. A themed movement has no year whose limit could be named.
+            return _Progress.UNDER_WAY if card.filled.themed else _Progress.WITHIN_LIMIT
         if is_met:
             return _Progress.MET
         if is_open:
