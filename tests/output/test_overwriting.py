@@ -144,6 +144,7 @@ def test_a_forbidden_folder_is_tried_once(command, monkeypatch, capsys):
 
     with monkeypatch.context() as patch:
         patch.setattr("tempfile._get_candidate_names", pytest.fail)
+        patch.setattr("sys.dont_write_bytecode", True)  # a first import would try to make `__pycache__`
         patch.setattr(os, "open", deny)
         patch.setattr(os, "mkdir", deny)
         assert run(command.split()) == 1
