@@ -26,7 +26,7 @@ WRITERS = {"owner", "appraiser"}
 # Routes, who is let in with GET, and who with POST; None where the route takes only the other method.
 RIGHTS = [
     ("welcome join invitation results health set_language openapi-json openapi-view api-root", ANYBODY, ANYBODY),
-    ("sign_out check score explain record@api verify", None, ANYBODY),
+    ("sign_out check questions score explain record@api verify", None, ANYBODY),
     ("list_results get_results", set(), None),
     ("start years password", SIGNED_IN, SIGNED_IN),
     ("board new_year", {"board", "admin"}, {"board", "admin"}),
