@@ -74,7 +74,8 @@ def faithful_trace(guessing: Reader) -> Traced:
         return _in_place_of_refusal(guess, types).result()
     if _uses_only_ranks(guessing, types) or _takes_same_paths(guess.traced, types):
         return guess.traced
-    real = _real_attempt(guessing, types, refuses_typos=False)
+    # A rule is read literally only after a refusal, which must stay if a misspelt name caused it.
+    real = _real_attempt(guessing, types, refuses_typos=guessing.literally)
     if real is None or not _differs(real, guess.traced):
         return guess.traced
     return real.result()
@@ -85,10 +86,12 @@ def _takes_same_paths(guessed: Traced, types: Mapping[str, LevelType]) -> bool:
     reader = _with_levels(guessed.reader, types, plain=set(types))
     known_paths = guessed.trace.paths
     try:
-        paths = reader.trace(reader.parameters, known_paths).paths
+        trace = reader.trace(reader.parameters, known_paths)
     except CovenantError:
         return False
-    return [path.result for path in paths] == [path.result for path in known_paths]
+    if trace.hazards or trace.suspicions:  # such as a figure's text; only samples can clear them
+        return False
+    return [path.result for path in trace.paths] == [path.result for path in known_paths]
 
 
 def _uses_only_ranks(guessing: Reader, types: Mapping[str, LevelType]) -> bool:
