@@ -24,7 +24,7 @@ FIGURES |= {
     "score": Annotated[Score, Quantity("level", names=NAMES)],
     "rank": Annotated[Number, Quantity("level", names=NAMES)],
     "place": Annotated[Number, Quantity("level", names=NAMES)],
-    "day": Annotated[datetime.date, Quantity("date")],
+    **dict.fromkeys(["day", "start", "end"], Annotated[datetime.date, Quantity("date")]),
 }
 
 class Effort(enum.Enum):
@@ -84,6 +84,10 @@ def test_a_level_is_its_real_value_and_keeps_its_rank(body, figures, points):
         ("{Score.KHÁ: 1}.get(score, 0) + (member is Grade.GOOD)", "score member"),
         ("{(2, 2): 5}.get((level, other), 0)", "level other"),
         ("logging.debug(f'{day} {level}')\nreturn x if level == 'tốt' else 0", "level x day"),
+        ("day <= start + (end - start) / 2", "day start end"),
+        ("day < start + 2 * (end - start)", "day start end"),
+        ("day < start + 1.5", "day start"),
+        ("10 - (end - start) * 0.5", "start end"),
     ],
 )
 def test_a_rule_that_was_right_keeps_its_fingerprint(body, figures):
@@ -165,3 +169,27 @@ def test_a_day_may_be_logged_in_any_format():
     function, rule = declared("logging.debug(f'{day:%d/%m}')\nreturn day.weekday()", "day")
 
     assert rule.points("2026-04-30") == function(date(2026, 4, 30)) == 3
+
+
+def test_the_text_of_an_answer_beside_a_members_number_is_refused():
+    with pytest.raises(cr.CovenantError, match="P174"):
+        declared("{'3:True': 9}.get('%d:%s' % (score, done), 0)", "score done")
+
+
+@pytest.mark.parametrize(
+    "body",
+    ["day < start + (end - start) / 2", "(0.5 * (end - start) + start - day).days", "day > end - (end - start) * 2 / 3"],
+)
+def test_points_that_depend_on_a_fraction_of_a_day_are_refused(body):
+    with pytest.raises(cr.CovenantError, match="P180"):
+        declared(body, "day start end")
+
+
+@pytest.mark.parametrize(
+    ("body", "points"),
+    [("(start + (end - start).days // 2 - end).days", -5), ("divmod(end - start, datetime.timedelta(weeks=1))[1].days", 2)],
+)
+def test_a_duration_is_divided_into_whole_days(body, points):
+    function, rule = declared(body, "start end")
+
+    assert rule.points("2026-04-20", "2026-04-29") == function(date(2026, 4, 20), date(2026, 4, 29)) == points

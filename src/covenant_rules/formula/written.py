@@ -85,6 +85,13 @@ class Written(Fraction, MayBeDays):
             return NotImplemented
         return as_written(Fraction(base) ** Fraction(self))
 
+    def __divmod__(self, other: Any) -> tuple[Any, Any]:
+        return self // other, self % other
+
+    def as_added_to_date(self) -> Written:
+        """Return the whole days of this duration."""
+        return Written(self // 1)
+
     def as_plain_number(self) -> Written:
         """Return the same number, standing for neither a date nor a duration."""
         return Written(self)
