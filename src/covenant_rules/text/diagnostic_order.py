@@ -1,7 +1,4 @@
-"""Diagnostics sorted by their location, without those that only repeat another.
-
-A diagnostic's `span` is its location, and its `values` are what its message is filled with.
-"""
+"""Diagnostics sorted by their location, without those that only repeat another."""
 
 from __future__ import annotations
 

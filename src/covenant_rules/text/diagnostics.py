@@ -1,8 +1,5 @@
 """Diagnostics: what is wrong, where, and how to fix it; and the exceptions that carry them.
 
-A diagnostic has a `code`, whose message and help stand in the catalogue as templates. Its `values` fill their
-placeholders, and its `span` is its location.
-
 The classes are defined here, because stored pickles name this module. It also exports the functions beside it that
 look up, sort and print diagnostics.
 """

@@ -71,14 +71,14 @@ def _refuse_model_arguments(
 ) -> None:
     """Raise TypeError if the loaded class *name*, such as `cr.Covenant`, is called as if it were `model.Covenant`.
 
-    That shows in a keyword that only the model takes, or in an argument that is a part of the model.
+    That shows in a keyword that only the model takes, or in an argument that is an object of the model.
     """
     values = [*args, *keywords.values()]
     # A list, such as the contents, is judged by its first item.
     first_items = [value[0] for value in values if isinstance(value, (list, tuple)) and value]
     modules = {kind.__module__ for kind in set(map(type, values + first_items))}
-    has_model_part = "covenant_rules.model.covenant" in modules
-    if has_model_part or model_keywords & keywords.keys():
+    has_model_object = "covenant_rules.model.covenant" in modules
+    if has_model_object or model_keywords & keywords.keys():
         raise TypeError(
             f"`covenant_rules.{name}` is what `load` returns; to write one, use `covenant_rules.model.{name}`"
         )

@@ -41,9 +41,9 @@ def label(key: str, choice: str | None = None) -> Text | None:
     """
     keys = key.split(".")
     candidates = _key_candidates(keys) if choice is None else _choice_candidates(keys, choice)
-    for subject, name in candidates:
-        if name in words(subject):
-            return words(subject)[name]
+    for topic, name in candidates:
+        if name in words(topic):
+            return words(topic)[name]
     return None
 
 

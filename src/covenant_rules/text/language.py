@@ -1,8 +1,4 @@
-"""Text in Vietnamese and English, the catalogue, and exact numbers as text.
-
-The *catalogue* holds every text for people, in one TOML file for each subject. A *word* is one of its entries,
-which may be a whole sentence with placeholders.
-"""
+"""Text in Vietnamese and English, the catalogue, and exact numbers as text."""
 
 from __future__ import annotations
 
@@ -42,7 +38,7 @@ _CONTROL_CHARACTERS = re.compile(
 
 
 # Each of these is a combining mark, and Vietnamese has no others.
-_USUAL_MARKS = "[\u0300-\u0323]+"
+_USUAL_DIACRITICS = "[\u0300-\u0323]+"
 
 
 def without_control_characters(text: str) -> str:
@@ -58,7 +54,7 @@ def normalise(text: str) -> str:
 
 
 def fold_for_search(text: str) -> str:
-    """Return *text* in small letters without marks, as people search for names.
+    """Return *text* in small letters without diacritics, as people search for names.
 
     >>> fold_for_search("Toà án Đà Nẵng") == fold_for_search("tòa án đà nẵng") == "toa an da nang"
     True
@@ -66,14 +62,14 @@ def fold_for_search(text: str) -> str:
     if text.isascii():
         return text.lower()
     decomposed = unicodedata.normalize("NFD", text.casefold().replace("đ", "d"))
-    bare = re.sub(_USUAL_MARKS, "", decomposed)
-    if bare.isascii():  # as Vietnamese now is; other text may have further marks
+    bare = re.sub(_USUAL_DIACRITICS, "", decomposed)
+    if bare.isascii():  # as Vietnamese now is; other text may have further diacritics
         return bare
     return "".join(letter for letter in bare if not unicodedata.combining(letter))
 
 
 def id_of(name: str) -> str:
-    """Return an id made of a name: its letters without marks and its digits, with hyphens between the words.
+    """Return an id made of a name: its letters without diacritics and its digits, with hyphens between the words.
 
     >>> id_of("Xã Tân Hòa")
     'xa-tan-hoa'
@@ -213,11 +209,11 @@ def spoken_text(value: Fraction, language: Language) -> str:
 
 
 @cache
-def words(subject: str) -> Mapping[str, Text]:
+def words(topic: str) -> Mapping[str, Text]:
     """Return the words of one file of the catalogue, read when the first of them is needed."""
     import tomllib  # noqa: PLC0415  (importing the package stays light)
 
-    entries = tomllib.loads(CATALOGUE.joinpath(f"{subject}.toml").read_text(encoding="utf-8"))
+    entries = tomllib.loads(CATALOGUE.joinpath(f"{topic}.toml").read_text(encoding="utf-8"))
     return FrozenDict({key: Text(**entry) for key, entry in entries.items()})
 
 
@@ -228,8 +224,8 @@ def word(key: str) -> Text:
     >>> word("standings.rank").in_("vi")
     'Hạng'
     """
-    subject, _, name = key.partition(".")
-    return words(subject)[name]
+    topic, _, name = key.partition(".")
+    return words(topic)[name]
 
 
 def key_for_count(key: str, count: int | Fraction) -> str:

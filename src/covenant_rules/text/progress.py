@@ -8,18 +8,18 @@ from contextvars import ContextVar
 from typing import Any, TypeVar
 
 T = TypeVar("T")
-# Gets the items of a loop, the key of its step in progress.toml and their number, and passes the items on.
+# Gets the items of a loop, the key of its activity in progress.toml and their number, and passes the items on.
 Watcher = Callable[[Iterable[Any], str, int | None], Iterable[Any]]
 
 _watcher: ContextVar[Watcher | None] = ContextVar("watcher", default=None)
 
 
-def track_progress(items: Iterable[T], step: str, total: int | None = None) -> Iterable[T]:
-    """Return *items* for one pass, which the watcher follows as *step*; *total* counts those of an iterator."""
+def track_progress(items: Iterable[T], activity: str, total: int | None = None) -> Iterable[T]:
+    """Return *items* for one pass, which the watcher follows as *activity*; *total* counts those of an iterator."""
     watcher = _watcher.get()
     if watcher is None:
         return items
-    return watcher(items, step, len(items) if isinstance(items, Sized) else total)
+    return watcher(items, activity, len(items) if isinstance(items, Sized) else total)
 
 
 @contextmanager

@@ -2,7 +2,7 @@
 
 One mistake often causes many diagnostics, so they are grouped by *kind*, which is mostly one code in one file or
 folder. The first few of a kind are printed *in full*, with the faulty line and the help. The others are *summarised*
-under them, with one line for each message. A diagnostic's `values` are what its message is filled with.
+under them, with one line for each message.
 """
 
 from __future__ import annotations
