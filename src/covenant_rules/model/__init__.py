@@ -3,6 +3,9 @@
 A field is a key of the YAML, with an underscore after a keyword (`with_`, `from_`). `load` and `check` take
 `Covenant`, `Registrations`, `Awards` and `Links` in place of the four files, and any object inside a dict.
 
+Start at `covenant.py`, which has the keys of a covenant and of its registrations; `terms.py` adds rounding, periods and
+slots, and `caps.py` the caps. `awards.py`, `policy.py` and `conditions.py` have those of awards, `links.py` of links.
+
 >>> from covenant_rules import model
 >>> meetings = model.Criterion("1.1", "Dự họp", 4, graded=1)
 >>> model.Content("1", "Hoạt động của khối", 4, [meetings]).criteria[0].points

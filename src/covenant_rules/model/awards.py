@@ -1,4 +1,4 @@
-"""A whole `awards.yaml` and its elections; its other parts are in `policy` and `conditions`."""
+"""A whole `awards.yaml` and its elections; the rest is in `policy` and `conditions`."""
 
 from __future__ import annotations
 
