@@ -1,8 +1,12 @@
 """The compiler: it turns the model into a compiled covenant with proved formulas, or into diagnostics.
 
-Terms that its modules share:
+Start at `covenant/builder.py`. `documents/` parses YAML or a program's values, and `structuring.py` reads them into the
+classes of `model`. `covenant/` then compiles the covenant and the registrations, and `policy/` the awards.
 
-- A *shape* is an object of `model/`: a covenant, criterion or line as it was written.
+`target_check.py` warns of the unlikely targets that `target_doubts.py` and `thresholds.py` recognise. For programs,
+`listed_criteria.py` and `lone_criterion.py` build a covenant around criteria, and `implied_measures.py` its measures.
+
+- A *shape* is a class or an object of `model`: a covenant, criterion or line as it was written.
 - A *path* leads to a value of a file by keys and indices, such as `("contents", 0, "title")`.
 - *Problems* collects the diagnostics of a file. A function that fails adds its own and returns None.
 - The *scope* holds the measures and rules that a line may name, and the problems.

@@ -17,7 +17,7 @@ from covenant_rules.text.language import word
 from covenant_rules.text.semantics import REAL_VALUES, is_replay
 
 if TYPE_CHECKING:
-    from covenant_rules.compiler.covenant.lines import LineScope
+    from covenant_rules.compiler.covenant.scope import LineScope
     from covenant_rules.rules.loading import Committed, Plugin
     from covenant_rules.rules.registry import Registry
 

@@ -116,7 +116,7 @@ def _lacks_a_letter(name: str, other: str) -> bool:
 
 
 def _scored(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:
-    """Yield the criteria, with the parts of a heading in its place."""
+    """Yield the criteria, with those under a heading in its place."""
     for criterion in criteria:
         if criterion.criteria is None:
             yield criterion

@@ -7,7 +7,7 @@ from functools import lru_cache
 from covenant_rules import model
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.covenant.builder import build_covenant
-from covenant_rules.compiler.covenant.lines import LineScope
+from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.compiler.lone_criterion import on_usual_terms
 from covenant_rules.model.plain_converters import to_plain

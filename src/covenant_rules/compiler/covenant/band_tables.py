@@ -1,9 +1,8 @@
 """Compile the tables in a line's settings (`table:`, `levels:` and `rows:`), and prove that they cover their columns.
 
-A *column* is a figure, and a *band* a range of its values. A table of bands is written as `{">= 90": 10, "< 90": 5}`,
-nested for each further column. A *decision table* is a list of rows such as `{when: {late: 0}, points: 10}`, of which
-the first match counts. `otherwise` gives the points of all other values. The table of a computed figure *gives* values
-of that figure instead of points. Diagnostics are added to *problems*, at a *path* of the file.
+A *column* is a figure. A table of bands is written as `{">= 90": 10, "< 90": 5}`, nested for each further column.
+A *decision table* is a list of rows such as `{when: {late: 0}, points: 10}`, of which the first match counts.
+`otherwise` gives the points of all other values. The table of a computed figure `gives` its values instead of points.
 """
 
 from __future__ import annotations

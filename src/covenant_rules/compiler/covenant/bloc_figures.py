@@ -1,7 +1,6 @@
 """Figures of the whole bloc: an *aggregate*, such as the maximum, the mean or a rank, of one figure of all units.
 
-In a unit's formula, an aggregate is a variable that the engine sets. A `Source` is a figure's formula with its
-*quantity*: its unit of measure and its limits. What fails returns None, and adds its diagnostic to `scope.problems`.
+In a unit's formula, an aggregate is a variable that the engine sets.
 """
 
 from __future__ import annotations
@@ -13,6 +12,7 @@ from attrs import evolve
 from covenant_rules.compiled.covenant import Computed, Making, Source
 from covenant_rules.compiled.no_work import worst_if_no_work
 from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
+from covenant_rules.compiler.covenant.figures import measure_source
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
@@ -21,7 +21,7 @@ from covenant_rules.rules.indicators import LEADER_RULE, LEADER_SETTINGS
 from covenant_rules.text.language import Text, word
 
 if TYPE_CHECKING:
-    from covenant_rules.compiler.covenant.lines import LineScope
+    from covenant_rules.compiler.covenant.scope import LineScope
     from covenant_rules.compiler.documents.problems import PathKey
 
 COMPARED_TWICE = "E274"
@@ -34,7 +34,7 @@ def aggregate_of_measure(
     aggregate: str, name: str, path: PathKey, scope: LineScope
 ) -> Source | None:
     """Return the *aggregate* of a measure over the units, or None with the problem added."""
-    measure = scope.source(name, path)
+    measure = measure_source(name, path, scope)
     if measure is None:
         return None
     roles = [split_variable_name(symbol.name)[0] for symbol in symbols(measure.node)]

@@ -1,4 +1,4 @@
-"""Split a *filling*, what a unit wrote for a slot, into its own title and numbers and a pattern that others may share.
+"""Split a filling into its own title and numbers, and a pattern that others may share.
 
 Two units with `{use: police.clearance, with: {target: …}}` have one pattern, whatever their targets are.
 """
@@ -24,7 +24,7 @@ NUMBER = re.compile(r"(-?)[0-9][-0-9.,]*(.*)")
 
 @frozen
 class SplitFilling:
-    """The parts of a written filling.
+    """A written filling, taken apart.
 
     Attributes:
         pattern: equal for fillings that differ only in *title* and *numbers*.
@@ -63,26 +63,26 @@ def _extract_numbers(value: Any, path: PathKey, into: dict[PathKey, str]) -> Has
         into[path] = value.text
         return number.groups()  # its sign and its unit
 
-    # Take a container apart into its parts, each under the key or index by which a file writes it.
-    parts: list[tuple[str | int, Any]]
+    # Take a container apart into its children, each under the key or index by which a file writes it.
+    children: list[tuple[str | int, Any]]
     if isinstance(value, dict):
-        parts = list(value.items())
+        children = list(value.items())
     elif isinstance(value, list | tuple):
-        parts = list(enumerate(value))
+        children = list(enumerate(value))
     elif isinstance(value, shapes.Filling | shapes.Line | shapes.Indicator):
-        parts = [
-            (field.name.rstrip("_"), part)
+        children = [
+            (field.name.rstrip("_"), child)
             for field in fields(type(value))
-            if (part := getattr(value, field.name)) is not None
+            if (child := getattr(value, field.name)) is not None
         ]
     else:
         return (value,)
-    copies = [(name, _extract_numbers(part, (*path, name), into)) for name, part in parts]
+    copies = [(name, _extract_numbers(child, (*path, name), into)) for name, child in children]
     return type(value), *copies
 
 
 def with_registered(value: Any, path: PathKey) -> Any:
-    """Return a filling, or a part of one, with `registered` in place of the number at *path*."""
+    """Return a filling, or a value in one, with `registered` in place of the number at *path*."""
     if not path:
         return Scalar(REGISTERED)
     name = path[0]

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve
 
 from covenant_rules.compiled.setting_units import RATE_UNITS
-from covenant_rules.compiler.covenant.figures import measures_in
+from covenant_rules.compiler.covenant.figures import measure_source, measures_in
 from covenant_rules.compiler.covenant.measures import compile_source
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.formula.quantity import UNITS_IN_WORDS
@@ -33,7 +33,7 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
-    from covenant_rules.compiler.covenant.lines import LineScope
+    from covenant_rules.compiler.covenant.scope import LineScope
 
 RELATIVE_FROM_ZERO = "core.exceed_relative@2"
 
@@ -87,7 +87,8 @@ def with_one_award(
             # The line is dropped, but its measures stay known, so that reports of them still load.
             for name in measures_in(list((line.from_ or {}).values())):
                 if scope.knows(name):
-                    scope.source(name, path)  # this adds a sector's measure to the covenant
+                    # This adds a sector's measure to the covenant.
+                    measure_source(name, path, scope)
     return evolve(filling, lines=kept, combine=None)
 
 

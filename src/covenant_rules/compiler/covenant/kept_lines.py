@@ -3,7 +3,6 @@
 The lines are compiled once for each set of settings, whatever the target's number is, in an empty scope and under
 a stand-in id and path. Each use gets a copy with its own id, points and target, whose limits are proved again.
 A use that would get any diagnostic is left to the ordinary compiler, which reports it.
-A *shape* is a criterion, or a unit's filling of a slot, as it was written.
 """
 
 from __future__ import annotations
@@ -18,8 +17,9 @@ from covenant_rules.compiled.covenant import Criterion, Line, Source
 from covenant_rules.compiled.no_work import line_formula
 from covenant_rules.compiled.setting_units import Setting
 from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
-from covenant_rules.compiler.covenant.lines import LineScope, Settings, prove_limits
+from covenant_rules.compiler.covenant.lines import Settings, compile_lines, prove_limits
 from covenant_rules.compiler.covenant.ready import expand, title_of, use_ready
+from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.documents.problems import PathKey, Places, Problems
 from covenant_rules.formula.tree import Constant, Symbol
 from covenant_rules.model import covenant as shapes
@@ -188,7 +188,7 @@ class _CachedLines:
         scope.rules_and_profiles.update(self.cached_scope.rules_and_profiles)
         places = scope.problems.places
         cached_places = self.cached_scope.problems.places
-        # The first step of each cached path is the stand-in, which the real path replaces.
+        # The first key of each cached path is the stand-in, which the real path replaces.
         for line_id, place in cached_places.items.items():
             places.items[line_id.replace(_ANY_ID, use.criterion.id)] = path + place[1:]
         for place, written in cached_places.aliases.items():
@@ -325,7 +325,7 @@ def _compile(use: _Use, ready: Ready, target_name: str) -> _Entry | None:
         return None
     # These are the use as ordinary lines, and *ready* as its settings adapt it.
     written_out, adapted = expanded
-    items = scope.lines(written_out, stand_in, _ANY_PATH)
+    items = compile_lines(written_out, stand_in, _ANY_PATH, scope)
     if scope.problems.diagnostics or adapted is None:
         return None
 

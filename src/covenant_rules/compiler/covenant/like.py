@@ -32,7 +32,7 @@ def copy_criterion(
         old: new.text if isinstance(new, Scalar) else "" for old, new in (shape.from_ or {}).items()
     }
     renamer = _Renamer(new_names, _evidence_measures(original))
-    # The wording and the documents speak of the original's subject.
+    # The wording and the documents speak of the original's topic.
     copy = evolve(renamer.criterion(original), wording=None, documents=None)
     if shape.rule or shape.lines:  # its own rule does not rest on the original's source
         copy = evolve(copy, use=None, indicator=None)

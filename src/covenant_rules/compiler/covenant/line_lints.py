@@ -1,7 +1,7 @@
 """Warnings about a line whose points go the wrong way, or whose table seems to have a mistake.
 
 A line's figures are tried at *samples*: the limits in its formula or table, their neighbours, and the ends of each
-figure's range. A table has a column for each figure, and rows of *bands*, such as `>= 90`, with their points.
+figure's range. A table has a column for each figure, and rows of bands with their points.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Recover the indicator and the target from a profile's entry for a slot.
 
-A *profile* is a sector's list of fillings for slots. Sectors and records hold each entry written out as lines.
+Sectors and records hold each entry written out as lines.
 But a slot with one rule for all units takes only an indicator and its target, so these must be found again.
 `Indicator.of_line` reads a figure, its direction and its settings (`defaults`) from a line, if that has such a form.
 """
@@ -116,7 +116,7 @@ def _placeholder_values(template: object, written: object) -> Iterator[tuple[str
             if key in written:
                 yield from _placeholder_values(template[key], written[key])
     elif isinstance(template, list | tuple) and isinstance(written, list | tuple):
-        for part, filled in zip(template, written, strict=False):
-            yield from _placeholder_values(part, filled)
+        for item, filled in zip(template, written, strict=False):
+            yield from _placeholder_values(item, filled)
     elif isinstance(template, str) and template.startswith(PLACEHOLDER):
         yield template.removeprefix(PLACEHOLDER), written

@@ -1,4 +1,4 @@
-"""Warnings about standard points that are not the sum, or the mean, of their parts.
+"""Warnings about standard points that are not the sum, or the mean, of those under them.
 
 A covenant's `scale` is the total that it states, such as 100 points. It may or may not include the bonuses.
 """
@@ -25,11 +25,11 @@ MEAN_MISSES_POINTS = "W321"
 _NOTHING = Fraction(0)
 _MOST = "most"  # the setting that limits the bonus for exceeding a target
 
-_Part = TypeVar("_Part", Content, Criterion)
+_Child = TypeVar("_Child", Content, Criterion)
 
 
 def check_standard_points(covenant: Covenant, problems: Problems) -> None:
-    """Warn where the parts of a content, or of the covenant, do not come to its points."""
+    """Warn where the criteria of a content, or the contents of the covenant, do not come to its points."""
     for content in covenant.contents:
         if content.criteria and content.combine is not Combine.BEST_OF:
             _check_content(content, problems)
@@ -75,13 +75,13 @@ def _check_scale(covenant: Covenant, problems: Problems) -> None:
 
 
 def _combined(
-    parts: Sequence[_Part], combine: Combine, amount: Callable[[_Part], Fraction]
+    children: Sequence[_Child], combine: Combine, amount: Callable[[_Child], Fraction]
 ) -> Fraction:
-    """Return the weighted mean of an *amount* of *parts* under `mean`, and otherwise its sum."""
-    weights = rationals.sum_fractions(part.weight for part in parts)
+    """Return the weighted mean of an *amount* of *children* under `mean`, and otherwise its sum."""
+    weights = rationals.sum_fractions(child.weight for child in children)
     if combine is Combine.MEAN and weights:
-        return rationals.sum_fractions(part.weight * amount(part) for part in parts) / weights
-    return rationals.sum_fractions(map(amount, parts))
+        return rationals.sum_fractions(child.weight * amount(child) for child in children) / weights
+    return rationals.sum_fractions(map(amount, children))
 
 
 def _possible_bonus_totals(covenant: Covenant) -> list[Fraction]:

@@ -1,6 +1,6 @@
 """`part_of:` in a measure, and the pairs of part and whole that the reports of a covenant must keep to.
 
-A *part* may not exceed its *whole*, as solved offences may not exceed offences. The covenant or a sector declares that.
+A part may not exceed its whole, as solved offences may not exceed offences. The covenant or a sector declares that.
 """
 
 from __future__ import annotations
@@ -10,11 +10,12 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from covenant_rules.compiled.covenant import PartOf
+from covenant_rules.compiler.covenant.figures import measure_source
 from covenant_rules.compiler.structuring import text_of
 from covenant_rules.rules.wholes import check_part_of_cycle, check_units, wholes_above
 
 if TYPE_CHECKING:
-    from covenant_rules.compiler.covenant.lines import LineScope
+    from covenant_rules.compiler.covenant.scope import LineScope
     from covenant_rules.compiler.documents.problems import PathKey
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.model import covenant as shapes
@@ -33,7 +34,7 @@ def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> 
         for here, written in _each(shape.part_of, path):
             with problems.collecting_errors(here):
                 whole = text_of(written)
-                source = scope.source(whole, here)
+                source = measure_source(whole, here, scope)
                 if source is not None:
                     at = problems.places.of(here)
                     problems.diagnostics.extend(

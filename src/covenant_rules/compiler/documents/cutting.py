@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from attrs import evolve
 
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.compiler.documents.problems import Document, Mark, PathKey
+from covenant_rules.compiler.documents.problems import Document, PathKey, Place
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.model.values import python_values
 from covenant_rules.text.diagnostics import SpecError
@@ -54,8 +54,8 @@ def cut_out(document: Document, paths: Iterable[PathKey]) -> Document:
 
 def _value_at(document: Document, path: PathKey) -> Any:
     value: Any = document.value
-    for step in path:
-        value = value[step]
+    for key in path:
+        value = value[key]
     return value
 
 
@@ -81,8 +81,8 @@ class _Text:
 
     def __init__(self, document: Document) -> None:
         self._text = document.text
-        self._keys: Mapping[PathKey, Mark] = document.places.keys
-        self._values: Mapping[PathKey, Mark] = document.places.values
+        self._keys: Mapping[PathKey, Place] = document.places.keys
+        self._values: Mapping[PathKey, Place] = document.places.values
         self._line_starts = [0, *accumulate(len(line) + 1 for line in document.places.lines)]
 
     def empty_mapping(self, path: PathKey) -> _Edit:
@@ -114,13 +114,13 @@ class _Text:
                     start = self._before_blanks(start - len(","))
                 yield _Edit(start, self._end(self._values[*path, key]))
 
-    def _start(self, mark: Mark) -> int:
-        line, column, _ = mark
+    def _start(self, place: Place) -> int:
+        line, column, _ = place
         return self._line_starts[line - 1] + column - 1
 
-    def _end(self, mark: Mark) -> int:
-        _, _, length = mark
-        return self._start(mark) + length
+    def _end(self, place: Place) -> int:
+        _, _, length = place
+        return self._start(place) + length
 
     def _before_blanks(self, position: int) -> int:
         """Return where the spaces and line breaks begin that end at *position*."""

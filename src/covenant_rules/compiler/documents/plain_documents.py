@@ -1,7 +1,6 @@
 """A shortcut that turns a program's dicts and lists into a `Document` in one pass, without parsing YAML.
 
-Its text, values and places are those that `parse_yaml` makes of what `to_yaml_text` gives. A *place* is a line and
-a column, both from 1, and a length; it is noted under the *path* of its key or value. Unusual values raise
+Its text, values and places are those that `parse_yaml` makes of what `to_yaml_text` gives. Unusual values raise
 `_UnusualError`, and are left to those two functions, which also report what is wrong with them.
 """
 
@@ -15,7 +14,13 @@ from typing import Any
 import attrs
 
 from covenant_rules.compiler.documents.in_memory import Default, to_yaml_text
-from covenant_rules.compiler.documents.problems import LARGEST_FILE, Document, Mark, PathKey, Places
+from covenant_rules.compiler.documents.problems import (
+    LARGEST_FILE,
+    Document,
+    PathKey,
+    Place,
+    Places,
+)
 from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MAX_YAML_VALUES
 from covenant_rules.model.values import Plain, Scalar, scalar_text
 from covenant_rules.text.frozen import FrozenDict, FrozenList
@@ -95,8 +100,8 @@ class _Writer:
         self._object_to_plain = default
         self._max_lines = max_lines
         self.lines: list[str] = []
-        self.values: dict[PathKey, Mark] = {}
-        self.keys: dict[PathKey, Mark] = {}
+        self.values: dict[PathKey, Place] = {}
+        self.keys: dict[PathKey, Place] = {}
         # Each type has its own spellings, since 1 == 1.0.
         kinds: tuple[type, ...] = (str, int, float, bool, Fraction, date)
         self._spellings = {kind: MemoizedFunction(_spelling) for kind in kinds}

@@ -105,7 +105,7 @@ def _simplest_unit_missing_all(
         # The description names the unit's points, and only the values on which it fails.
         missed = (condition for conditions in missed_by_class for condition in conditions)
         variables = dict.fromkeys(
-            _variable_of(part) for condition in missed for part in _simple_parts(condition)
+            _variable_of(simple) for condition in missed for simple in _simple_conditions(condition)
         )
         if simplest is None or len(variables) < fewest_variables:
             fewest_variables = len(variables)
@@ -125,10 +125,10 @@ def _expanded(policy: Policy, condition: Condition) -> Condition:
             return definition if definition == condition else _expanded(policy, definition)
         case Not(inner):
             return Not(_expanded(policy, inner))
-        case AllOf(parts):
-            return AllOf(tuple(_expanded(policy, part) for part in parts))
-        case AnyOf(parts):
-            return AnyOf(tuple(_expanded(policy, part) for part in parts))
+        case AllOf(operands):
+            return AllOf(tuple(_expanded(policy, operand) for operand in operands))
+        case AnyOf(operands):
+            return AnyOf(tuple(_expanded(policy, operand) for operand in operands))
     return condition
 
 
@@ -139,14 +139,14 @@ def _variable_of(condition: Condition) -> Variable:
     return condition
 
 
-def _simple_parts(condition: Condition) -> Iterator[Condition]:
+def _simple_conditions(condition: Condition) -> Iterator[Condition]:
     """Yield the conditions inside every `not`, `all` and `any` of *condition*."""
     match condition:
         case Not(inner):
-            yield from _simple_parts(inner)
-        case AllOf(parts) | AnyOf(parts):
-            for part in parts:
-                yield from _simple_parts(part)
+            yield from _simple_conditions(inner)
+        case AllOf(operands) | AnyOf(operands):
+            for operand in operands:
+                yield from _simple_conditions(operand)
         case _:
             yield condition
 
@@ -157,10 +157,10 @@ def _holds(condition: Condition, unit: TrialUnit) -> bool:
             return band.holds(unit[_variable_of(condition)])
         case Not(inner):
             return not _holds(inner, unit)
-        case AllOf(parts):
-            return all(_holds(part, unit) for part in parts)
-        case AnyOf(parts):
-            return any(_holds(part, unit) for part in parts)
+        case AllOf(operands):
+            return all(_holds(operand, unit) for operand in operands)
+        case AnyOf(operands):
+            return any(_holds(operand, unit) for operand in operands)
     return unit[condition] == YES
 
 
@@ -182,10 +182,10 @@ def _sample_values(
     """Return the values to try for each variable that *conditions* look at."""
     limits_by_variable: dict[Variable, list[Fraction]] = {}
     for condition in conditions:
-        for part in _simple_parts(condition):
-            limits = limits_by_variable.setdefault(_variable_of(part), [])
-            if isinstance(part, Measured):
-                limits.extend(part.band.limits)
+        for simple in _simple_conditions(condition):
+            limits = limits_by_variable.setdefault(_variable_of(simple), [])
+            if isinstance(simple, Measured):
+                limits.extend(simple.band.limits)
 
     # A number is tried at and beside its limits, within the values that it can have. A fact is tried as
     # no and yes, except for a veto line: vetoed units are not looked at.

@@ -50,7 +50,7 @@ class _Reader:
     problems: Problems
 
     def rewrite(self, value: Plain, path: PathKey) -> Plain:
-        """Return a part of the file with each `measure` condition in it rewritten; the facts have no conditions."""
+        """Return a value of the file with each `measure` condition in it rewritten; the facts have no conditions."""
         if isinstance(value, list):
             return [self.rewrite(item, (*path, number)) for number, item in enumerate(value)]
         if not isinstance(value, dict) or path == ("facts",):

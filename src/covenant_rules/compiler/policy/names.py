@@ -1,7 +1,4 @@
-"""Replace names by ids in the facts of `awards.yaml`, which may call units, people, awards and ballots by their titles.
-
-A field's type says which *sort* of thing it names, as in `Annotated[str, "award"]`. A *path* is a place in the file.
-"""
+"""Replace names by ids in the facts of `awards.yaml`, which may call units, people, awards and ballots by title."""
 
 from __future__ import annotations
 
@@ -151,21 +148,21 @@ class _Resolver:
                 self.problems.add(LISTED_TWICE, written_path, key=True, id=own_id)
             resolved[own_id] = self.resolve(value, value_type, written_path)
             if own_id != name:  # later diagnostics about the id must point to the title
-                has_parts = isinstance(value, tuple | Mapping) or attrs.has(type(value))
-                self._copy_places(written_path, (*path, own_id), with_parts=has_parts)
+                has_children = isinstance(value, tuple | Mapping) or attrs.has(type(value))
+                self._copy_places(written_path, (*path, own_id), with_children=has_children)
         return resolved
 
-    def _copy_places(self, old: PathKey, new: PathKey, *, with_parts: bool) -> None:
-        """Give the path *new* the place of the path *old*; *with_parts*, do the same for all paths under *old*."""
+    def _copy_places(self, old: PathKey, new: PathKey, *, with_children: bool) -> None:
+        """Give the path *new* the place of the path *old*; *with_children*, do the same for all paths under *old*."""
         places = self.problems.places
         for place_by_path in (places.keys, places.values):
-            if with_parts:
+            if with_children:
                 paths = [path for path in place_by_path if path[: len(old)] == old]
             else:  # a single value needs no search through the file
                 paths = [old] if old in place_by_path else []
             for path in paths:
-                inner_steps = path[len(old) :]
-                place_by_path.setdefault((*new, *inner_steps), place_by_path[path])
+                subpath = path[len(old) :]
+                place_by_path.setdefault((*new, *subpath), place_by_path[path])
 
     def _id_for(self, name: str, sort: str, path: PathKey) -> str:
         """Return the id that *name* stands for; an unknown name stays, and an ambiguous one is reported."""

@@ -1,8 +1,7 @@
 """Check the quotas of `awards.yaml`, and the decisions that raise them.
 
 The *amount* of a quota is a number of places (`at_most`), or a percentage of its *base* (`of`), such as the ranked
-units. A quota's `exception` is the most that a decision among the facts may raise it to. A *path* is a place in
-the file.
+units. A quota's `exception` is the most that a decision among the facts may raise it to.
 """
 
 from __future__ import annotations

@@ -18,7 +18,7 @@ from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.rules.ready import Kind, Ready
 
 if TYPE_CHECKING:
-    from covenant_rules.compiler.covenant.lines import LineScope
+    from covenant_rules.compiler.covenant.scope import LineScope
     from covenant_rules.compiler.documents.problems import Document, PathKey
 
 SECTIONS = ("classes", "awards", "elections", "vetoes", "unclassified", "conditions")

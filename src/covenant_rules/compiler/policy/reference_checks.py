@@ -1,8 +1,4 @@
-"""Check the references in `awards.yaml`: each name must stand for something, and nothing may depend on itself.
-
-A *reference* is a name in a rule or in the facts. Its *sort* says what it must name, such as an `award`, a `ballot`,
-a `node` (a content or criterion), or the `heir` of a quota's unused places. A *path* is a place in the file.
-"""
+"""Check the references in `awards.yaml`: each name must stand for something, and nothing may depend on itself."""
 
 from __future__ import annotations
 
@@ -96,8 +92,8 @@ def _check_names_in_facts(context: Context, known: Mapping[str, Collection[str]]
             context.require_known(
                 reference.sort, reference.name, known[reference.sort], reference.path
             )
-        parent, last_step = reference.path[:-1], reference.path[-1]
-        is_list_item = isinstance(last_step, int)
+        parent, last_key = reference.path[:-1], reference.path[-1]
+        is_list_item = isinstance(last_key, int)
         if is_list_item and (parent, reference.name) in seen:
             context.problems.add(WRITTEN_TWICE, reference.path, id=reference.name)
         seen.add((parent, reference.name))

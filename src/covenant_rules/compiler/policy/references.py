@@ -1,8 +1,4 @@
-"""The references in `awards.yaml`: names that stand for something else, such as an award, a ballot or a unit.
-
-The *sort* of a reference says what it must name. In the model it is the annotation of a field's type, as in
-`Annotated[str, "award"]`; in a condition it follows from the condition's kind.
-"""
+"""Find the references in `awards.yaml`, each with its sort."""
 
 from __future__ import annotations
 
@@ -39,7 +35,7 @@ class Reference:
 
 
 def references_in(value: Any, value_type: Any, path: PathKey) -> Iterator[Reference]:
-    """Yield every reference in *value*, a part of the model, by walking it together with its declared type."""
+    """Yield every reference in *value*, an object of the model, by walking it together with its declared type."""
     if value is None:
         return
     inner_types = [inner for inner in get_args(value_type) if inner is not type(None)]
@@ -66,9 +62,9 @@ def references_in(value: Any, value_type: Any, path: PathKey) -> Iterator[Refere
 
 
 def _references_in_condition(condition: conditions.Condition, path: PathKey) -> Iterator[Reference]:
-    """Yield the names that a condition and its parts use, such as the ballot in `passed: bau`."""
-    for part in conditions.walk_condition(condition):
-        match part:
+    """Yield the names that a condition and those inside it use, such as the ballot in `passed: bau`."""
+    for inner in conditions.walk_condition(condition):
+        match inner:
             case conditions.Marked(kind, names) if kind != "leader":  # `leader` names nothing
                 sort = _SORT_BY_CONDITION.get(kind, kind)
                 yield from (Reference(sort, name, path, key=kind) for name in names)

@@ -1,8 +1,4 @@
-"""Check that the rules of `awards.yaml` can be decided, and that its ballots and facts are possible.
-
-A *rule* is a class, award, election, veto or named condition; a *reference* is a name that one of them uses. The
-*facts* are the events of the year, which `Policy.year` holds. A *path* is a place in the file.
-"""
+"""Check that the rules of `awards.yaml` can be decided, and that its ballots and facts are possible."""
 
 from __future__ import annotations
 
@@ -105,7 +101,7 @@ def _can_all_hold(when: Iterable[conditions.Condition], ranked: int) -> bool:
     """
     bands_by_number: dict[tuple[str, str | None], list[Band]] = defaultdict(list)
     pending = list(when)
-    for condition in pending:  # the list grows by the parts of each `all`
+    for condition in pending:  # the list grows by the operands of each `all`
         if isinstance(condition, conditions.AllOf):
             pending += condition.parts
         elif isinstance(condition, conditions.Measured):
@@ -130,8 +126,8 @@ def _suits(condition: conditions.Condition, *, people: bool) -> bool:
             return people and _suits(inner, people=False)
         case conditions.Not(inner):
             return _suits(inner, people=people)
-        case conditions.AllOf(parts) | conditions.AnyOf(parts):
-            return all(_suits(part, people=people) for part in parts)
+        case conditions.AllOf(operands) | conditions.AnyOf(operands):
+            return all(_suits(operand, people=people) for operand in operands)
     return True
 
 
@@ -212,7 +208,9 @@ def check_plausibility(context: Context) -> None:
             continue
         to = rule.to if isinstance(rule, AwardRule) else To.UNITS
         for number, condition in enumerate(rule.when):
-            plausibility.check_subject(policy, condition, to, (*path, "when", number), problems)
+            plausibility.check_units_or_people(
+                policy, condition, to, (*path, "when", number), problems
+            )
     earlier_awards = {
         reference.name: context.path_of(reference)
         for reference in context.references

@@ -77,12 +77,12 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case f
     if isinstance(value, dict) and len(value) == 1:
         ((kind, inner),) = value.items()
     match kind, inner:
-        case "not", part:
-            return conditions.Not(_condition(part))
-        case "unit", part:
-            return conditions.OfUnit(_condition(part))
-        case "any" | "all", [_, *_] as parts:
-            members = tuple(map(_condition, parts))
+        case "not", operand:
+            return conditions.Not(_condition(operand))
+        case "unit", operand:
+            return conditions.OfUnit(_condition(operand))
+        case "any" | "all", [_, *_] as operands:
+            members = tuple(map(_condition, operands))
             return conditions.AnyOf(members) if kind == "any" else conditions.AllOf(members)
         case "leader", Scalar("true" | "false" as answer):
             is_leader = conditions.Marked("leader", (conditions.ANY,))
