@@ -1,1 +1,12 @@
-"""A compiled covenant, whose lines have proved formulas, and the bloc with its registrations and reports."""
+"""A compiled covenant, whose lines have proved formulas, and the bloc with its registrations and reports.
+
+Start at `covenant.py` (contents, criteria and lines), then `bloc.py` (registrations and reports) and `links.py` (what
+other years gave). `switches.py` names a formula's variables, `targets.py` finds a line's targets, and
+`setting_units.py` the unit of measure of a setting. `pairing.py` matches the criteria of two editions.
+`titles.py` and `printed_numbers.py` say how ids and numbers are printed.
+
+- A formula is a tree of `Node`s, in which `Apply(op, args)` is an operation and a `Symbol` is a variable.
+- A `Quantity` is a figure's unit of measure with its allowed values. `late@q1` names a measure in a period.
+- A *filling* is the lines that a unit registered for a slot. Units that chose the same indicator have one *shared*
+  filling, in which their targets are variables. A unit's *arguments* are its numbers for these, by line and setting.
+"""

@@ -1,7 +1,4 @@
-"""The lines of one unit's slot, made from the lines that all units with its indicator share.
-
-Shared lines have variables for the targets. A unit's *arguments* are its numbers for them, by line and setting.
-"""
+"""The lines of one unit's slot, made from the lines that all units with its indicator share."""
 
 from __future__ import annotations
 

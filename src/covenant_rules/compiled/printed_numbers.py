@@ -1,8 +1,8 @@
 """Points, figures and ranges as they are printed, in decimals unless a caller asks for the exact number.
 
 An `Interval` is a range, whose `exact` is the number if both ends are equal. A `Band` is a row of a scoring table,
-such as "from 65 to below 80"; `with_low` and `with_high` say whether it includes its ends. A `Quantity` is a figure's
-unit of measure with its limits, and its `grain` is the distance between two allowed values: 1 for a count.
+such as "from 65 to below 80"; `with_low` and `with_high` say whether it includes its ends. A quantity's `grain` is
+the distance between two allowed values: 1 for a count.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """The titles and printed numbers of contents, criteria, lines and measures, which files and results name by id.
 
-`import` is the command that makes a covenant from an office's table. A name such as `late@q1` is an id with a period.
+`import` is the command that makes a covenant from an office's table.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ def printed_number(node: str) -> str:
     """
     if _WORD.search(_ROMAN.sub("", node)):
         return ""
-    return ".".join(_LETTERS.get(part, part) for part in node.split("."))
+    return ".".join(_LETTERS.get(segment, segment) for segment in node.split("."))
 
 
 def is_made_up(node: str) -> bool:

@@ -1,9 +1,4 @@
-"""Compiles the *definition* of a bloc-year, its covenant and registrations, and caches it for later loads.
-
-A *part* is one file of the year: a path, a `Given` (content in memory) or a parsed `Document`. A *scope* collects
-the measures that the parts declare. Functions add what is wrong to the list `diagnostics` of the running load, and
-the text of each part that they read to `texts`, by its file name.
-"""
+"""Compiles the definition of a bloc-year, and caches it for later loads. A `LineScope` collects its measures."""
 
 from __future__ import annotations
 
@@ -18,9 +13,9 @@ from attrs import evolve, field, frozen
 from covenant_rules.compiled.bloc import Registration, copy_with_digest
 from covenant_rules.compiler.changed_plugins import check_plugins
 from covenant_rules.compiler.covenant.builder import build_covenant
-from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.covenant.measures import declare_measures, declare_tasks
 from covenant_rules.compiler.covenant.registrations import compile_registrations
+from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.covenant.standard_points import check_standard_points
 from covenant_rules.compiler.covenant.wholes import part_whole_pairs
 from covenant_rules.compiler.documents.in_memory import Given
@@ -49,7 +44,7 @@ if TYPE_CHECKING:
 
 @frozen(eq=False)
 class CompiledDefinition:
-    """The part of a bloc-year that no report changes. Loads of the same texts share it, so none may alter it.
+    """What no report changes in a bloc-year. Loads of the same texts share it, so none may alter it.
 
     Attributes:
         used: the ids of the measures that some line takes evidence from.

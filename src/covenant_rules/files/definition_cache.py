@@ -1,4 +1,4 @@
-"""A cache of compiled covenants with their registrations (*definitions*), since programs load them again and again.
+"""A cache of compiled definitions, since programs load them again and again.
 
 A definition holds only for a registry whose plugins supply the same rules as when it was compiled.
 A *newcomer* is an entry that has been asked for only once.

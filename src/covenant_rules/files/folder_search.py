@@ -35,7 +35,7 @@ ARCHIVES = (".zip", ".rar", ".7z")
 _BESIDE = (REGISTRATIONS, REPORTS, AWARDS, LINKS)
 # Neither a workbook that was replaced nor what a Mac adds to a zip file is a bloc-year.
 _SKIPPED = (BACKUPS, "__MACOSX")
-# Tones do not count. A mark sorts after z, so đ follows d; the breve is moved down, so that ă precedes â.
+# Tones do not count. A diacritic sorts after z, so đ follows d; the breve is moved down, so that ă precedes â.
 _ALPHABET = str.maketrans(
     {"đ": "d\u0300", "\u0306": "\u0300"} | dict.fromkeys("\u0300\u0301\u0303\u0309\u0323")
 )
@@ -72,7 +72,7 @@ def folders_under(root: Path) -> list[Folder]:
     has_error = any(obstacle.severity is not Severity.WARNING for obstacle in obstacles)
     if not has_folder_to_load and not has_error:
         places[root] = None  # no obstacle, so it is loaded
-    ordered = sorted(places, key=lambda path: [_alphabetical(part) for part in path.parts])
+    ordered = sorted(places, key=lambda path: [_alphabetical(segment) for segment in path.parts])
     return [Folder(path, path_text(path.relative_to(root)), places[path]) for path in ordered]
 
 

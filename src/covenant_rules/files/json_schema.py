@@ -1,7 +1,7 @@
 """Builds the JSON Schema of the YAML files, with which editors complete and check them.
 
-A *shape* is a class of `covenant_rules.model`; it gives the keys and their types. The registry gives the rules, with
-the settings (`with`) and the evidence (`from`) that each asks for. *Definitions* are the entries of `$defs`.
+The shapes give the keys and their types. The registry gives the rules, with the settings (`with`) and the evidence
+(`from`) that each asks for. `definitions` are the entries of the schema's `$defs`.
 What only a proof or another file can tell, such as a table that leaves a value out or a measure that
 nobody declared, is left to `check`. Numbers are exact (`Decimal`) in the schema too.
 Like the loader, it takes `null` for an optional key that is left out, and `[]` for an empty mapping.

@@ -1,11 +1,4 @@
-"""Loading a bloc-year: `load`, `check` and `with_frame`.
-
-`year_files.py` finds the files, and `year_parts.py` parses them. `compiled_definition.py` compiles the covenant and
-the registrations, which together are the *definition*. The steps of `loading_steps.py` then add links (results of
-other years), awards and reports. Each adds what is wrong to the one list `diagnostics` of the load.
-
-A *part* is one file of the year, or what a program gives in its place. A bloc keeps the `texts` of its parts.
-"""
+"""Loading a bloc-year: `load`, `check` and `with_frame`."""
 
 from __future__ import annotations
 
@@ -18,7 +11,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import Bloc, mark_as_loaded
+from covenant_rules.compiled.bloc import Bloc, note_loaded
 from covenant_rules.compiler.covenant import lints
 from covenant_rules.compiler.documents.in_memory import Frame, Values
 from covenant_rules.compiler.documents.problems import Document, Places, Problems
@@ -77,8 +70,8 @@ HEADER_ERRORS = ("E501", "E502", "E503", "E613", "E905")
 GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | Values | str | PathLike[str]
 
 
-# What follows the covenant and the registrations. A step runs only while no error has been found.
-_STEPS = (
+# What follows the covenant and the registrations. A phase runs only while no error has been found.
+_PHASES = (
     link_other_years,
     read_units_from_reports,
     compile_awards,
@@ -196,17 +189,17 @@ def inspect_files(
     """
     require_type(registry, Registry, "registry")
     try:
-        loaded = _run_steps(
+        loaded = _run_phases(
             files, registry, Findings(), concludes=concludes, wants_advice=wants_advice
         )
     except TooManyError as error:  # `Findings` is a list that stops the load when it has too many
         return Loaded(None, error.diagnostics)
     if loaded.bloc is not None and not loaded.errors and _follows_from_texts(files, loaded.bloc):
-        mark_as_loaded(loaded.bloc, registry)  # so that a record need not load those texts again
+        note_loaded(loaded.bloc, registry)  # so that a record need not load those texts again
     return loaded
 
 
-def _run_steps(
+def _run_phases(
     files: Files,
     registry: Registry,
     diagnostics: list[Diagnostic],
@@ -214,7 +207,7 @@ def _run_steps(
     concludes: bool,
     wants_advice: bool,
 ) -> Loaded:
-    """Compile the covenant and registrations, and take the bloc through the steps of loading until one finds an error.
+    """Compile the covenant and registrations, and run the phases of loading until one finds an error.
 
     A caller that *concludes* classes and awards needs those loaded too.
     """
@@ -241,10 +234,10 @@ def _run_steps(
         has_registrations=bool(definition.registrations),
     )
     bloc = Bloc(definition.covenant, definition.registrations)
-    for step in _STEPS:
+    for phase in _PHASES:
         if errors_among(diagnostics):
             break
-        bloc = step(bloc, loading)
+        bloc = phase(bloc, loading)
 
     # Drop the warnings about targets that the reports have since made needless or misleading.
     ordered = in_file_order(without_advice_to_round(without_needless_targets(diagnostics, bloc)))

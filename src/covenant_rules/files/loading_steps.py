@@ -1,7 +1,6 @@
-"""The steps of loading that follow the compiled covenant; `loader.py` lists their order.
+"""The phases of loading that follow the compiled covenant; `loader.py` lists their order.
 
-Each step takes the bloc so far and returns it, changed or not. It adds what is wrong to `loading.diagnostics`.
-*Links* take results from other bloc-years, or from other units of this one. A *lint* only warns.
+Each phase takes the bloc so far and returns it, changed or not. A lint only warns.
 """
 
 from __future__ import annotations
@@ -35,7 +34,7 @@ NO_UNITS = "W306"
 
 @define
 class Loading:
-    """The inputs of the steps, and the notes that one step leaves for a later one.
+    """The inputs of the phases, and the notes that one phase leaves for a later one.
 
     Attributes:
         definition: the compiled covenant and registrations, which other loads may share.
@@ -68,7 +67,7 @@ class Loading:
 def link_other_years(bloc: Bloc, loading: Loading) -> Bloc:
     """Add the units and figures that the links take from other years.
 
-    It notes in *loading*, for later steps, the parsed links, whether they need the awards, and whether there are
+    It notes in *loading*, for later phases, the parsed links, whether they need the awards, and whether there are
     units by now.
     """
     document = read_document(LINKS, loading.files.links, loading.diagnostics, loading.texts)
@@ -149,7 +148,7 @@ def lint_measures(bloc: Bloc, loading: Loading) -> Bloc:
 
 
 def add_reports(bloc: Bloc, loading: Loading) -> Bloc:
-    """Read the reports of the registered units, unless an earlier step did."""
+    """Read the reports of the registered units, unless an earlier phase did."""
     return _with_reports(bloc, loading) if loading.has_registrations else bloc
 
 
@@ -175,7 +174,7 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
 
     # Advice changes no result, so a caller that needs only ranks is spared it too.
     with_advice = loading.concludes and loading.wants_advice
-    # The definition caches the lints of its own covenant, which a step may have replaced.
+    # The definition caches the lints of its own covenant, which a phase may have replaced.
     cache = definition.lints if bloc.covenant is definition.covenant else {}
     if with_advice not in cache:
         problems = Problems(definition.places)

@@ -1,8 +1,7 @@
-"""Next year's `links.yaml`, as plain dicts and lists: the old year's links, and new ones to the old year itself.
+"""Next year's `links.yaml`, as plain values: the old year's links, and new ones to the old year itself.
 
-`bloc` is the old year, which becomes the *source* `last-year`. A *link* fills a measure (under `figures`) or a
-group of units (under `groups`) `from` some sources. A *baseline* is a measure `x_before`, for last year's `x`.
-A *movement* is a linked campaign with dates of its own. The *ended* units take no part in the next year.
+`bloc` is the old year, which becomes the source `last-year`. Links stand under `figures` and `groups`.
+A *baseline* is a measure `x_before`, for last year's `x`. A *movement* is a linked campaign with dates of its own.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Carries the plain values of a year's files into the next year: moves years and dates, and drops what expires.
 
-*Values* are dicts, lists and texts in the shape of the YAML. A title is a text, or a dict of texts by language.
+A title is a text, or a dict of texts by language.
 """
 
 from __future__ import annotations
@@ -69,7 +69,7 @@ def dated_edition(bloc: Bloc, following: str | None = None) -> str:
 def next_path(path: str, bloc: Bloc) -> str:
     """Return the *path* of a source of *bloc* a year on: for a bloc of 2017, `../a/2017` becomes `../a/2018`."""
     years = [int(year) for year in re.findall(YEAR, dated_edition(bloc))]
-    return "/".join(move_years(part, years) for part in path.split("/"))
+    return "/".join(move_years(segment, years) for segment in path.split("/"))
 
 
 def move_years(title: Any, years: list[int]) -> Any:

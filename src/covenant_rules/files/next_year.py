@@ -1,8 +1,4 @@
-"""Next year's covenant, registrations and awards, started from those of this year.
-
-They are handled as *values*: dicts, lists and texts in the shape of the YAML, which `definition` gives for a loaded
-`bloc`. The *ended* units are those whose last day falls within the old year; they take no part in the next.
-"""
+"""Next year's covenant, registrations and awards, as plain values, started from those of the loaded `bloc`."""
 
 from __future__ import annotations
 

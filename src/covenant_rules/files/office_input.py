@@ -22,23 +22,23 @@ if TYPE_CHECKING:
     from covenant_rules.text.diagnostics import Diagnostic
 
 
-def read_zipped(data: bytes, shown: str) -> tuple[Grid, ...]:
-    """Return the tables of an ods, docx or xlsx file, told apart by its entries; diagnostics call it *shown*."""
+def read_zipped(data: bytes, file_name: str) -> tuple[Grid, ...]:
+    """Return the tables of an ods, docx or xlsx file, told apart by its entries; diagnostics call it *file_name*."""
     from covenant_rules.office.readers import docx_reader, ods_reader, ooxml, xlsx_reader
 
-    parts = ooxml.read_package(data, shown, lambda package: package.archive.namelist())
-    if "content.xml" in parts:
-        return ods_reader.read_open_document(data, shown)
-    if any(part.startswith("word/") for part in parts):
-        return docx_reader.read_document(data, shown)
-    return xlsx_reader.read_workbook(data, shown)
+    members = ooxml.read_package(data, file_name, lambda package: package.archive.namelist())
+    if "content.xml" in members:
+        return ods_reader.read_open_document(data, file_name)
+    if any(member.startswith("word/") for member in members):
+        return docx_reader.read_document(data, file_name)
+    return xlsx_reader.read_workbook(data, file_name)
 
 
-def read_xls(data: bytes, shown: str) -> tuple[Grid, ...]:
+def read_xls(data: bytes, file_name: str) -> tuple[Grid, ...]:
     """Return the tables of a workbook of Excel 97 to 2003."""
     from covenant_rules.office.readers import xls_reader
 
-    return xls_reader.read_old_workbook(data, shown)
+    return xls_reader.read_old_workbook(data, file_name)
 
 
 def read_form(
@@ -71,12 +71,12 @@ def read_scoring_tables(
 
 
 def read_covenant_workbook(
-    data: bytes, shown: str, warnings: list[Diagnostic]
+    data: bytes, file_name: str, warnings: list[Diagnostic]
 ) -> Mapping[str, Document]:
     """Return the documents of a covenant.xlsx, by the names of the YAML files that would say the same."""
     from covenant_rules.office.covenant_xlsx import reader
 
-    return reader.read_bloc_workbook(data, shown, warnings)
+    return reader.read_bloc_workbook(data, file_name, warnings)
 
 
 def review_rules(covenant: Covenant, document: Document, problems: Problems) -> Covenant:

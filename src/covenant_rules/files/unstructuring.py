@@ -31,7 +31,7 @@ def unstructure(value: object) -> object:
     """Return one object as a mapping or a text; the objects inside it stay as they are.
 
     Raises:
-        TypeError: it is no part of the model.
+        TypeError: it is no object of the model.
     """
     match value:
         case Scalar():  # a value as the YAML parser read it
@@ -134,7 +134,7 @@ def _written_condition(condition: conditions.Condition) -> Mapping[str, object]:
             return {"not": inner}
         case conditions.OfUnit(inner):
             return {"unit": inner}
-        case conditions.AllOf(parts):
-            return {"all": parts}
-        case conditions.AnyOf(parts):
-            return {"any": parts}
+        case conditions.AllOf(operands):
+            return {"all": operands}
+        case conditions.AnyOf(operands):
+            return {"any": operands}

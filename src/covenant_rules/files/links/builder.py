@@ -1,11 +1,4 @@
-"""Applies `links.yaml` to a year, which so takes units, figures, groups and earlier awards from other bloc-years.
-
-Such a bloc-year is a *source*, and its *extract* holds the results that are taken from it. `shape` is the parsed
-`links.yaml`. Its *own part* takes figures from this very year, and is left to `own_results.py`.
-
-A source's `match` gives, for a unit *here* (in this year), the units *there* (in the source) whose results it takes.
-An empty list says that a unit here has no such unit, or that a unit there has ended without a successor.
-"""
+"""Applies `links.yaml` to a year. The links to the year itself are left to `own_results.py`."""
 
 from __future__ import annotations
 
@@ -31,7 +24,7 @@ from covenant_rules.files.links.structuring import (
     column_key,
     links_of,
     named_sources,
-    own_part,
+    own_links,
     register_links_hooks,
     without_own_figures,
 )
@@ -59,7 +52,7 @@ def read_links(document: Document, problems: Problems) -> shapes.Links | None:
 
 def takes_own_decisions(shape: shapes.Links) -> bool:
     """Say whether a figure follows from the year's own classes or awards, so that points need them."""
-    return any(link.take in DECISIONS for link in own_part(shape).figures.values())
+    return any(link.take in DECISIONS for link in own_links(shape).figures.values())
 
 
 def apply_links(
@@ -71,7 +64,7 @@ def apply_links(
     """
     # Links between this year's units are applied later, but need a list of those units.
     has_units = bool(bloc.registrations or written.units)
-    if own_part(written).sources and not has_units:
+    if own_links(written).sources and not has_units:
         problems.add(NO_UNITS, ("sources",), key=True)
 
     # Score the sources, and turn the names of units under `match` into ids.

@@ -1,8 +1,4 @@
-"""Checks of `links.yaml`: by itself, and beside the measures and awards of its year.
-
-`shape` is the parsed file. A *link* fills a measure (under `figures`) or a group of units (under `groups`) with a
-result of other bloc-years, its *sources*. For example, `{from: last-year, take: rank, is: 1}` says yes or no.
-"""
+"""Checks of `links.yaml`: by itself, and beside the measures and awards of its year."""
 
 from __future__ import annotations
 
@@ -14,7 +10,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.files.links.extraction import DECISIONS
 from covenant_rules.files.links.history import conditions_of
-from covenant_rules.files.links.structuring import EACH_PERIOD, links_of, named_sources, own_part
+from covenant_rules.files.links.structuring import EACH_PERIOD, links_of, named_sources, own_links
 from covenant_rules.files.reports.computed_values import check_computed_values
 from covenant_rules.model.conditions import Marked
 from covenant_rules.model.links import Link, Links, Over, Take
@@ -54,7 +50,7 @@ def check_shape(shape: Links, problems: Problems) -> None:
 
 def _misuses_of_this_year(shape: Links) -> Iterator[tuple[PathKey, str]]:
     """Yield the path and the word of everything that a source which is this very year does not allow."""
-    own = own_part(shape)
+    own = own_links(shape)
     for path, name in named_sources(shape):
         section = str(path[0])
         if name in own.sources and section != "figures":  # it gives no units, groups or awards

@@ -1,13 +1,4 @@
-"""Takes from a scored bloc-year, the *source*, the results that another year's `links.yaml` asks for.
-
-Together they are its *extract*, which has a *column* for each kind of result, with a value for each unit.
-Values are intervals, since a result may be undecided; yes is 1, and no is 0.
-
-`shape` is the parsed `links.yaml`. A *link* in it says what to `take` (a figure, points, a percentage, a rank, a
-class or an award), `of` which measure, criterion or award, and in which `period`. *Decisions* are classes and awards.
-
-`undone(NAME)` is true while a record is recomputed that was made before the library's fix of that name.
-"""
+"""Takes from a scored source the results that another year's `links.yaml` asks for."""
 
 from __future__ import annotations
 
@@ -205,7 +196,7 @@ def _score_column(standings: Standings, link: Link, source: str) -> ResultColumn
     if link.take is Take.RANK:
         return _rank_column(standings)
     if link.of:
-        return _part_column(standings, link, source)
+        return _node_column(standings, link, source)
     return _total_column(standings, link, source)
 
 
@@ -220,14 +211,14 @@ def _rank_column(standings: Standings) -> ResultColumn:
     return ResultColumn(word("links.rank"), ranks)
 
 
-def _part_column(standings: Standings, link: Link, source: str) -> ResultColumn:
+def _node_column(standings: Standings, link: Link, source: str) -> ResultColumn:
     """Return the points or percentages in the content or criterion that `of` names."""
     nodes = standings.covenant.nodes
     titles = {name: node.title for name, node in nodes.items()}
-    part = _require_id(link.of[0], titles, source)
-    title = word(f"links.{link.take}_of").filled(part)
-    scale = nodes[part].points if link.take is Take.POINTS else None
-    return ResultColumn(title, dict(_part_results(standings, link.take, part)), scale=scale)
+    node_id = _require_id(link.of[0], titles, source)
+    title = word(f"links.{link.take}_of").filled(node_id)
+    scale = nodes[node_id].points if link.take is Take.POINTS else None
+    return ResultColumn(title, dict(_node_results(standings, link.take, node_id)), scale=scale)
 
 
 def _total_column(standings: Standings, link: Link, source: str) -> ResultColumn:
@@ -255,11 +246,11 @@ def _total_column(standings: Standings, link: Link, source: str) -> ResultColumn
     return ResultColumn(title, totals, scale=covenant.scale or standard_points)
 
 
-def _part_results(standings: Standings, take: Take, part: str) -> Iterator[tuple[str, Interval]]:
-    """Yield the points or the percentage of each unit in a part; one that is exempt from it has no result."""
+def _node_results(standings: Standings, take: Take, node_id: str) -> Iterator[tuple[str, Interval]]:
+    """Yield each unit's points or percentage in a content or criterion; an exempt unit has no result."""
     evidence = evidence_of(standings.bloc, standings.stage)
     for result in standings:
-        assessment = assess(result.card, evidence.of(result.unit), part)
+        assessment = assess(result.card, evidence.of(result.unit), node_id)
         if assessment is None:
             continue
         value = assessment.comparable_points if take is Take.POINTS else assessment.percent

@@ -1,9 +1,7 @@
 """Translates the awards of earlier years to the ids that they and their holders have in this year.
 
-A condition may ask for them, such as "had the flag two years running". The earlier years are the *sources* that
-`links.yaml` lists under `earlier`. *Here* is this year, and *there* is a source. A `Pairing` says which awards or
-people here are which there: its `pairs` give, for an id here, the id there. A `Succession` says so for units.
-Under a source's `match`, `links.yaml` may list by hand which units there a unit here stands for.
+A condition may ask for them, such as "had the flag two years running". `links.yaml` lists those years under `earlier`.
+A `Pairing` of awards or people has `pairs`, which give the id there for an id here. A `Succession` does so for units.
 """
 
 from __future__ import annotations

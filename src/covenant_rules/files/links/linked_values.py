@@ -1,13 +1,6 @@
-"""Computes the figures and group memberships that each unit takes from other bloc-years, the *sources*.
+"""Computes the figures and group memberships that each unit takes from the sources.
 
-*Here* is this year, and *there* is a source. A unit's *counterparts*, or *givers*, are the units there whose results it
-takes: itself last year, say, or those that `match` lists for it. Its *formers* are the units that merged into it.
-A source's *extract* has a *column* for each kind of result, by unit. Its *idle* units had nothing to assess.
-
-A *link* of `links.yaml` (`shape`) says which result to `take`, and `from_` which sources. Its band `is_` turns a
-number into yes or no, and `over` combines several counterparts, as by a sum. Each value keeps its *origin*, the
-words that tell an account where it comes from. An *own* source is this very year. `path` is the place of a link in
-the file, at which its `problems` point.
+A unit's *formers* are the units that merged into it. A value's *origin* tells an account where it comes from.
 """
 
 from __future__ import annotations
@@ -249,7 +242,7 @@ class LinkBuilder:
         *origins* are those that are worded already, by unit. *measure* gets the values; a group has none.
         """
         columns = {source: self._column(link, source, measure) for source in link.from_}
-        counterparts = self._counterparts_with_result(link, columns)
+        counterparts_by_unit = self._counterparts_with_result(link, columns)
 
         # Only a figure that is taken as it is can be merged from those of a unit's formers.
         takes_plain_figure = link.take is shapes.Take.FIGURE and not (link.is_ or link.over)
@@ -263,14 +256,16 @@ class LinkBuilder:
         # a month, and none of the staff may have worked in that month.
         allows_empty_sum = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
         # Any other unit takes the results of its counterparts. Several need `over` to say how they combine.
-        for unit, givers in counterparts.items():
+        for unit, counterparts in counterparts_by_unit.items():
             if unit in merged:
                 continue
-            if len(givers) > 1 and link.over is None:
-                self.problems.add(SEVERAL_RESULTS, path, key=True, unit=unit, count=len(givers))
-            if givers or allows_empty_sum:
-                results = [columns[giver.source].values[giver.unit] for giver in givers]
-                origin = origins.get(unit) or self._origin(link, unit, givers)
+            if len(counterparts) > 1 and link.over is None:
+                self.problems.add(
+                    SEVERAL_RESULTS, path, key=True, unit=unit, count=len(counterparts)
+                )
+            if counterparts or allows_empty_sum:
+                results = [columns[there.source].values[there.unit] for there in counterparts]
+                origin = origins.get(unit) or self._origin(link, unit, counterparts)
                 yield unit, _linked_value(link, combine_results(link, results), origin)
 
     def _counterparts_with_result(

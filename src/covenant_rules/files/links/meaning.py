@@ -1,7 +1,6 @@
 """Checks what a linked number means: of which year it is, in which unit of measure, and out of how many points.
 
-A *link* of `links.yaml` (`shape`) takes a result `from_` other bloc-years, its *sources*. A source's *extract* has
-a *column* for each such result. A *baseline* is last year's figure of a measure, such as `revenue_before`.
+A *baseline* is last year's figure of a measure, such as `revenue_before`.
 A *multiplier* is the "triệu" (million) or "tỷ" (billion) in a title such as "Thu (triệu đồng)".
 """
 

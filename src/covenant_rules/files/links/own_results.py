@@ -3,8 +3,6 @@
 The staff are then *givers*, and the leader's figure is *awaited*: it follows the reports, so it is *settled*
 (computed) when a stage is scored. It starts as the whole range of its measure. Each *round* scores the units and
 narrows the range, since a giver may be a leader too. A unit is *independent* if no round can change its scorecard.
-
-`shape` is the part of `links.yaml` whose source is this year, and an *extract* holds the results that it takes.
 """
 
 from __future__ import annotations
@@ -28,7 +26,7 @@ from covenant_rules.files.links.builder import (
 )
 from covenant_rules.files.links.extraction import empty_policy, extract_columns, idle_units
 from covenant_rules.files.links.linked_values import LinkBuilder
-from covenant_rules.files.links.structuring import EACH_PERIOD, own_part
+from covenant_rules.files.links.structuring import EACH_PERIOD, own_links
 from covenant_rules.files.reports.mergers import check_merged_values
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model import links as shapes
@@ -73,7 +71,7 @@ class OwnResults:
 
 def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
     """Return *bloc* with the figures that its units take from each other, each still as an open range."""
-    shape = own_part(shape)
+    shape = own_links(shape)
     if not shape.figures:
         return bloc
     # Nothing is scored yet, but extracts without results are enough to check the names in the links.

@@ -1,7 +1,6 @@
-"""Opens and scores the *sources* of a year: the other bloc-years from which its `links.yaml` takes results.
+"""Opens and scores the sources of a year: folders, records, or what a program gives in their place.
 
-A source is a folder, a record, or what a program gives in their place. Its *extract* holds the results that are
-taken. `shape` is the parsed `links.yaml`. A *correction* is a later stage that amends the stage `final`.
+A later stage that amends the stage `final` is called its *correction*.
 """
 
 from __future__ import annotations

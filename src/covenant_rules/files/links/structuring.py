@@ -1,7 +1,4 @@
-"""Helpers for the parsed `links.yaml` (`shape`), and the hooks that read it into the model.
-
-A *source* is a bloc-year whose results are taken. A *link* takes one result for a measure or for a group of units.
-"""
+"""Helpers for the parsed `links.yaml`, and the hooks that read it into the model."""
 
 from __future__ import annotations
 
@@ -48,7 +45,7 @@ def column_key(link: Link) -> str:
     return id_at_period(f"{link.take}:{','.join(link.of)}:{link.among or ''}", link.period)
 
 
-def own_part(shape: Links) -> Links:
+def own_links(shape: Links) -> Links:
     """Return the sources that are the year itself, and the figures taken from them."""
     sources = {name: source for name, source in shape.sources.items() if source.path in THIS_YEAR}
     figures = {name: link for name, link in shape.figures.items() if sources.keys() & link.from_}
@@ -57,7 +54,7 @@ def own_part(shape: Links) -> Links:
 
 def without_own_figures(shape: Links) -> Links:
     """Return *shape* without the figures that the year takes from itself; all its sources stay."""
-    own = own_part(shape).figures
+    own = own_links(shape).figures
     figures = {name: link for name, link in shape.figures.items() if name not in own}
     return evolve(shape, figures=figures)
 

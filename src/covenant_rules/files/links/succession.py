@@ -1,8 +1,6 @@
-"""Finds who is who across years: which units of a linked bloc-year, the *source*, each unit of this year stands for.
+"""Finds who is who across years: the counterparts of each unit in a source.
 
-*Here* is this year, and *there* is the source. Ids and titles may both change from year to year, so units are
-*paired* by both. In `links.yaml`, a source's `match` can instead list a unit's *counterparts* there.
-An *idle* unit had nothing to assess.
+Ids and titles may both change from year to year, so units are paired by both, unless `match` lists them.
 """
 
 from __future__ import annotations

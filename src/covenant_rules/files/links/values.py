@@ -1,7 +1,6 @@
 """Turns the results that a unit takes from other bloc-years into one value that its measure can hold.
 
-A result is an interval, since it may be undecided; an end that is None is unbounded. `YES` is 1, `NO` is 0, and
-`MAYBE` runs from 0 to 1. A *band* is a range that a link asks about, such as `is: ">= 90"`.
+An interval's end that is None is unbounded. `MAYBE` runs from `NO` to `YES`.
 """
 
 from __future__ import annotations

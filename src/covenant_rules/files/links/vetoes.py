@@ -1,7 +1,6 @@
 """Carries vetoes across links: a unit that its own bloc bars from awards stays barred where its rank is taken.
 
-A *source* is a bloc-year from which this one takes results, and `shape` is the parsed `links.yaml`. *Here* is this
-year, and *there* is a source. A source may say `vetoes: true` or `false`; otherwise its use decides.
+A source may say `vetoes: true` or `false`; otherwise its use decides.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """Warn of a unit that gets no points for a missing figure, although a reported 0 would earn the most.
 
 A unit without late reports may well leave that cell blank. Such a measure is *best at zero*: it counts from 0, less
-is better, and its line gives nothing without it. A *key* is a measure's id with its period, such as `late@h1`.
-A unit's *evidence* is its report at one stage with all that follows from it.
+is better, and its line gives nothing without it.
 """
 
 from __future__ import annotations

@@ -1,12 +1,11 @@
 """Build reports from cells. Every cell is taken exactly or refused with its location; nothing is dropped.
 
-A *draft* gathers the cells of one unit at one stage, by *key*: a measure (`late`), a measure in a period (`late@h1`),
-or a special row (`waiver:1.2/1`), whose *mark* is the word before the colon. Some cells need more than themselves:
+Some cells need more than themselves:
 
 - A number such as `2.500` *waits* until the file's other numbers show its decimal mark.
 - A *lookalike* has an unknown name that resembles a measure. It is a typo or a spare column, which is decided last.
-- The *tasks* of a list are added up into its figures once all are read.
-- A *bundle* is many figures of one unit that are parsed already, for speed. It is taken apart where it meets others.
+- The tasks of a list are added up into its figures once all are read.
+- A bundle is taken apart where it meets other cells.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from pathlib import PurePath
 
 from attrs import evolve
 
-from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Report, mark_checked
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Report, note_checked
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.absent_zeros import check_absent_zeros
@@ -37,7 +36,11 @@ from covenant_rules.files.reports.likely_slips import (
     unit_locator,
 )
 from covenant_rules.files.reports.locating import Locate
-from covenant_rules.files.reports.mark_reader import REPORTED_TWICE, UNKNOWN_MEASURE, MarkReader
+from covenant_rules.files.reports.mark_reader import (
+    REPORTED_TWICE,
+    UNKNOWN_MEASURE,
+    SpecialRowReader,
+)
 from covenant_rules.files.reports.mergers import check_merged_values
 from covenant_rules.files.reports.rule_decimals import TOO_MANY_DECIMALS, with_advice_for_rule
 from covenant_rules.files.tabular.cells import (
@@ -123,11 +126,11 @@ def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]
         return drafts[unit, stage].cells[key].value_span
 
     # Whether points on a form are agreed ones depends on the unit's figures, so it is known only now.
-    have_drafts_changed = _mark_agreed_points(bloc, drafts.values(), locate)
+    have_drafts_changed = _turn_stated_into_agreed(bloc, drafts.values(), locate)
     if have_drafts_changed:
         bloc = evolve(bloc, reports=tuple(draft.report() for draft in drafts.values()))
     for report in bloc.reports:
-        mark_checked(report, bloc.covenant)  # parsing has checked each figure's limits
+        note_checked(report, bloc.covenant)  # parsing has checked each figure's limits
 
     # Each cell is valid by itself. Now check them together, and look for likely slips.
     check_reports(bloc, locate, problems)
@@ -163,7 +166,7 @@ def is_illustrative(report: Report) -> bool:
     return any(normalise(note).startswith(markers) for note in report.notes.values())
 
 
-def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> bool:
+def _turn_stated_into_agreed(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> bool:
     """Turn points stated on a form into agreed points where they must be, and say whether any draft changed.
 
     They are agreed if the unit's figures do not give them, and their note says who decided.
@@ -231,7 +234,7 @@ def borrowed_mark_warning(
     )
 
 
-def _skipped_part(cell: Cell) -> Text:
+def _skipped_text(cell: Cell) -> Text:
     """Describe what is skipped with *cell*: its column if the header names the measures, else its row."""
     name = cell.measure.partition("@")[0][:80]
     if cell.origin.measure_column is None:
@@ -258,7 +261,7 @@ class _Builder:
         self.measures = vocabulary.measures
         self.problems = problems
         self.drafts = Drafts(vocabulary, problems)
-        self.marks = MarkReader(vocabulary, problems)
+        self.special_rows = SpecialRowReader(vocabulary, problems)
         self.parsed: dict[tuple[str, object], Fraction] = {}
         self.waiting: list[tuple[Cell, Draft]] = []
         self.tasks: dict[tuple[Draft, str], list[Cell]] = defaultdict(list)
@@ -289,8 +292,8 @@ class _Builder:
                 without_draft = (cell for cell in cells if not self.drafts.of_same_unit(cell))
                 self.take_all(cell._replace(value=None, note="") for cell in without_draft)
         for cells in skipped.values():
-            parts = Text.joined("; ", map(_skipped_part, cells))
-            self.problems.append(diagnostic(SKIPPED, cells[0].measure_span, parts=parts))
+            listed = Text.joined("; ", map(_skipped_text, cells))
+            self.problems.append(diagnostic(SKIPPED, cells[0].measure_span, parts=listed))
 
     def _is_misspelt(self, cells: list[Cell]) -> bool:
         """Say whether an unknown name, under which these *cells* stand, is a typo for a measure that it resembles.
@@ -459,12 +462,12 @@ class _Builder:
 
         An exemption or rejection then counts as a yes. A waiver does not, since its answer must name the authority.
         """
-        mark = cell.measure.partition(":")[0]
+        prefix = cell.measure.partition(":")[0]
         # Only where each row names its key is the note about this very cell.
         has_reason = cell.note and cell.origin.measure_column
-        if has_reason and mark in (WAIVER, NOT_APPLICABLE, INVALID):
+        if has_reason and prefix in (WAIVER, NOT_APPLICABLE, INVALID):
             # In old records a reason alone never meant yes.
-            holds = mark != WAIVER and not undone("reason-alone-means-yes")
+            holds = prefix != WAIVER and not undone("reason-alone-means-yes")
             answer = word("ledger.yes" if holds else "ledger.no")
             self.problems.append(
                 diagnostic(
@@ -511,9 +514,9 @@ class _Builder:
                 )
                 draft.values[cell.measure] = number
                 return number
-            mark, colon, _ = cell.measure.partition(":")
-            if colon and " " not in mark:  # a special row, and no title that has a colon
-                self.marks.take(cell, draft, decimal_mark)
+            prefix, colon, _ = cell.measure.partition(":")
+            if colon and " " not in prefix:  # a special row, and no title that has a colon
+                self.special_rows.take(cell, draft, decimal_mark)
             elif cell.measure_span not in self.unknown_measures:  # once for a column
                 self.unknown_measures.add(cell.measure_span)
                 self.problems.append(self._wrong_measure(cell))
@@ -626,8 +629,8 @@ class _Builder:
             tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
             if len(tasks) < len(cells):  # a list with an incomplete task has no sums yet
                 continue
-            for part, value in task_list_figures(tasks, lists[name]).items():
-                key = id_at_period(f"{name}.{part}", period or None)
+            for sum_name, value in task_list_figures(tasks, lists[name]).items():
+                key = id_at_period(f"{name}.{sum_name}", period or None)
                 self._take_sum(cells[0], key, value, draft)
 
     def _tasks_by_list(self) -> dict[tuple[Draft, str, str], list[Cell]]:

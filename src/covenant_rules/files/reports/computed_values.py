@@ -2,7 +2,6 @@
 
 A `ValueCheck` has a formula (`node`), the `quantity` whose limits and step its value must keep, and the `code` of its
 diagnostic. If it has a `pair`, it checks that a part does not exceed its whole.
-A unit's *evidence* is its report at one stage with all that follows from it.
 """
 
 from __future__ import annotations

@@ -1,9 +1,4 @@
-"""Check what several cells say together, once every cell has been read.
-
-A unit's *evidence* is its report at one stage with all that follows from it.
-A period that does not count for it, such as a month of leave, is named by the ending of its keys, such as `@t3`.
-A *node* is a content or criterion.
-"""
+"""Check what several cells say together, once every cell has been read."""
 
 from __future__ import annotations
 
@@ -33,7 +28,7 @@ IMPOSSIBLE_POINTS = "E522"
 TWO_BLOCS = "E641"
 NO_BLOC = "E642"
 AGREED_BEYOND_RANGE = "W645"
-IDLE_FIGURES = "W646"
+UNUSED_FIGURES = "W646"
 EXCUSED_MARK = "W647"
 NO_POST = "W648"
 POINTS_AND_EXEMPTION = "W649"
@@ -154,28 +149,28 @@ def _escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
 def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Warn once if a unit reports something for periods that do not count for it, such as a month of leave."""
     # The keys of those periods have these endings, such as `@t3`.
-    idle_endings = evidence.uncounted_period_suffixes
-    if not idle_endings:
+    uncounted_endings = evidence.uncounted_period_suffixes
+    if not uncounted_endings:
         return
     report = evidence.report
-    # An exemption is no unused figure: it may be what makes the period idle.
+    # An exemption is no unused figure: it may be why the period does not count.
     unused = [
         key
         for key in keys_of(report)
-        if key.endswith(idle_endings) and not key.startswith(f"{NOT_APPLICABLE}:")
+        if key.endswith(uncounted_endings) and not key.startswith(f"{NOT_APPLICABLE}:")
     ]
     endings = {key[key.index("@") :] for key in unused}
     if report.stated and not evidence.participation.counted_periods:
         # No period counts, so points for the whole year are unused too.
         unused += [key for key in keys_of(report) if key.partition(":")[0] in (STATED, AGREED)]
-        endings = set(idle_endings)
+        endings = set(uncounted_endings)
     if unused:
         titles = [
             period.title for period in evidence.shared_covenant.periods if period.mark in endings
         ]
         at = locate(report.unit, report.stage, unused[0])
         periods = Text.joined(", ", titles)
-        yield diagnostic(IDLE_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
+        yield diagnostic(UNUSED_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
 
 
 def _check_excused_jurors(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:

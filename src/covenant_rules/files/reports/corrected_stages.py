@@ -1,8 +1,6 @@
 """Complete a stage that holds only corrections with everything else from the stage that it corrects.
 
 A covenant may say that the appraisal `corrects` the self-assessment, so that the appraisal lists only what it changes.
-A *draft* is a report in the making, with the cell of each *key*: a measure (`late`), or a special row
-(`waiver:1.2/1`), whose *mark* is the word before the colon.
 """
 
 from __future__ import annotations
@@ -18,8 +16,8 @@ from covenant_rules.text.stages import corrected_stages, stage_key
 
 NOTHING_TO_CORRECT = "W656"
 INHERITED_DECISIONS = "W658"
-# By the mark of a key, the attributes of a draft that hold its value. A measure has no mark.
-_ATTRIBUTES_BY_MARK = {
+# By the prefix of a key, the attributes of a draft that hold its value. A measure has no prefix.
+_ATTRIBUTES_BY_PREFIX = {
     "": ("values",),
     STATED: ("stated",),
     AGREED: ("stated", "agreed"),
@@ -91,15 +89,15 @@ def _inherit(draft: Draft, original: Draft) -> list[str]:
     replaced = _replaced_keys(draft)
     draft.bloc = draft.bloc or original.bloc
     for key, cell in original.cells.items():
-        mark, _, name = key.rpartition(":")  # the mark of a measure is ""
-        is_inheritable = mark in _ATTRIBUTES_BY_MARK  # all but a unit's own `self_score:1.2`
+        prefix, _, name = key.rpartition(":")  # the prefix of a measure is ""
+        is_inheritable = prefix in _ATTRIBUTES_BY_PREFIX  # all but a unit's own `self_score:1.2`
         if key in replaced or not is_inheritable:
             continue
         draft.cells[key] = cell
         if key in original.notes:
             draft.notes.setdefault(key, original.notes[key])
         # The value lies in the dict for its kind of row: that of `waiver:1.2/1` is `waivers["1.2/1"]`.
-        for attribute in _ATTRIBUTES_BY_MARK[mark]:
+        for attribute in _ATTRIBUTES_BY_PREFIX[prefix]:
             original_values = getattr(original, attribute)
             if name in original_values:
                 getattr(draft, attribute)[name] = original_values[name]
@@ -113,7 +111,7 @@ def _replaced_keys(correction: Draft) -> set[str]:
     replaced.update(f"{INVALID}:{measure}" for measure in correction.values)
     # Stated and agreed points replace each other.
     for key in correction.cells:
-        mark, _, node = key.partition(":")
-        if mark in (STATED, AGREED):
+        prefix, _, node = key.partition(":")
+        if prefix in (STATED, AGREED):
             replaced.update((f"{STATED}:{node}", f"{AGREED}:{node}"))
     return replaced

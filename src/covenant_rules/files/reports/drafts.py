@@ -1,9 +1,8 @@
 """Drafts: reports while their cells are gathered, filed by unit and stage.
 
-A *key* says what a value is, such as `late@h1` or `waiver:1.2/1`, and its *place* is where it stood, as text.
-There are two shortcuts for large tables. A *bundle* is many figures of one unit that are parsed already; it is kept
-with the cell that carried it, called `first`. A *plain row* is a row of a long frame that holds only valid figures.
-Its draft is *frozen*: it shares the row's figures, and must be *thawed* before anything is added.
+A value's *place* is where it stood, as text. A bundle is kept with the cell that carried it, called `first`.
+A *plain row* is a row of a long frame that holds only valid figures. As a shortcut, its draft is *frozen*: it shares
+the row's figures, and must be thawed before anything is added.
 """
 
 from __future__ import annotations
@@ -66,7 +65,7 @@ class _Rows(NamedTuple):
 
 @define(eq=False)
 class Draft:
-    """The parts of one `Report`, and the cell of each key."""
+    """The fields of one `Report`, and the cell of each key."""
 
     unit: str
     stage: str
@@ -89,7 +88,7 @@ class Draft:
     def of_row(cls, unit: str, stage: str, rows: _Rows, index: int) -> Draft:
         """Return the frozen draft of one plain row.
 
-        Its other parts are one shared empty mapping, since thousands of them would keep the garbage collector busy.
+        Its other fields are one shared empty mapping, since thousands of them would keep the garbage collector busy.
         """
         nothing: Any = frozen_dict({})
         return cls(

@@ -1,7 +1,4 @@
-"""Turn what was typed or uploaded into rows of text, in the one spelling that a program can store and give back.
-
-A *key* is what such a row has as its `measure`: a figure (`late@h1`) or a special row (`waiver:1.2/1`).
-"""
+"""Turn what was typed or uploaded into rows of text, in the one spelling that a program can store and give back."""
 
 from __future__ import annotations
 
@@ -146,8 +143,8 @@ def _without_task_sums(
     """Return the rows of *figures* except the sums of *tasks*, which would else be reported twice."""
     sums = set()
     for task in tasks:
-        for part in SUMS:
-            key = id_at_period(f"{task['list']}.{part}", task["period"] or None)
+        for sum_name in SUMS:
+            key = id_at_period(f"{task['list']}.{sum_name}", task["period"] or None)
             sums.add((task["unit"], task["stage"], key))
     return tuple(row for row in figures if (row["unit"], row["stage"], row["measure"]) not in sums)
 

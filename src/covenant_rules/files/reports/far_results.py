@@ -1,7 +1,6 @@
 """Warn of results that are about a hundred times off their targets, or more: one of the two is in another scale.
 
 A unit may have registered 5 for 5 billion đồng, and then report 4,000 in millions.
-A unit's *evidence* is its report at one stage with all that follows from it.
 """
 
 from __future__ import annotations

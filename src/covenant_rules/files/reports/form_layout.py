@@ -1,10 +1,8 @@
 """Lay out a form: the pages and rows on which a unit reports everything that the covenant asks of it.
 
 Writing and reading a form share this layout. There is a page for each content, and a *last page* for special rows
-and for figures that earn no points. A row is known by its unit and its *key*, which is what a report has in its
-column `measure`: a figure (`late`, or `late@h1` in a period) or a special row (`waiver:1.2/1`). A heading or remark
-asks for nothing, and its key begins with `#`. A *node* is a content or criterion, and a period's
-`mark` is the ending that it gives to keys, such as `@h1`.
+and for figures that earn no points. A row is known by its unit and its key. A heading or remark asks for nothing, and
+its key begins with `#`.
 """
 
 from __future__ import annotations
@@ -307,9 +305,9 @@ def reporting_unit_name(unit: str, registration: Registration, language: Languag
 def task_sums(covenant: Covenant) -> set[str]:
     """Return the keys of the figures that are summed from lists of tasks."""
     return {
-        id_at_period(f"{name}.{part}", period)
+        id_at_period(f"{name}.{sum_name}", period)
         for name in covenant.tasks
-        for part in SUMS
+        for sum_name in SUMS
         for period in covenant.period_ids
     }
 
@@ -337,10 +335,10 @@ def kind_of_key(key: str) -> Kind:
     >>> [kind_of_key(key).value for key in ("late@h1", "waiver:1.2/1", "agreed:1.2")]
     ['measure', 'waiver', 'points']
     """
-    mark, separator, _ = key.partition(":")
-    if separator and mark == AGREED:
+    prefix, separator, _ = key.partition(":")
+    if separator and prefix == AGREED:
         return Kind.POINTS
-    return Kind(mark) if separator and mark in ASKED else Kind.MEASURE
+    return Kind(prefix) if separator and prefix in ASKED else Kind.MEASURE
 
 
 def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str | None, str]]:
@@ -353,8 +351,8 @@ def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str
         key: (value, "") for key, value in report.values.items()
     }
     for name, points in report.stated.items():
-        mark = AGREED if name in report.agreed else Kind.POINTS
-        answers[f"{mark}:{name}"] = (points, "")
+        prefix = AGREED if name in report.agreed else Kind.POINTS
+        answers[f"{prefix}:{name}"] = (points, "")
     for name, points in report.self_scores.items():
         answers[f"{SELF_SCORE}:{name}"] = (points, "")
     for name, waiver in report.waivers.items():
@@ -605,7 +603,7 @@ class _UnitForm:
         return f"{title}, {period_titles.get(period_id, period_id)}" if period_id else title
 
     def _targets(self, lines: Iterable[Line]) -> str:
-        """Return the targets of *lines* as the unit signed them, each once and parted by semicolons.
+        """Return the targets of *lines* as the unit signed them, each once and separated by semicolons.
 
         A form that comes back is compared with this text, so its spelling is part of the file format.
         """
@@ -709,7 +707,7 @@ class _UnitForm:
         """Return the row that asks for *key*, with the title of the node, line or measure that it is about."""
         kind = kind_of_key(key)
         name = key if kind is Kind.MEASURE else key.partition(":")[2]
-        period = next((part for part in self.covenant.periods if name.endswith(part.mark)), None)
+        period = next((each for each in self.covenant.periods if name.endswith(each.mark)), None)
         if period and kind in (Kind.NOT_APPLICABLE, Kind.WAIVER, Kind.POINTS):
             # `points:1.2@h1` gets the row of `points:1.2`, with the period added to its title.
             row = self._last_page_row(key.removesuffix(period.mark))
@@ -776,14 +774,14 @@ def without_hints(text: str, language: Language) -> str:
     """Return a title or a target without the words that the forms of some releases add to it.
 
     These are the hint at the same months of last year, the unit of a count, and `(đồng)` after a scaled unit.
-    Several targets are parted by semicolons.
+    Several targets are separated by semicolons.
     """
     cases = Quantity(Unit.COUNT).name.in_(language)
     text = text.removesuffix(say("links.same_months", language)).removesuffix(f" ({cases})")
     bare = text.removesuffix(f" ({Quantity(Unit.MONEY).name.in_(language)})")
     if _has_scaled_unit(bare):
         text = bare
-    return "; ".join(part.removesuffix(f" {cases}") for part in text.split("; "))
+    return "; ".join(item.removesuffix(f" {cases}") for item in text.split("; "))
 
 
 def _figures_without_points(bloc: Bloc) -> set[str]:

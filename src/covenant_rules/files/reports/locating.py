@@ -1,7 +1,4 @@
-"""Find the cell that a diagnostic is about, by its *key*.
-
-A key is a figure (`rate@h1`) or a special row (`agreed:1.2`). A *node* is a content or criterion.
-"""
+"""Find the cell that a diagnostic is about, by its key."""
 
 from __future__ import annotations
 

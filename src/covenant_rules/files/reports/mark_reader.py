@@ -1,7 +1,6 @@
 """Read special rows: what a report says beside its figures, in the column of the measure.
 
-The word before the colon is the row's *mark*, and what follows is its *name*, which may end in a period: `1.2@h1`.
-A *node* is a content or criterion. The marks are:
+What follows the colon is the row's *name*, which may end in a period: `1.2@h1`. The prefixes are:
 
 `points:ID` the points of a whole content or criterion, stated and not derived;
 `agreed:ID` such points that a meeting agreed on beyond what the covenant gives, the note saying who decided;
@@ -48,7 +47,7 @@ from covenant_rules.text.language import word
 from covenant_rules.text.stages import corrected_stages
 
 REPORTED_TWICE = "E511"
-UNKNOWN_MARK = "E512"
+UNKNOWN_PREFIX = "E512"
 UNKNOWN_MEASURE = "E513"
 UNKNOWN_NODE = "E515"
 NO_PENALTY = "E516"
@@ -63,60 +62,60 @@ UNCLEAR_ANSWER = "W619"
 NO_IS_NOT_ZERO = "W659"
 
 
-def _holds_its_reason(mark: str, cell: Cell) -> bool:
+def _holds_its_reason(prefix: str, cell: Cell) -> bool:
     """Say whether an exemption or rejection without a note has its reason in place of its value.
 
     That takes several words, since one unknown word may be a mistyped answer.
     """
-    if cell.note or is_clear_answer(mark, cell.value):
+    if cell.note or is_clear_answer(prefix, cell.value):
         return False
     return len(cell_text(cell.value).split()) > 1
 
 
 @frozen
-class MarkReader:
+class SpecialRowReader:
     """Puts special rows into their drafts, or adds to *problems* why they cannot be taken."""
 
     vocabulary: Vocabulary
     problems: list[Diagnostic]
 
     def take(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
-        """Take one special row, by its mark.
+        """Take one special row, by its prefix.
 
         Raises:
             NumberError: its value cannot be read.
         """
-        mark, _, name = cell.measure.partition(":")
-        if mark in (STATED, AGREED) and withdraws_points(cell.value):
+        prefix, _, name = cell.measure.partition(":")
+        if prefix in (STATED, AGREED) and withdraws_points(cell.value):
             self._check_no_points(cell, name, draft)
-        elif mark in (STATED, AGREED):
+        elif prefix in (STATED, AGREED):
             self._take_points(cell, draft, decimal_mark)
-        elif mark == SELF_SCORE:
+        elif prefix == SELF_SCORE:
             self._take_self_score(cell, name, draft)
-        elif mark in (WAIVER, NOT_APPLICABLE, INVALID):
+        elif prefix in (WAIVER, NOT_APPLICABLE, INVALID):
             self._take_yes_or_no(cell, draft)
         else:
-            marks = ", ".join(f"{known}:" for known in MARKS)
-            near = did_you_mean(mark, MARKS)
+            prefixes = ", ".join(f"{known}:" for known in MARKS)
+            near = did_you_mean(prefix, MARKS)
             self.problems.append(
                 diagnostic(
-                    UNKNOWN_MARK,
+                    UNKNOWN_PREFIX,
                     cell.measure_span,
-                    mark=mark,
-                    marks=marks,
+                    mark=prefix,
+                    marks=prefixes,
                     suggestion=near and f"{near}:",
                 )
             )
 
     def _take_yes_or_no(self, cell: Cell, draft: Draft) -> None:
         """Take a waiver, exemption or rejection if its value means yes, and warn if that value is unclear."""
-        mark, _, name = cell.measure.partition(":")
-        holds = parse_mark(mark, cell.value)
+        prefix, _, name = cell.measure.partition(":")
+        holds = parse_mark(prefix, cell.value)
         # The reason was typed in place of the answer, so it becomes the note.
-        if _holds_its_reason(mark, cell):
+        if _holds_its_reason(prefix, cell):
             cell = cell._replace(note=cell_text(cell.value))
             draft.notes[cell.measure] = cell.note
-        if not is_clear_answer(mark, cell.value):
+        if not is_clear_answer(prefix, cell.value):
             answer = word("ledger.yes" if holds else "ledger.no")
             self.problems.append(
                 diagnostic(
@@ -129,17 +128,17 @@ class MarkReader:
             )
         if not holds:
             return
-        if mark == WAIVER:
+        if prefix == WAIVER:
             self._take_waiver(cell, name, draft)
-        elif mark == NOT_APPLICABLE:
+        elif prefix == NOT_APPLICABLE:
             self._take_exemption(cell, name, draft)
         else:
             self._take_rejection(cell, name, draft)
 
     def _take_points(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
         """Take the stated or agreed points of a node; agreed ones need a note that says who decided."""
-        mark, _, name = cell.measure.partition(":")
-        if mark == AGREED and not cell.note:
+        prefix, _, name = cell.measure.partition(":")
+        if prefix == AGREED and not cell.note:
             self.problems.append(diagnostic(NO_REASON, cell.value_span, node=name))
         elif name in draft.stated:  # it has both `points:` and `agreed:`
             self.problems.append(
@@ -147,7 +146,7 @@ class MarkReader:
             )
         elif node := self._node(cell, name):
             draft.stated[name] = parse_points(cell.value, node.points, decimal_mark)
-            if mark == AGREED:
+            if prefix == AGREED:
                 draft.agreed[name] = cell.note
 
     def _check_no_points(self, cell: Cell, name: str, draft: Draft) -> None:
@@ -249,8 +248,8 @@ class MarkReader:
 
     def _without_period(self, name: str) -> str:
         """Return `1.2` for `1.2@h1`. An unknown period stays, so that the name is not found."""
-        subject, _, period = name.partition("@")
-        return subject if period in self.vocabulary.covenant.period_ids else name
+        bare_name, _, period = name.partition("@")
+        return bare_name if period in self.vocabulary.covenant.period_ids else name
 
     def _node(self, cell: Cell, name: str) -> Content | Criterion | None:
         """Return the content or criterion that *name* means, or None with an error added."""

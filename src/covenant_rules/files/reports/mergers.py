@@ -2,8 +2,6 @@
 
 A measure's `merge` says how their figures are put together, for example as a sum or a mean. The result may be
 a value that no single unit could report: beyond the measure's limits, or between two of its steps or levels.
-A *key* names a figure (`late@h1`, in a period) or a special row (`waiver:1.2/1`). A unit's *evidence* is its report
-at one stage with all that follows from it.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Read the cells of reports from whatever they come in: a table, a form, a filled scoring table, or a folder of these.
 
-A source is a `Path`, or what a program has `Given`: bytes, rows or a frame. *shown* is its name in messages.
+A source is a `Path`, or what a program has `Given`: bytes, rows or a frame.
 A *long* table has one figure or task in each row; a large one is read by a shortcut, `LongTable`.
 """
 
@@ -128,7 +128,7 @@ def report_files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Giv
 
 
 def _is_hidden(name: str) -> bool:
-    """Say whether a file is one that systems and offices leave behind, such as Excel's locks or Spark's marks."""
+    """Say whether a file is left behind by systems and offices, such as Excel's locks or Spark's status files."""
     return name.startswith((".", "~$")) or name.casefold() in _LEFT_BEHIND
 
 
@@ -139,28 +139,30 @@ def _read(
 
     A file is tried as a large long table, as a form, as a scoring table, and last as any table of figures.
     """
-    shown = str(path)
+    file_name = str(path)
     if isinstance(path, Given) and not path.is_text:  # rows or a frame
-        return frame_cells(path.content, shown, bloc, problems)
+        return frame_cells(path.content, file_name, bloc, problems)
     if isinstance(path, Path) and path.suffix.lower() not in SUFFIXES:
-        raise unknown_format_error(shown, path.suffix.lower())
-    data = path.data if isinstance(path, Given) else read_data(path, shown)
+        raise unknown_format_error(file_name, path.suffix.lower())
+    data = path.data if isinstance(path, Given) else read_data(path, file_name)
     if bloc is None:
-        read_grids(data, shown)  # only to raise if the file cannot be opened
+        read_grids(data, file_name)  # only to raise if the file cannot be opened
         return ()
 
     # A Parquet file is decoded once, for both the shortcut and the ordinary reader.
     parquet = None
     if data.startswith(PARQUET_MAGIC):
-        parquet = report_table(parquet_table(data, shown), shown, Vocabulary.of(bloc), problems)
+        parquet = report_table(
+            parquet_table(data, file_name), file_name, Vocabulary.of(bloc), problems
+        )
     # The shortcut for large tables gives None if it does not apply.
-    cells = _read_long_file(data, parquet, shown, bloc, problems)
+    cells = _read_long_file(data, parquet, file_name, bloc, problems)
     if cells is not None:
         if parquet is None and len(data) <= MAX_TEXT_BYTES:
             texts[REPORTS_CSV] = data.decode()
         return cells
 
-    grids = read_grids(data, shown) if parquet is None else (read_arrow(parquet, shown),)
+    grids = read_grids(data, file_name) if parquet is None else (read_arrow(parquet, file_name),)
     problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
     answers = _read_form_or_scores(grids, bloc, problems)
     if answers is not None:
@@ -171,7 +173,7 @@ def _read(
     if is_csv_file and b"\0" not in data:  # zero bytes show UTF-16
         with suppress(UnicodeDecodeError):
             texts[REPORTS_CSV] = data.decode()
-    return _search_tables(grids, shown, bloc, problems)
+    return _search_tables(grids, file_name, bloc, problems)
 
 
 def _read_form_or_scores(
@@ -188,48 +190,48 @@ def _read_form_or_scores(
 
 
 def _search_tables(
-    grids: Sequence[Grid], shown: str, bloc: Bloc, problems: list[Diagnostic]
+    grids: Sequence[Grid], file_name: str, bloc: Bloc, problems: list[Diagnostic]
 ) -> Iterable[Cell]:
     from covenant_rules.files.tabular.rows import file_cells  # noqa: PLC0415  (figures named by id need none of it)
 
-    return file_cells(grids, shown, Vocabulary.of(bloc), problems)
+    return file_cells(grids, file_name, Vocabulary.of(bloc), problems)
 
 
 def frame_cells(
-    frame: object, shown: str, bloc: Bloc | None, problems: list[Diagnostic]
+    frame: object, file_name: str, bloc: Bloc | None, problems: list[Diagnostic]
 ) -> Iterable[Cell]:
     """Return the cells of a data frame, or of rows that are mappings; without a *bloc* it is only opened."""
     if bloc is None:
-        read_frame(frame, shown)
+        read_frame(frame, file_name)
         return ()
     frame = normalise_frame(frame, Vocabulary.of(bloc))
     if has_columns(frame):
-        table = report_table(frame, shown, Vocabulary.of(bloc), problems)
+        table = report_table(frame, file_name, Vocabulary.of(bloc), problems)
         # A large table with one figure or task in each row has a shortcut, which gives None for any other.
         if len(table) >= LARGE_FRAME_ROWS:
-            cells = _read_long_table(table, shown, bloc, problems, is_file=False)
+            cells = _read_long_table(table, file_name, bloc, problems, is_file=False)
             if cells is not None:
                 return cells
         frame = table
-    grid = read_frame(frame, shown)
-    return _search_tables([grid], shown, bloc, problems)
+    grid = read_frame(frame, file_name)
+    return _search_tables([grid], file_name, bloc, problems)
 
 
 def _read_long_file(
-    data: bytes, table: Sized | None, shown: str, bloc: Bloc, problems: list[Diagnostic]
+    data: bytes, table: Sized | None, file_name: str, bloc: Bloc, problems: list[Diagnostic]
 ) -> Iterable[Cell] | None:
     """Return the cells of a large long table in CSV *data*, or in the *table* of a Parquet file; else None."""
     if table is not None:
         if len(table) < LARGE_FRAME_ROWS:
             return None
-        return _read_long_table(table, shown, bloc, problems, is_file=True)
-    if len(data) < LARGE_CSV_BYTES or not is_csv(data, shown):
+        return _read_long_table(table, file_name, bloc, problems, is_file=True)
+    if len(data) < LARGE_CSV_BYTES or not is_csv(data, file_name):
         return None
-    return _read_long_table(data, shown, bloc, problems, is_file=True)
+    return _read_long_table(data, file_name, bloc, problems, is_file=True)
 
 
 def _read_long_table(
-    content: object, shown: str, bloc: Bloc, problems: list[Diagnostic], *, is_file: bool
+    content: object, file_name: str, bloc: Bloc, problems: list[Diagnostic], *, is_file: bool
 ) -> Iterable[Cell] | None:
     """Return the cells of CSV bytes or an Arrow table with one figure or task in each row; None for any other."""
     from covenant_rules.files.tabular import arrow_blocks, csv_blocks, long_tables  # noqa: PLC0415  (few are large)
@@ -237,9 +239,9 @@ def _read_long_table(
     try:
         blocks: csv_blocks.CsvBlocks | arrow_blocks.ArrowBlocks
         if isinstance(content, bytes):
-            blocks = csv_blocks.CsvBlocks(content, shown)
+            blocks = csv_blocks.CsvBlocks(content, file_name)
         else:
-            blocks = arrow_blocks.ArrowBlocks(content, shown)
+            blocks = arrow_blocks.ArrowBlocks(content, file_name)
         table = long_tables.LongTable(blocks, Vocabulary.of(bloc))
         if is_file and _speaks_of_points(table.head):  # it may be a scoring table
             return None

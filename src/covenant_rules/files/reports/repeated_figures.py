@@ -5,8 +5,8 @@ of `failed_checks`, and whether a per cent looks like a fraction. So after many 
 are compiled into one function. If that finds a figure suspect, the ordinary checks then judge it.
 
 The *example* is the evidence of the last such report. The function's *arguments* are the figures and the unit's
-registered targets; all else is as in the example. A `Pair` is a numerator and a denominator. *Roots* are whole
-formulas, and a formula is *open* if a missing figure leaves it without a number.
+registered targets; all else is as in the example. *Roots* are whole formulas, and a formula is
+*open* if a missing figure leaves it without a number.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """A quick first look at the numbers of a unit, which tells whether the slower checks could find anything.
 
-Units with slots each have a covenant of their own. What all have in common is prepared once, and only the filled
-slots for each. A `Pair` is a numerator and a denominator.
+Units with slots each have their own covenant. What all share is prepared once, and only the filled slots for each.
 """
 
 from __future__ import annotations

@@ -18,9 +18,9 @@ BLOCK_ROWS = 2**13
 class ArrowBlocks:
     """The rows of a table, numbered from 1; its header is row 0."""
 
-    def __init__(self, table: Any, shown: str) -> None:
+    def __init__(self, table: Any, file_name: str) -> None:
         self._table = table
-        self.shown = shown
+        self.file_name = file_name
 
     def __len__(self) -> int:
         return len(self._table)
@@ -47,7 +47,7 @@ class ArrowBlocks:
         rows = {0: self._table.column_names}
         for number in sorted(number for number in numbers if number != 0):
             rows[number] = [column[number - 1].as_py() for column in self._table.columns]
-        return Grid(self.shown, rows)
+        return Grid(self.file_name, rows)
 
 
 def _texts(column: Any) -> Sequence[str]:

@@ -1,8 +1,7 @@
 """Gather the rows of one unit in a long table into one `Bundle`: its figures, or the sums of its tasks.
 
 This is a shortcut for large files. It works on whole slices of columns, and parses each distinct text once.
-It takes only *plain* cells, which are valid and need no warning. Any other raises `NotPlainError`, and then
-the ordinary reader gets all rows of that unit. A *key* is a measure's id with its period, such as `ho_so@h1`.
+A cell that is not plain raises `NotPlainError`, and then the ordinary reader gets all rows of that unit.
 
 A list of tasks comes to five `SUMS`: assigned, done, undone, good and timely. They are *packed* into one integer,
 `SUM_BITS` bits for each and the first sum lowest, so that a task costs one addition. A task's *weight* is what it
@@ -94,7 +93,7 @@ class FigureBundler:
         Any cell that needs a closer look raises `NotPlainError`.
         """
         try:
-            # For speed, each step maps over a slice of a whole column. Columns are numbered from 1, hence `- 1`.
+            # For speed, each operation maps over a slice of a whole column. Columns are numbered from 1, hence `- 1`.
             keys = list(map(self._keys.__getitem__, columns[self._measure_column - 1][rows]))
         except KeyError as error:  # a title, a special row or a typo instead of a key
             raise NotPlainError from error
@@ -187,7 +186,7 @@ class TaskBundler:
     def add(self, unit: UnitRows, columns: Columns, rows: slice, line: int) -> None:
         """Add the tasks in neighbouring *rows* of one list to the sums of *unit*; the first stands on *line*.
 
-        For speed, each step maps over a slice of a whole column. Columns are numbered from 1, hence `- 1`.
+        For speed, each operation maps over a slice of a whole column. Columns are numbered from 1, hence `- 1`.
         """
         # All these rows name the same list and period, so the first speaks for them.
         list_and_period = tuple([columns[column - 1][rows.start] for column in self.list_columns])
@@ -240,7 +239,7 @@ class TaskBundler:
 
     def _new_list(self, name: str, period: str, rules: TaskList) -> _List:
         """Return the list *name* in a *period*, sharing what other lists and periods have parsed already."""
-        keys = [id_at_period(f"{name}.{part}", period or None) for part in SUMS]
+        keys = [id_at_period(f"{name}.{sum_name}", period or None) for sum_name in SUMS]
         measures = self._vocabulary.measures
         # The covenant does not ask for these sums, as when the period is left out; the ordinary reader says so.
         if not all(key in measures for key in keys):

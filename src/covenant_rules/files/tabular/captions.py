@@ -1,4 +1,4 @@
-"""Read a table's *caption*: what the text above it, or the name of its worksheet or file, says of all its figures.
+"""Read what a table's caption says of its figures.
 
 `Đơn vị: Xã An Bình` (unit: An Bình commune) says whose they are, and `ĐVT: triệu đồng` that they are in millions.
 A *stated* name is one that stands behind such a label. The *stem* is the file's name without its suffix.

@@ -1,9 +1,4 @@
-"""Cells: one reported value with its location, whatever file it came from.
-
-A *key* says what a value is: a measure (`ho_so`), a measure in a period (`ho_so@h1`), or a special row
-(`waiver:1.2/1`). The word before the colon of a special row is its *mark*. Rows and columns count from 1.
-A *plain* figure is valid as it stands and needs no warning, so many of them can travel together in one cell.
-"""
+"""Cells: one reported value with its location, whatever file it came from."""
 
 from __future__ import annotations
 
@@ -20,7 +15,7 @@ from covenant_rules.text.diagnostics import LONGEST_NAME, Span
 UNIT, STAGE, MEASURE, VALUE, NOTE = "unit", "stage", "measure", "value", "note"
 TASK = "task"  # a table with this column lists tasks
 BLOC = "bloc"
-# The marks of special rows: what a report says of a criterion, a line or a measure, beside its values.
+# The prefixes of special rows: what a report says of a criterion, a line or a measure, beside its values.
 STATED, WAIVER, NOT_APPLICABLE, INVALID = "points", "waiver", "not_applicable", "invalid"
 # The points that a unit gives itself. They are compared with what its figures earn, and never counted.
 SELF_SCORE = "self_score"
@@ -202,4 +197,4 @@ def join_note_and_evidence(note: str, evidence: str) -> str:
     >>> join_note_and_evidence("số liệu tạm tính", "QĐ 12/QĐ-UBND")
     'số liệu tạm tính\nCăn cứ: QĐ 12/QĐ-UBND'
     """
-    return "\n".join(part for part in (note, evidence and f"{EVIDENCE_PREFIX}{evidence}") if part)
+    return "\n".join(text for text in (note, evidence and f"{EVIDENCE_PREFIX}{evidence}") if text)

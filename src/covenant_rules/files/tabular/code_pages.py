@@ -1,7 +1,7 @@
 """Decode a CSV file, and warn if its Vietnamese letters may not have survived being saved.
 
 A file that is not in Unicode is in a *code page* of Windows: the Vietnamese one or the Western one. It does not say
-which. Saving in a code page also turns each letter that this lacks into `?`. *shown* is the file's name in messages.
+which. Saving in a code page also turns each letter that this lacks into `?`.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ _MAX_QUESTION_MARKS = 200  # that are looked at
 _MAX_WORD = 20
 
 
-def decode(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
+def decode(data: bytes, file_name: str) -> tuple[str, list[Diagnostic]]:
     """Return the text of a file with its lines ended by line feeds, and what is doubtful about its letters.
 
     Raises:
@@ -62,16 +62,16 @@ def decode(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
     except UnicodeDecodeError as error:
         # A file with Vietnamese letters in UTF-8 has a damaged byte, and is in no code page.
         if encoding != "utf-8" or _VIETNAMESE_UTF_8.search(data):
-            raise ReportError(encoding_error(shown, data, error.start)) from error
-        return _decode_code_page(data, shown)
-    return text, list(_lost_letters(text, shown))
+            raise ReportError(encoding_error(file_name, data, error.start)) from error
+        return _decode_code_page(data, file_name)
+    return text, list(_lost_letters(text, file_name))
 
 
 def _with_line_feeds(text: str) -> str:
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
-def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
+def _decode_code_page(data: bytes, file_name: str) -> tuple[str, list[Diagnostic]]:
     """Return the text in the code page that gives fewer misspellings, and at most one warning about its letters."""
     texts = {}
     error_position = 0
@@ -81,11 +81,11 @@ def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
         except UnicodeDecodeError as error:
             error_position = error.start
     if not texts:
-        raise ReportError(encoding_error(shown, data, error_position))
+        raise ReportError(encoding_error(file_name, data, error_position))
     misspellings = {page: len(_MISSPELT[page].findall(texts[page], 0, _SAMPLE)) for page in texts}
     chosen = min(texts, key=misspellings.__getitem__)
     text = texts[chosen]
-    warnings = list(_lost_letters(text, shown))
+    warnings = list(_lost_letters(text, file_name))
 
     # A page that could not decode the file counts as misspelt.
     is_surely_vietnamese = misspellings.get(VIETNAMESE) == 0 and misspellings.get(WESTERN, 1) > 0
@@ -97,19 +97,19 @@ def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
         uncertain_letter = re.search(_DIFFERS_BY_CODE_PAGE, text)
     # A warning of lost letters already sends the reader to check the file.
     if uncertain_letter and not warnings:
-        span, word = _word_at(text, uncertain_letter.start(), shown)
+        span, word = _word_at(text, uncertain_letter.start(), file_name)
         warnings.append(diagnostic(UNCERTAIN_CODE_PAGE, span, code_page=chosen, word=word))
     return text, warnings
 
 
-def _lost_letters(text: str, shown: str) -> Iterator[Diagnostic]:
+def _lost_letters(text: str, file_name: str) -> Iterator[Diagnostic]:
     """Yield a warning if letters were replaced by question marks or garbled."""
     lost = _GARBLED.search(text, 0, _SAMPLE) if not text.isascii() else None
     if lost is None and "?" in text:
-        marks = islice(_QUESTION_MARK.finditer(text, 0, _SAMPLE), _MAX_QUESTION_MARKS)
-        lost = next((mark for mark in marks if _stands_for_letter(text, mark.start())), None)
+        matches = islice(_QUESTION_MARK.finditer(text, 0, _SAMPLE), _MAX_QUESTION_MARKS)
+        lost = next((match for match in matches if _stands_for_letter(text, match.start())), None)
     if lost:
-        span, word = _word_at(text, lost.start(), shown)
+        span, word = _word_at(text, lost.start(), file_name)
         yield diagnostic(LOST_LETTERS, span, word=word)
 
 
@@ -129,11 +129,11 @@ def _stands_for_letter(text: str, position: int) -> bool:
     return is_before_letter or bool(has_no_vowel and not is_abbreviation)
 
 
-def _word_at(text: str, position: int, shown: str) -> tuple[Span, str]:
+def _word_at(text: str, position: int, file_name: str) -> tuple[Span, str]:
     """Return the location of the character at *position*, and the word around it."""
     start = text.rfind("\n", 0, position) + 1
     line = text[start : position + _SAMPLE].partition("\n")[0]
     column = position - start
     before = re.split(r'[\s,;|"]', line[:column][-_MAX_WORD:])[-1]
     after = re.split(r'[\s,;|"]', line[column:][:_MAX_WORD])[0]
-    return Span(shown, text.count("\n", 0, position) + 1, column + 1, 1, line), before + after
+    return Span(file_name, text.count("\n", 0, position) + 1, column + 1, 1, line), before + after

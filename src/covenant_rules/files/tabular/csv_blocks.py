@@ -57,15 +57,15 @@ class CsvBlocks(Sequence[str]):
         ReportError: it is too large.
     """
 
-    def __init__(self, data: bytes, shown: str) -> None:
+    def __init__(self, data: bytes, file_name: str) -> None:
         if len(data) > MAX_PLAIN_BYTES:
             limit = MAX_PLAIN_BYTES // MEGABYTE
-            raise ReportError(diagnostic(FILE_TOO_LARGE, Span(shown, 1, 1), limit=limit))
+            raise ReportError(diagnostic(FILE_TOO_LARGE, Span(file_name, 1, 1), limit=limit))
         # `read_csv` deals with UTF-16, hidden characters, and Excel's first line `sep=;`.
         if b"\0" in data or _RIGHT_TO_LEFT in data or b"sep=" in data[:10]:
             raise IrregularError
         self._data = data
-        self.shown = shown
+        self.file_name = file_name
         # For each block its first byte and how many lines precede it; the last entries are for the end of the file.
         self._starts = [len(codecs.BOM_UTF8) if data.startswith(codecs.BOM_UTF8) else 0]
         self._lines_above = [0]
@@ -156,10 +156,10 @@ class CsvBlocks(Sequence[str]):
             return None
         cells = joined.split(delimiter)
         # `a,1\nb,2` is now `[a, 1, \n, b, 2]`, so each column is every third cell.
-        step = width + 1
-        if len(cells) != rows * step - 1 or cells[width::step].count("\n") != rows - 1:
+        stride = width + 1
+        if len(cells) != rows * stride - 1 or cells[width::stride].count("\n") != rows - 1:
             return None
-        return [cells[column::step] for column in range(width)]
+        return [cells[column::stride] for column in range(width)]
 
     def grid(self, numbers: Iterable[int]) -> Grid:
         """Return a grid of the rows that begin on the lines with these *numbers*, as `read_csv` would read them."""
@@ -178,7 +178,7 @@ class CsvBlocks(Sequence[str]):
                 raise IrregularError
             if "".join(row).strip():
                 rows[number] = tuple(map(distinct.setdefault, row, row))
-        return Grid(self.shown, rows, lines=self, delimiter=self.delimiter)
+        return Grid(self.file_name, rows, lines=self, delimiter=self.delimiter)
 
     def _parsed(self, lines: Iterable[str], first: int) -> Iterator[tuple[int, Row]]:
         """Yield each row in *lines* with the number of the line on which it begins, counting from *first*."""

@@ -1,4 +1,4 @@
-"""Read a CSV file into a grid, whatever its encoding and delimiter. *shown* is the file's name in messages."""
+"""Read a CSV file into a grid, whatever its encoding and delimiter."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ _SAMPLE_LINES = 40
 _SAMPLE_CELLS = 200
 
 
-def read_csv(data: bytes, shown: str) -> Grid:
+def read_csv(data: bytes, file_name: str) -> Grid:
     """Return the rows of a CSV file by the line on which each begins.
 
     Raises:
@@ -42,14 +42,16 @@ def read_csv(data: bytes, shown: str) -> Grid:
     """
     if len(data) > MAX_TEXT_BYTES:
         limit = MAX_TEXT_BYTES // MEGABYTE
-        raise ReportError(diagnostic(FILE_TOO_LARGE, Span(shown, 1, 1), limit=limit))
-    text, warnings = decode(data, shown)
+        raise ReportError(diagnostic(FILE_TOO_LARGE, Span(file_name, 1, 1), limit=limit))
+    text, warnings = decode(data, file_name)
     # NUL is in no text, and a right-to-left override shows digits in another order.
     for character in "\0\u202e":
         if character in text:
-            raise ReportError(hidden_character_error(shown, text, text.index(character)))
+            raise ReportError(hidden_character_error(file_name, text, text.index(character)))
     if text.count("\n") > MAX_LINES:
-        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, MAX_LINES, 1), limit=MAX_LINES))
+        raise ReportError(
+            diagnostic(TOO_MANY_VALUES, Span(file_name, MAX_LINES, 1), limit=MAX_LINES)
+        )
     lines = text.split("\n")
     # Excel lets a first line `sep=;` name the delimiter.
     if declared := re.fullmatch(r'"?sep=([,;\t|])"?', lines[0]):
@@ -58,11 +60,11 @@ def read_csv(data: bytes, shown: str) -> Grid:
     else:
         delimiter = find_delimiter(lines)
     if text.count(delimiter) > MAX_CELLS:
-        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=MAX_CELLS))
-    rows = _rows(lines, delimiter, shown)
+        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(file_name, 1, 1), limit=MAX_CELLS))
+    rows = _rows(lines, delimiter, file_name)
     if not rows:
-        raise ReportError(diagnostic(EMPTY_FILE, Span(shown, 1, 1)))
-    return Grid(shown, rows, lines=lines, delimiter=delimiter, warnings=tuple(warnings))
+        raise ReportError(diagnostic(EMPTY_FILE, Span(file_name, 1, 1)))
+    return Grid(file_name, rows, lines=lines, delimiter=delimiter, warnings=tuple(warnings))
 
 
 def find_delimiter(lines: Sequence[str]) -> str:
@@ -75,7 +77,7 @@ def find_delimiter(lines: Sequence[str]) -> str:
     sample = list(islice(filled, _SAMPLE_LINES))
     unquoted = [re.sub('"[^"]*"', "", line) for line in sample]
     # The most frequent one is tried first. Commas also stand in titles and numbers, so they lose a tie.
-    candidates = sorted(";\t|,", key=lambda mark: -sum(mark in line for line in unquoted))
+    candidates = sorted(";\t|,", key=lambda sign: -sum(sign in line for line in unquoted))
     for delimiter in candidates:
         for line in sample:
             cells = line.split(delimiter, _SAMPLE_CELLS)
@@ -84,7 +86,7 @@ def find_delimiter(lines: Sequence[str]) -> str:
     return candidates[0]
 
 
-def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[str, ...]]:
+def _rows(lines: Sequence[str], delimiter: str, file_name: str) -> dict[int, tuple[str, ...]]:
     """Return the rows that are not blank, by the number of the line on which each begins."""
     ended = (line + "\n" for line in track_progress(lines, "file"))
     reader = csv.reader(ended, delimiter=delimiter, strict=True, skipinitialspace=True)
@@ -95,7 +97,7 @@ def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[s
         for row in reader:
             if "".join(row).strip():
                 if len(row) > MAX_COLUMNS:
-                    raise ReportError(diagnostic(TOO_MANY_CELLS, Span(shown, number, 1)))
+                    raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file_name, number, 1)))
                 rows[number] = tuple(map(distinct.setdefault, row, row))
             number = reader.line_num + 1
     except csv.Error as error:
@@ -103,8 +105,8 @@ def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[s
         line = lines[number - 1]
         limit = csv.field_size_limit()
         if len(line) > limit:
-            start = Span(shown, number, 1)
+            start = Span(file_name, number, 1)
             raise ReportError(diagnostic(CELL_TOO_LONG, start, limit=limit)) from error
-        span = Span(shown, number, 1, max(1, len(line)), line)
+        span = Span(file_name, number, 1, max(1, len(line)), line)
         raise ReportError(diagnostic(UNCLOSED_QUOTE, span)) from error
     return rows

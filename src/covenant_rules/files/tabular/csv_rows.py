@@ -1,8 +1,6 @@
 """Catch rows of a CSV file whose cells have shifted, mostly through a decimal comma.
 
-Under the header `unit,measure,value,note`, the row `an-binh,rate,95,5` has the value 95 and the note 5.
-Such a number is *parted*. A *role* is what a column holds besides figures, such as the stage or the note.
-A *key* is a measure's id, perhaps with a period: `rate@h1`.
+Under the header `unit,measure,value,note`, the row `an-binh,rate,95,5` splits 95,5 into the value 95 and the note 5.
 """
 
 from __future__ import annotations
@@ -20,12 +18,12 @@ from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.semantics import undone
 
 WRONG_ROW_LENGTH = "E504"
-PARTED_NUMBER = "E507"
+SPLIT_NUMBER = "E507"
 NOTE_IS_NUMBER = "W616"
 
 
 def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[int]:
-    """Yield the rows that fit the header and hold no parted number; add an error for each other one.
+    """Yield the rows that fit the header and hold no split number; add an error for each other one.
 
     A row may have blank cells beyond the header, and may lack a stage, note or bloc at its end.
     """
@@ -45,17 +43,17 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
             )
             continue
         # Digits in a note or stage right after a whole number may be its decimals: `95,5`.
-        is_parted = False
+        is_split = False
         for column in text_columns_after_figures:
-            if column <= length and values[column - 1] and _looks_parted(table, row, column):
-                is_parted = is_parted or _may_be_parted(table, row, vocabulary)
+            if column <= length and values[column - 1] and _looks_split(table, row, column):
+                is_split = is_split or _may_be_split(table, row, vocabulary)
                 # Where no figure of the row could have decimals, the row is kept with a warning.
-                code = PARTED_NUMBER if is_parted else NOTE_IS_NUMBER
+                code = SPLIT_NUMBER if is_split else NOTE_IS_NUMBER
                 label = layout.header.labels[column][-1]
                 problems.append(
                     diagnostic(code, grid.span(row, column), column=label, text=values[column - 1])
                 )
-        if not is_parted:
+        if not is_split:
             yield row
 
 
@@ -77,7 +75,7 @@ def _columns_open_to_decimals(table: Table) -> list[int]:
     ]
 
 
-def _looks_parted(table: Table, row: int, column: int) -> bool:
+def _looks_split(table: Table, row: int, column: int) -> bool:
     """Say whether a cell holds only digits, and the cell to its left a whole number."""
     value = table.grid.value
     return bool(
@@ -86,14 +84,14 @@ def _looks_parted(table: Table, row: int, column: int) -> bool:
     )
 
 
-def _may_be_parted(table: Table, row: int, vocabulary: Vocabulary) -> bool:
+def _may_be_split(table: Table, row: int, vocabulary: Vocabulary) -> bool:
     """Say whether some figure of the row could go on in the next cell, as decimals or thousands."""
     # Old records kept such a row, with only a warning.
     if undone("comma-may-part-a-number"):
         return False
     layout = table.layout
     for column, figures in layout.figures.items():
-        if not _looks_parted(table, row, column + 1):
+        if not _looks_split(table, row, column + 1):
             continue
         # The measure is named by the column's header, or else by the row.
         key = figures.measure or vocabulary.key_for(table.grid.text(row, layout.roles[MEASURE]))

@@ -1,9 +1,6 @@
 """Decide by their figures whether rows and columns with a doubtful label are units or totals.
 
-Where no units are registered, a label such as `Tổng hợp` is *doubtful*: it may mean "summary", or the General Affairs
-department. Such rows and columns are skipped at first. If their figures are not the sums or means of the others,
-they are taken back here. A figure's *subject* is its measure, period and stage. `layout.roles` gives the column in
-which each row names its unit, measure, task and so on.
+They are skipped at first. If their figures are not the sums or means of the others, they are taken back here.
 """
 
 from __future__ import annotations
@@ -67,24 +64,23 @@ def _is_summary(
         and not grid.text(label_rows[0], number_column)
     ):
         return True  # The units are numbered, and this row is not.
-    label_figures = _figures_by_subject(grid, layout, label_rows)
+    label_figures = _written_figures(grid, layout, label_rows)
     if not label_figures:
         # Without figures it is a heading in an office's table, but a unit yet to report in a program's.
         return not layout.header.uses_ids
     if any(len(texts) > 1 for texts in label_figures.values()):
         return True  # A unit gives each figure once, but each group has its subtotal.
     # Compare each of its figures with those of the units. A summary usually stands above or below them all.
-    unit_figures = _figures_by_subject(grid, layout, unit_rows)
+    unit_figures = _written_figures(grid, layout, unit_rows)
     comparisons = []
-    for subject, (text,) in label_figures.items():
-        measure, _, _ = subject
-        others = unit_figures.get(subject, ())
+    for (measure, period, stage), (text,) in label_figures.items():
+        others = unit_figures.get((measure, period, stage), ())
         comparisons.append(Comparison(text, others, _is_rate(measure, vocabulary)))
     is_outermost = label_rows[0] < unit_rows[0] or label_rows[-1] > unit_rows[-1]
     return summarises(label, comparisons, is_outermost=is_outermost)
 
 
-def _figures_by_subject(
+def _written_figures(
     grid: Grid, layout: Layout, rows: Sequence[int]
 ) -> dict[tuple[str, str, str], list[str]]:
     """Return the written figures of *rows*, by measure, period and stage."""

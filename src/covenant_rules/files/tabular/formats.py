@@ -1,7 +1,4 @@
-"""Read any supported file into grids. Its first bytes tell the format, since suffixes are often wrong.
-
-*shown* is the file's name in messages.
-"""
+"""Read any supported file into grids. Its first bytes tell the format, since suffixes are often wrong."""
 
 from __future__ import annotations
 
@@ -24,33 +21,33 @@ _PDF_MAGIC = b"%PDF"
 _NEVER_TEXT = (".xlsx", ".xlsm", ".ods", ".docx", ".parquet")
 
 
-def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
+def read_grids(data: bytes, file_name: str) -> tuple[Grid, ...]:
     """Return the tables of a CSV, xlsx, xls, ods, docx or Parquet file.
 
     Raises:
         ReportError: the file is of another kind, damaged, protected, or too large.
     """
     if data.startswith(_ZIP_MAGIC):
-        return office_input.read_zipped(data, shown)
+        return office_input.read_zipped(data, file_name)
     if data.startswith(_XLS_MAGIC):
-        return office_input.read_xls(data, shown)
+        return office_input.read_xls(data, file_name)
     if data.startswith(PARQUET_MAGIC):
-        return (read_arrow(parquet_table(data, shown), shown),)
-    if PurePath(shown).suffix.lower() in _NEVER_TEXT:
-        raise ReportError(diagnostic(DAMAGED_FILE, Span(shown, 1, 1)))
+        return (read_arrow(parquet_table(data, file_name), file_name),)
+    if PurePath(file_name).suffix.lower() in _NEVER_TEXT:
+        raise ReportError(diagnostic(DAMAGED_FILE, Span(file_name, 1, 1)))
     if data.startswith(_PDF_MAGIC):
-        raise unknown_format_error(shown, ".pdf")
+        raise unknown_format_error(file_name, ".pdf")
     if _is_markup(data):  # web exports named .xls
-        raise unknown_format_error(shown, "HTML/XML")
+        raise unknown_format_error(file_name, "HTML/XML")
     from covenant_rules.files.tabular.csv_reader import read_csv  # noqa: PLC0415  (rows of a program need no file)
 
-    return (read_csv(data, shown),)
+    return (read_csv(data, file_name),)
 
 
-def is_csv(data: bytes, shown: str) -> bool:
+def is_csv(data: bytes, file_name: str) -> bool:
     """Say whether `read_grids` takes a file for CSV."""
     is_binary = data.startswith((_ZIP_MAGIC, _XLS_MAGIC, PARQUET_MAGIC, _PDF_MAGIC))
-    return not (is_binary or _is_markup(data) or PurePath(shown).suffix.lower() in _NEVER_TEXT)
+    return not (is_binary or _is_markup(data) or PurePath(file_name).suffix.lower() in _NEVER_TEXT)
 
 
 def _is_markup(data: bytes) -> bool:
@@ -58,7 +55,7 @@ def _is_markup(data: bytes) -> bool:
     return data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<")
 
 
-def unknown_format_error(shown: str, kind: str) -> ReportError:
+def unknown_format_error(file_name: str, kind: str) -> ReportError:
     """Return the error for a file of a *kind* that no reader takes."""
     kinds = ", ".join(USUAL_SUFFIXES)
-    return ReportError(diagnostic(UNKNOWN_FORMAT, Span(shown, 1, 1), kind=kind, kinds=kinds))
+    return ReportError(diagnostic(UNKNOWN_FORMAT, Span(file_name, 1, 1), kind=kind, kinds=kinds))

@@ -1,7 +1,6 @@
 """Deal with what a data frame has only because of how it is stored: the index of pandas, and 32-bit floats.
 
-An index has one or more *levels*. A level is *idle* if it only numbers the rows, as the key of a database does.
-A *single* float has 32 bits, and keeps only about seven digits.
+An index has one or more *levels*. A *single* float has 32 bits, and keeps only about seven digits.
 """
 
 from __future__ import annotations
@@ -26,21 +25,21 @@ _SURE_INTEGERS = 2**24
 
 
 def unused_index_columns(schema: Any, vocabulary: Vocabulary | None) -> list[str]:
-    """Return the columns of an Arrow schema that hold an unnamed or idle level of the index of pandas."""
+    """Return the columns of an Arrow schema for levels of pandas' index that are unnamed or only number the rows."""
     # pandas notes a level by the name of its column, but a `RangeIndex` as a dict with its name and its ends.
     level_names = [
         level.get("name") if isinstance(level, dict) else level for level in _index_levels(schema)
     ]
     names = schema.names
     index_columns = [name for name in names if name in level_names]
-    idle = idle_levels(index_columns, columns=names, vocabulary=vocabulary)
-    return [name for name in names if name in idle or re.match(UNNAMED_LEVEL, name)]
+    numbering = numbering_levels(index_columns, columns=names, vocabulary=vocabulary)
+    return [name for name in names if name in numbering or re.match(UNNAMED_LEVEL, name)]
 
 
-def idle_levels(
+def numbering_levels(
     levels: Sequence[Any], columns: Sequence[Any], vocabulary: Vocabulary | None
 ) -> list[Any]:
-    """Return the idle ones among the *levels* of an index, in a frame with these *columns*."""
+    """Return the index *levels* that only number the rows, like a database's key, in a frame with these *columns*."""
     if not levels or vocabulary is None:
         return []
     if not any(column_role(str(name)) in (UNIT, PERSON) for name in columns):

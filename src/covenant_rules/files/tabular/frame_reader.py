@@ -1,8 +1,4 @@
-"""Read what a program gives into a grid: rows that are mappings, data frames, and Parquet files.
-
-Frames of any library are read through Arrow. In the grid, row 0 is the header. *shown* is the source's name in
-messages.
-"""
+"""Read what a program gives into a grid: rows that are mappings and, through Arrow, data frames and Parquet files."""
 
 from __future__ import annotations
 
@@ -16,7 +12,7 @@ from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.frame_columns import (
     as_double_floats,
     check_single_floats,
-    idle_levels,
+    numbering_levels,
     unused_index_columns,
     with_range_index,
 )
@@ -53,7 +49,7 @@ TOO_MANY_VALUES = "E108"
 _PLAIN_TYPES = frozenset({str, int, float, type(None)})
 
 
-def read_frame(frame: object, shown: str = "frame") -> Grid:
+def read_frame(frame: object, file_name: str = "frame") -> Grid:
     """Return the grid of a data frame, or of rows that are mappings, such as those of an ORM.
 
     Raises:
@@ -62,33 +58,35 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
     if type(frame) is not list:  # a list is always rows
         frame = normalise_frame(frame)
         if has_columns(frame):
-            return read_arrow(arrow_table(frame, shown), shown)
+            return read_arrow(arrow_table(frame, file_name), file_name)
         if not holds_rows(frame):
-            raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
+            raise TypeError(f"{file_name} is neither a data frame nor rows: {type(frame).__name__}")
     # One row beyond the limit is enough to refuse a source, which may be endless.
-    rows = [*islice(named_rows(frame, shown), MAX_ROWS + 1)]
+    rows = [*islice(named_rows(frame, file_name), MAX_ROWS + 1)]
     for row in rows:
         if not isinstance(row, dict | Mapping):
-            raise TypeError(NAMELESS_ROW.format(shown=shown, kind=type(row).__name__))
-    keys, values = _aligned(rows, shown)
+            raise TypeError(NAMELESS_ROW.format(shown=file_name, kind=type(row).__name__))
+    keys, values = _aligned(rows, file_name)
     # The keys become the header, row 0. They may be numbers or other objects, which are turned into text.
     are_keys_text = {str}.issuperset(map(type, keys))
     header = keys if are_keys_text else tuple(map(key_text, keys))
     numbered = dict(enumerate([header, *map(_plain_row, values)])) if keys else {}
-    return Grid(shown, numbered, keys=header)
+    return Grid(file_name, numbered, keys=header)
 
 
-def _aligned(rows: Sequence[Any], shown: str) -> tuple[tuple[Any, ...], list[tuple[object, ...]]]:
+def _aligned(
+    rows: Sequence[Any], file_name: str
+) -> tuple[tuple[Any, ...], list[tuple[object, ...]]]:
     """Return the keys of all *rows*, and the values of each row in that order.
 
     >>> _aligned([{"unit": "an"}, {"unit": "ba", "late": 2}], "rows")
     (('unit', 'late'), [('an', None), ('ba', 2)])
     """
     if len(rows) == 1 and type(rows[0]) is dict:  # a shortcut: one row is aligned already
-        _check_size(1, len(rows[0]), shown)
+        _check_size(1, len(rows[0]), file_name)
         return tuple(rows[0]), [tuple(rows[0].values())]
     keys = tuple(dict.fromkeys(chain.from_iterable(rows)))
-    _check_size(len(rows), len(keys), shown)
+    _check_size(len(rows), len(keys), file_name)
     return keys, [tuple(map(row.get, keys)) for row in rows]
 
 
@@ -106,12 +104,12 @@ def _plain_row(values: tuple[object, ...]) -> tuple[object, ...]:
     return tuple(map(to_python_scalar, values))
 
 
-def _check_size(rows: int, columns: int, shown: str) -> None:
+def _check_size(rows: int, columns: int, file_name: str) -> None:
     if columns > MAX_COLUMNS:
-        raise ReportError(diagnostic(TOO_MANY_CELLS, Span(shown, 1, 1)))
+        raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file_name, 1, 1)))
     for count, limit in ((rows, MAX_ROWS), (rows * columns, MAX_CELLS)):
         if count > limit:
-            raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=limit))
+            raise ReportError(diagnostic(TOO_MANY_VALUES, Span(file_name, 1, 1), limit=limit))
 
 
 def normalise_frame(frame: Any, vocabulary: Vocabulary | None = None) -> Any:
@@ -133,8 +131,8 @@ def _is_single_value(value: object) -> bool:
 def _index_as_columns(frame: Any, vocabulary: Vocabulary | None) -> Any:
     """Return a frame of pandas with the named levels of its index as columns, except those that only number rows."""
     levels = [name for name in frame.index.names if name is not None and name not in frame.columns]
-    idle = idle_levels(levels, [*levels, *frame.columns], vocabulary)
-    kept = [name for name in levels if name not in idle]
+    numbering = numbering_levels(levels, [*levels, *frame.columns], vocabulary)
+    kept = [name for name in levels if name not in numbering]
     return frame.reset_index(kept) if kept else frame
 
 
@@ -178,18 +176,18 @@ def to_python_scalar(value: Any) -> Any:
     return value.item()
 
 
-def read_arrow(table: Any, shown: str) -> Grid:
+def read_arrow(table: Any, file_name: str) -> Grid:
     """Return the grid of a table of Arrow; a place is its row, counted from 1, and its column.
 
     Raises:
         ReportError: it is too large.
     """
-    _check_size(table.num_rows, table.num_columns, shown)
+    _check_size(table.num_rows, table.num_columns, file_name)
     rows = zip(*(column.to_pylist() for column in table.columns), strict=True)
-    return Grid(shown, dict(enumerate([table.column_names, *rows])))
+    return Grid(file_name, dict(enumerate([table.column_names, *rows])))
 
 
-def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) -> Any:
+def arrow_table(frame: Any, file_name: str, vocabulary: Vocabulary | None = None) -> Any:
     """Return a data frame, a mapping of columns or a file's table as a table of Arrow, without unused index columns.
 
     Raises:
@@ -200,7 +198,7 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
     except ImportError as error:
         raise ReportError(diagnostic("E506", advice=install_extra_advice("columns"))) from error
     if isinstance(frame, Mapping):
-        check_columns(frame, shown, refused=(Mapping, set, frozenset, str, bytes))
+        check_columns(frame, file_name, refused=(Mapping, set, frozenset, str, bytes))
     try:
         if isinstance(frame, pyarrow.Table):
             table = frame
@@ -212,11 +210,13 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
         else:
             table = pyarrow.table(frame)
     except (pyarrow.ArrowException, TypeError, ValueError, OverflowError) as error:
-        raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=f"{error}"[:300])) from error
+        raise ReportError(
+            diagnostic("E801", Span(file_name, 1, 1), reason=f"{error}"[:300])
+        ) from error
     return table.drop_columns(unused_index_columns(table.schema, vocabulary))
 
 
-def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type, ...]) -> None:
+def check_columns(columns: Mapping[Any, object], file_name: str, refused: tuple[type, ...]) -> None:
     """Refuse a mapping of *columns* if one of them has a *refused* type, instead of being a list of cells.
 
     A mapping would give its keys, a text its letters, and a set any order.
@@ -224,7 +224,7 @@ def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type
     for name, cells in columns.items():
         if isinstance(cells, refused) and not _has_units_as_keys(name, columns):
             reason = word("files.no_column").filled(key_text(name)[:80], type(cells).__name__)
-            raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=reason))
+            raise ReportError(diagnostic("E801", Span(file_name, 1, 1), reason=reason))
 
 
 def _has_units_as_keys(name: object, columns: Mapping[Any, object]) -> bool:
@@ -238,18 +238,20 @@ def _has_units_as_keys(name: object, columns: Mapping[Any, object]) -> bool:
 
 
 def report_table(
-    frame: object, shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
+    frame: object, file_name: str, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Any:
     """Return a frame as an Arrow table with its 32-bit floats widened, and warn of those that have lost digits."""
-    table = arrow_table(frame, shown, vocabulary)
+    table = arrow_table(frame, file_name, vocabulary)
     for number, column in enumerate(table.schema):
         if column.type == "float32":
-            problems += check_single_floats(table[number], column.name, Span(shown, 1, number + 1))
+            problems += check_single_floats(
+                table[number], column.name, Span(file_name, 1, number + 1)
+            )
             table = table.set_column(number, column.name, as_double_floats(table[number]))
     return table
 
 
-def parquet_table(data: bytes, shown: str) -> Any:
+def parquet_table(data: bytes, file_name: str) -> Any:
     """Return the table of Arrow that a Parquet file holds.
 
     Raises:
@@ -259,14 +261,14 @@ def parquet_table(data: bytes, shown: str) -> Any:
         from pyarrow import ArrowException, parquet  # noqa: PLC0415  (an extra)
     except ImportError as error:
         raise ReportError(diagnostic("E506", advice=install_extra_advice("columns"))) from error
-    start = Span(shown, 1, 1)
+    start = Span(file_name, 1, 1)
     try:
         if len(data) > MAX_TEXT_BYTES:
             raise ReportError(diagnostic("E106", start, limit=MAX_TEXT_BYTES // MEGABYTE))
         with parquet.ParquetFile(BytesIO(data)) as file:
             # A small file may unpack to a huge table, so its size is checked before it is read.
             metadata = file.metadata
-            _check_size(metadata.num_rows, metadata.num_columns, shown)
+            _check_size(metadata.num_rows, metadata.num_columns, file_name)
             groups = map(metadata.row_group, range(metadata.num_row_groups))
             if sum(group.total_byte_size for group in groups) > MAX_TEXT_BYTES:
                 raise ReportError(diagnostic("E106", start, limit=MAX_TEXT_BYTES // MEGABYTE))

@@ -1,6 +1,6 @@
 """The `Grid`: a table of any file format as rows of values, with the kinds of values that spreadsheets hold.
 
-Rows and columns count from 1. A cell's location for messages, its `Span`, is built only when it is needed.
+A cell's location for messages, its `Span`, is built only when it is needed.
 """
 
 from __future__ import annotations
@@ -138,7 +138,7 @@ class Grid:
         caption: the paragraphs above a Word table.
         below: the paragraphs between a Word table and the next one, or the end.
         is_paged: whether it is a table of a document, which the end of a page may have cut.
-        lines: the lines of a CSV file, whose cells are parted by *delimiter*.
+        lines: the lines of a CSV file, whose cells are separated by *delimiter*.
         keys: the keys of rows that were mappings. Frames and mappings have their header in row 0.
         warnings: where the file does not hold just what it displays; whoever reads the table reports them.
         is_excerpt: whether it has only the unusual rows of a large table, whose others are read in bulk.
@@ -261,7 +261,7 @@ class Grid:
     def _span_in_line(self, row: int, column: int) -> Span:
         """Return the characters that a cell takes in its line of a CSV file; the line's end if it is too short."""
         line = self.lines[row - 1]
-        # Quoted text is masked, since a delimiter inside it parts no cells.
+        # Quoted text is masked, since a delimiter inside it separates no cells.
         masked = re.sub('"[^"]*"?', lambda quoted: "-" * len(quoted[0]), line)
         cells = masked.split(self.delimiter, column)
         if len(cells) < column:

@@ -1,7 +1,6 @@
 """Find the header of a table: the rows that it takes, and the columns that name units, measures and tasks.
 
-A *label* is a text in the header. Its *role* is what it announces: `Đơn vị` the units, `Chỉ tiêu` the measures,
-`ĐVT` the unit of measure. A *column of names* holds units, measures or tasks; `names` gives its number by role.
+A label announces a role: `Đơn vị` the units, `Chỉ tiêu` the measures, `ĐVT` the unit of measure.
 The *sample* is the first rows under a header. A *group* is a label above several columns, such as `Quý I` above
 `Kế hoạch` (plan) and `Thực hiện` (result).
 """

@@ -1,7 +1,6 @@
 """Recognise the words that offices put around their figures: column headers, totals and signatures.
 
-A column's *role* is what it holds, such as the unit, the note or the period. A *bare* text is in lower case and
-without diacritics, which is how the patterns here are written.
+A *bare* text is in lower case and without diacritics, which is how the patterns here are written.
 """
 
 from __future__ import annotations

@@ -2,13 +2,7 @@
 
 Every figure has a unit, a measure, a period and a stage. Each of them is named either by the column
 of the figure or in its row, which covers long tables, wide tables and units side by side alike.
-
-A column's *labels* are its texts in the header, from the top down. A column holds either figures or a *role*:
-something that a row says of all its figures, such as its unit or note. `UNIT in header.names` means that each row
-names its unit, and likewise for `MEASURE` and `TASK`. A header that `uses_ids` is a program's.
-`vocabulary.unit_titles` has the registered units; if it is empty, any name may be a new unit.
-A *key* is a measure's id, perhaps with a period: `ho_so@h1`. A *qualifier* is a label that gives only a period,
-a stage or a unit of measure.
+Labels are listed from the top down. A *qualifier* is one that gives only a period, a stage or a unit of measure.
 """
 
 from __future__ import annotations

@@ -1,10 +1,8 @@
 """Read a large table with one figure or one task in each row, such as those of a province's officials.
 
 This is a shortcut. An *owner* is what a row writes in its columns of unit, stage and bloc. If all rows of an owner
-are *plain*, which is valid and in need of no warning, they become one `Bundle`. All other rows are *odd*. They go to
-the ordinary reader, under the same header and with the numbers of their lines, and so get the usual diagnostics.
-`IrregularError` hands the whole file to that reader. `layout.roles` gives the column of the unit, stage, note and
-so on, from 1.
+are plain, they become one `Bundle`. All other rows are *odd*. They go to the ordinary reader, under the same header and
+with the numbers of their lines, and so get the usual diagnostics. `IrregularError` hands the whole file to that reader.
 """
 
 from __future__ import annotations
@@ -66,7 +64,7 @@ class LongTable:
 
     def __init__(self, blocks: CsvBlocks | ArrowBlocks, vocabulary: Vocabulary) -> None:
         """Find the header in the first rows, and prepare to bundle the rows under it."""
-        self._start = Span(blocks.shown, 1, 1)
+        self._start = Span(blocks.file_name, 1, 1)
         self._file = blocks
         self._vocabulary = vocabulary
         # Enough for the most titles that are searched, the header, and a few rows under it.

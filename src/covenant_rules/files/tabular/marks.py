@@ -1,8 +1,7 @@
 """Read the yes or no in the value of a special row: an exemption, a rejection or a waiver.
 
-The row's *mark* is the word before the colon of its key: `not_applicable`, `invalid` or `waiver`. The mark *holds*
-if the answer is yes. People also answer in words, whose sense depends on the mark: `hợp lệ` (valid) says that
-`invalid` does not hold.
+The row *holds* if the answer is yes. People also answer in words, whose sense depends on the prefix (`not_applicable`,
+`invalid` or `waiver`): `hợp lệ` (valid) says that `invalid` does not hold.
 """
 
 from __future__ import annotations
@@ -49,8 +48,8 @@ _LACKS_SOMETHING = re.compile(
 _NUMBER = re.compile(r"[+-]?[0-9.,]+")
 
 
-def parse_mark(mark: str, value: object) -> bool:
-    """Say whether *value* makes *mark* hold. Words that are no known answer do, since they say by whom or why.
+def parse_mark(prefix: str, value: object) -> bool:
+    """Say whether *value* makes a special row hold. Words that are no known answer do: they say by whom or why.
 
     Raises:
         NumberError: it is unclear, as `2` and `Chưa rõ` (not clear yet) are.
@@ -68,32 +67,32 @@ def parse_mark(mark: str, value: object) -> bool:
     words = _bare(value)
     if _BLANK_OR_NO.fullmatch(words):
         return False
-    if _DOES_NOT_HOLD[mark].fullmatch(words):
+    if _DOES_NOT_HOLD[prefix].fullmatch(words):
         # Words such as `Hợp lệ` (valid) mean no. Only an old record, which is replayed, took them for a yes.
         return undone("mark-may-say-valid")
     try:
         yes_or_no = SWITCH.accept(value.shown if isinstance(value, CellNumber) else value)
     except NumberError:  # it is no simple yes or no
-        if _is_unclear(mark, words):
+        if _is_unclear(prefix, words):
             raise
         return True
     return yes_or_no == 1
 
 
-def _is_unclear(mark: str, words: str) -> bool:
+def _is_unclear(prefix: str, words: str) -> bool:
     """Say whether *words*, which are no simple yes or no, are a number or begin with a no of unknown meaning."""
-    if mark == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
+    if prefix == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
         return False  # a reason for an exemption, such as `Không có biên giới` (has no border)
-    if _HOLDS[mark].fullmatch(words):
+    if _HOLDS[prefix].fullmatch(words):
         return False  # a known way to say yes, such as `Không hợp lệ` (not valid)
     return bool(_NUMBER.fullmatch(words) or _BEGINS_WITH_NO.match(words))
 
 
-def is_clear_answer(mark: str, value: object) -> bool:
+def is_clear_answer(prefix: str, value: object) -> bool:
     """Say whether *value* is a known answer. For a waiver any is, since its value names the authority."""
-    answers = (_BLANK_OR_NO, _YES, _NUMBER, _HOLDS[mark], _DOES_NOT_HOLD[mark])
+    answers = (_BLANK_OR_NO, _YES, _NUMBER, _HOLDS[prefix], _DOES_NOT_HOLD[prefix])
     words = _bare(value)
-    return mark == WAIVER or any(answer.fullmatch(words) for answer in answers)
+    return prefix == WAIVER or any(answer.fullmatch(words) for answer in answers)
 
 
 def withdraws_points(value: object) -> bool:

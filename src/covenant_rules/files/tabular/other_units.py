@@ -1,7 +1,7 @@
 """Warn where a table gives a figure in another unit of measure than its measure's title, and it is not converted.
 
 A column `ĐVT` (unit of measure) may say `tạ` (100 kg) for the measure `Sản lượng (tấn)`, which is in tonnes.
-In this module, *unit* always means a unit of measure. A *key* is a measure's id, perhaps with a period: `thu@h1`.
+In this module, *unit* always means a unit of measure.
 """
 
 from __future__ import annotations

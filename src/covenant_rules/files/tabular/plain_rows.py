@@ -1,8 +1,7 @@
 """Parse the figures of a long frame with a row for each unit, a column at a time and each distinct cell once.
 
-This is a shortcut. A row is *plain* if it has a figure, and each of its cells is None or valid beyond doubt. Any other
-row is left to the ordinary reader, which words the diagnostics. A *gap* is a cell that gave no figure, because it is
-empty or not plain. A *key* is a measure's id with its period, such as `ho_so@h1`.
+This is a shortcut for the rows that have a figure, and whose cells are each None or plain. Any other row is left to the
+ordinary reader, which words the diagnostics. A *gap* is a cell that gave no figure, because it is empty or not plain.
 """
 
 from __future__ import annotations

@@ -1,8 +1,4 @@
-"""Read a row's *facts*, which hold for all its figures: their unit, stage, period and bloc.
-
-`layout.roles` gives the column of each fact, from 1. A fact without a column may come from the table's *caption*,
-the text above it. A header that `uses_ids` is a program's, and any other an office's.
-"""
+"""Read the unit, stage, period and bloc that hold for all figures of a row, from their columns or from the caption."""
 
 from __future__ import annotations
 

@@ -44,13 +44,13 @@ def _names_its_columns(row: object) -> bool:
     return has_fields or any(hasattr(row, name) for name in ("keys", "_fields", "model_dump"))
 
 
-def named_rows(source: Any, shown: str) -> Iterator[Any]:
+def named_rows(source: Any, file_name: str) -> Iterator[Any]:
     """Yield each row as a mapping, or unchanged if nothing names its columns.
 
     Raises:
         ReportError: two columns have one name, or *source* is a generator that was read before.
     """
-    start = Span(shown, 1, 1)
+    start = Span(file_name, 1, 1)
     if isinstance(source, GeneratorType) and source.gi_frame is None:  # it is exhausted
         raise ReportError(diagnostic(SPENT_GENERATOR, start))
     rows = source if isinstance(source, Iterable) else iter(source.fetchone, None)

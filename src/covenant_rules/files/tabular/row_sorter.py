@@ -1,9 +1,6 @@
 """Tell the rows of a table that are reports from totals, headings, signatures and further headers.
 
-A row's *name* is its unit, or else its measure or task, and its *values* are its filled cells in the columns of
-figures. `layout.roles` gives the column of the serial number, the unit of measure and so on. A header that `uses_ids`
-is a program's, and any other an office's. Only a frame has a row 0, which is its header. `vocabulary.unit_titles` has
-the registered units, and is empty if the reports themselves say which units there are.
+A row's *name* is its unit, or else its measure or task. Its *values* are its filled cells in the columns of figures.
 """
 
 from __future__ import annotations

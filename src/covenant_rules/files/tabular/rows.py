@@ -1,9 +1,6 @@
 """Turn the tables of a file into cells, refuse faulty headers, and warn of whatever was not read.
 
-A file has a *grid* for each worksheet or Word table, and a grid may hold several tables. A table that
-`is_continuation` goes on from an earlier page, where its header stands. `layout.roles` gives the column in which each
-row names its unit, measure, task and so on. A header that `uses_ids` is a program's. `vocabulary.unit_titles` has
-the registered units, and is empty if the reports themselves say which units there are.
+A table that `is_continuation` goes on from an earlier page, where its header stands.
 """
 
 from __future__ import annotations
@@ -65,7 +62,7 @@ _MAX_QUOTED = 28  # characters
 
 
 def file_cells(
-    grids: Sequence[Grid], shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
+    grids: Sequence[Grid], file_name: str, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
     """Yield the cells of all tables of reports in one file, and warn of other worksheets that hold figures."""
     filled = [grid for grid in grids if grid.values]
@@ -75,10 +72,10 @@ def file_cells(
         # Accept a header of which no figure is known, so that errors can name its columns.
         tables = {grid: find_tables(grid, vocabulary, loosely=True) for grid in visible}
     if not any(tables.values()):
-        problems.append(_no_table(grids, shown, vocabulary))
+        problems.append(_no_table(grids, file_name, vocabulary))
         return
     if not any(table.rows for group in tables.values() for table in group):
-        problems.append(diagnostic(NO_ROWS, Span(shown, 1, 1)))
+        problems.append(diagnostic(NO_ROWS, Span(file_name, 1, 1)))
     # Dates are read day first. If the file writes some as `03/25/2026`, then its `03/05/2026` is refused as unclear.
     is_month_first = vocabulary.dates and shows_month_first(chain(*tables.values()))
     for grid in filled:
@@ -127,13 +124,13 @@ def skipped_rows_warning(first_cells: Sequence[Box]) -> Diagnostic:
     return diagnostic(SKIPPED, first_cells[0].span, parts=Text.joined("; ", rows))
 
 
-def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diagnostic:
+def _no_table(grids: Sequence[Grid], file_name: str, vocabulary: Vocabulary) -> Diagnostic:
     """Return the error for a file without a table of reports; for a CSV file or frame, with the likely cause."""
     is_csv_or_frame = len(grids) == 1 and grids[0].sheet is None
     if is_csv_or_frame:
         (grid,) = grids
         if not grid.values:
-            return diagnostic(NO_ROWS, Span(shown, 1, 1))
+            return diagnostic(NO_ROWS, Span(file_name, 1, 1))
         for warning in grid.warnings:
             if warning.code == LOST_LETTERS:  # `Đơn vị` was saved as `??n v?`
                 return evolve(warning, code=HEADER_WITHOUT_LETTERS)
@@ -146,7 +143,7 @@ def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diag
     titles = [measure.title for measure in vocabulary.covenant.measures.values()]
     measures = Text.joined("; ", titles[:3])
     node = next(iter(vocabulary.covenant.nodes), "1")
-    return diagnostic(NO_TABLE, Span(shown, 1, 1), measures=measures, node=node)
+    return diagnostic(NO_TABLE, Span(file_name, 1, 1), measures=measures, node=node)
 
 
 def _cells(
@@ -185,11 +182,11 @@ def _warn_of_hidden_cells(grid: Grid) -> Iterator[Diagnostic]:
 
 def _skipped_warning(grid: Grid, skipped: Mapping[Text, Position]) -> Diagnostic:
     """Return one warning that lists the first few *skipped* columns and rows, and counts the rest."""
-    parts = list(skipped)
-    first = grid.span(*skipped[parts[0]])
-    if len(parts) > _MAX_LISTED:
-        parts[_MAX_LISTED:] = [word("papers.more").filled(len(parts) - _MAX_LISTED)]
-    return diagnostic(SKIPPED, first, parts=Text.joined("; ", parts))
+    listed = list(skipped)
+    first = grid.span(*skipped[listed[0]])
+    if len(listed) > _MAX_LISTED:
+        listed[_MAX_LISTED:] = [word("papers.more").filled(len(listed) - _MAX_LISTED)]
+    return diagnostic(SKIPPED, first, parts=Text.joined("; ", listed))
 
 
 def _warn_of_ditto(table: Table) -> Iterator[Diagnostic]:

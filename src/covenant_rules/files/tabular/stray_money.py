@@ -1,7 +1,7 @@
 """Warn where a file names a unit of money in a place that was not read, while its figures state none.
 
 A footnote `Số liệu tính bằng tỷ đồng` (figures in billions) is not applied, so the figures may be a thousand times off.
-Here a *unit* is always a unit of measure. A *key* is a measure's id, perhaps with a period: `thu@h1`.
+Here a *unit* is always a unit of measure.
 """
 
 from __future__ import annotations

@@ -1,12 +1,4 @@
-"""Find the tables of reports in a grid, which is a worksheet, a Word table, a CSV file or a frame.
-
-A table has a header, whose *layout* says what each column holds, and a *caption*: what the titles above it say of all
-its figures. Its rows are *reports*, or are skipped as totals, headings and signatures. `header.names` and
-`layout.roles` give the column in which each row names its unit, measure and so on.
-
-A header that `uses_ids` is a program's, and any other an office's. Only a frame has a row 0, which is its header.
-`vocabulary.unit_titles` has the registered units, and is empty if the reports themselves say which units there are.
-"""
+"""Find the tables in a grid. Their rows are reports, or are skipped as totals, headings and signatures."""
 
 from __future__ import annotations
 

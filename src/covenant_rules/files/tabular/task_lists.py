@@ -2,7 +2,6 @@
 
 A table of tasks has a row for each, with five *numbers*: a coefficient, and the counts assigned, done, defective and
 late. The cell of a task has its list as the measure, a `Task` as the value, and its name as the note.
-`layout.roles` gives the column of each number, of the name and of the list, from 1.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """Tell a row or column of totals from an unregistered unit with a similar name.
 
-`Tổng hợp` may mean "summary" or the General Affairs department, and `Trung bình` "mean" or a commune. Such a label is
-*doubtful*. Its figures then decide: those of a summary are the sums or means of the other units.
+`Trung bình` may be "mean" or a commune. The figures decide: those of a summary are the sums or means of the others.
 """
 
 from __future__ import annotations

@@ -2,7 +2,6 @@
 
 The commune Phú Trạch is no `phụ trách` (in charge), and the commune Thống Nhất is not the stage `Thống nhất` (agreed).
 *headers* has the texts of each column, from the top, and a text's *depth* is its place among them, from 0.
-`vocabulary.unit_titles` has the registered units, and is empty if there are none.
 """
 
 from __future__ import annotations

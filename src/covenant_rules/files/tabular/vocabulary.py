@@ -1,8 +1,4 @@
-"""The names that the reports of a bloc may use for units, measures and periods.
-
-A *key* says what a reported value is: a measure (`ho_so`), a measure in a period (`ho_so@h1`), or a special row
-(`points:1.2`), whose *mark* is the word before the colon. A table may use titles in place of all ids.
-"""
+"""The names that the reports of a bloc may use for units, measures and periods: their ids, or their titles."""
 
 from __future__ import annotations
 
@@ -143,17 +139,17 @@ class Vocabulary:
             return (name,)
         if len(name) > MAX_NAME_LENGTH:
             return ()
-        mark, colon, subject = name.partition(":")
-        if colon and mark.strip().lower() in MARKS:  # a special row, such as `Points: 1.2`
-            return (f"{mark.strip().lower()}:{subject.strip()}",)
+        prefix, colon, rest = name.partition(":")
+        if colon and prefix.strip().lower() in MARKS:  # a special row, such as `Points: 1.2`
+            return (f"{prefix.strip().lower()}:{rest.strip()}",)
         if measures := self._measures_titled(name):
             return measures
         # A title may be followed by its period, as in `Hồ sơ, Quý I`.
         without_unit, _ = split_unit(clean_name(name))
-        parts = _WITH_PERIOD.fullmatch(without_unit)
-        period = parts and self.period(parts["period"])
-        if parts and period:
-            measures = self._measures_titled(parts["measure"])
+        match = _WITH_PERIOD.fullmatch(without_unit)
+        period = match and self.period(match["period"])
+        if match and period:
+            measures = self._measures_titled(match["measure"])
             return tuple(id_at_period(measure, period) for measure in measures)
         return ()
 
