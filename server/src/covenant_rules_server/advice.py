@@ -146,10 +146,10 @@ def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_reme
         is_key = quoted[1] not in value_texts  # it is part of the message itself, and so a key of the files
         return f"“{_title(quoted[1], names, is_key=is_key)}”"
 
-    parts = [diagnostic.message(language())]
+    sentences = [diagnostic.message(language())]
     if with_remedy:
-        parts.append(_remedy(diagnostic, value_texts))
-    line = QUOTED.sub(in_words, _sentences(*parts))
+        sentences.append(_remedy(diagnostic, value_texts))
+    line = QUOTED.sub(in_words, _sentences(*sentences))
     if diagnostic.code == TWO_READINGS:  # its decimal reading gets the reader's decimal mark
         line = re.sub(r"\d+\.\d+", lambda number: written(number[0]), line)
     # A message that gave an id and its title now has that title twice.
@@ -218,11 +218,11 @@ def _title(quoted: str, names: Mapping[str, cr.Text], *, is_key: bool) -> str:
     An id such as `late@t3` becomes the titles of that measure and period, and a key of the files becomes its label.
     Anything else stays as it is.
     """
-    parts = quoted.split("@")
-    if any(part in names for part in parts):
-        return ", ".join(spoken(names.get(part, part)) for part in parts)
+    ids = quoted.split("@")
+    if any(id_ in names for id_ in ids):
+        return ", ".join(spoken(names.get(id_, id_)) for id_ in ids)
     return label(quoted) if is_key and cr.label(quoted) else quoted
 
 
-def _sentences(*parts: str) -> str:
-    return " ".join(f"{part[:1].upper()}{part[1:]}." for part in parts)
+def _sentences(*sentences: str) -> str:
+    return " ".join(f"{sentence[:1].upper()}{sentence[1:]}." for sentence in sentences)

@@ -1,6 +1,6 @@
 """What an installation stores.
 
-An *act* is something that somebody did, such as entering a figure or signing a step. Acts are added with who, when
+An *act* is something that somebody did, such as entering a figure or signing a form. Acts are added with who, when
 and why; what they say is never rewritten.
 """
 
@@ -94,7 +94,7 @@ class Year(models.Model):
         signed = set(Signature.objects.filter(round__year=self).order_by().values_list("round", flat=True).distinct())
         furthest_begun = 0
         for index, round_ in enumerate(rounds):
-            if round_.pk in signed or (round_.opens and round_.has_opened):  # a step is signed, or its day has come
+            if round_.pk in signed or (round_.opens and round_.has_opened):  # a form is signed, or its day has come
                 furthest_begun = index
         open_rounds = [round_ for round_ in rounds[furthest_begun:] if round_.has_opened]
         if not open_rounds:  # their opening days are still to come
@@ -292,7 +292,7 @@ class Evidence(Act):
 
 
 class Signature(Act):
-    """A step of *unit* in a round, which covers the figures up to *figure* as *sheet* scores them."""
+    """A signature on the form of *unit* in a round, which covers the figures up to *figure* as *sheet* scores them."""
 
     class Kind(models.TextChoices):
         SUBMIT = "submit", _("Nộp phiếu")

@@ -21,7 +21,7 @@ from covenant_rules_server.forms.ranking import RankingForm
 from covenant_rules_server.forms.staff import StaffForm
 from covenant_rules_server.forms.units import PastedUnitsForm, UnitForm
 from covenant_rules_server.forms.uploads import UploadForm
-from covenant_rules_server.state.progress import Step
+from covenant_rules_server.models import Signature
 from covenant_rules_server.views import (
     cross_scores,
     downloads,
@@ -49,7 +49,7 @@ handler500 = errors.server_error
 first_pages = [
     path("units/<str:unit>", units.unit_page, name="unit"),
     path("units/<str:unit>/points", units.points_while_typing, name="points"),
-    path("units/<str:unit>/hand-in", units.unit_page, {"step": Step.SUBMIT}, name="hand_in"),
+    path("units/<str:unit>/hand-in", units.unit_page, {"signature": Signature.Kind.SUBMIT}, name="hand_in"),
     path("approve", overview.approve, name="approve"),
     path("votes", facts.votes, name="votes"),
     path("preview", publications.preview, name="preview"),
@@ -62,7 +62,7 @@ first_pages = [
 round_pages = [
     path("", overview.home, name="home"),
     *first_pages,
-    path("units/<str:unit>/appraise", units.unit_page, {"step": Step.APPRAISE}, name="appraise"),
+    path("units/<str:unit>/appraise", units.unit_page, {"signature": Signature.Kind.APPRAISE}, name="appraise"),
     path("units/<str:unit>/review", review.review, name="review"),
     path("units/<str:unit>/send-back", units.send_back, name="send_back"),
     path("units/<str:unit>/excel", unit_files.excel_form, name="excel_form"),
@@ -116,8 +116,8 @@ urlpatterns = [
     path("results/<int:number>", publications.summary, name="summary"),
     path("results/<int:number>/units/<str:unit>", publications.account, name="account"),
     *(
-        path(f"results/<int:number>/{part}", publications.details, {"part": part}, name=part)
-        for part in ("page", "minutes", "record")
+        path(f"results/<int:number>/{document}", publications.details, {"document": document}, name=document)
+        for document in ("page", "minutes", "record")
     ),
     path("admin/people", people.administrators, name="administrators"),
     path("admin/history", history.installation_log, name="installation_log"),

@@ -22,7 +22,7 @@ TOO_LARGE = "E577"
 # A unit by itself takes about as much memory as this many of its scores.
 MIN_SCORES_OF_UNIT = 10
 # A usual criterion has at most this many lines, and as many measures.
-PARTS_OF_CRITERION = 4
+LINES_PER_CRITERION = 4
 # Making a record holds the results several times over.
 RECORD_WEIGHT = 5
 RECORDED_PARTS = {"path": "covenant.yaml", "registrations": "registrations.yaml", "reports": "reports.csv"}
@@ -97,8 +97,8 @@ def _count(reports: Iterable[tuple[str, str]]) -> tuple[int, int]:
 
 def _criteria(covenant: cr.Covenant) -> int:
     """Return how many criteria a covenant counts as. With very many lines or measures, that is more than it has."""
-    parts = max(len(list(covenant.lines)), len(covenant.measures))
-    return max(len(list(covenant.criteria)), parts // PARTS_OF_CRITERION)
+    lines_or_measures = max(len(list(covenant.lines)), len(covenant.measures))
+    return max(len(list(covenant.criteria)), lines_or_measures // LINES_PER_CRITERION)
 
 
 def _registered_units(registrations: object) -> int:

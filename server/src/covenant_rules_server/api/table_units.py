@@ -71,7 +71,7 @@ def _filled_rows(table: bytes) -> Iterator[list[str]]:
     """Return the rows that are not empty, split by the delimiter that most of the top lines contain."""
     lines = filter(str.strip, TextIOWrapper(BytesIO(table), encoding="utf-8-sig", errors="replace"))
     top = list(islice(lines, MAX_TITLE_ROWS))
-    delimiter = max(DELIMITERS, key=lambda mark: sum(mark in line for line in top))
+    delimiter = max(DELIMITERS, key=lambda sign: sum(sign in line for line in top))
     return filter(any, csv.reader(chain(top, lines), delimiter=delimiter, skipinitialspace=True))
 
 

@@ -68,18 +68,18 @@ def points_of(points: cr.Interval) -> Json:
     return {"value": None, "low": amount_of(points.low), "high": amount_of(points.high)}
 
 
-def _parts_of(points: Mapping[str, cr.Interval | None]) -> list[Json]:
+def _period_documents(points: Mapping[str, cr.Interval | None]) -> list[Json]:
     blank = dict.fromkeys(documents.Part.model_fields)
     return [{**blank, "id": name, "points": points_of(value)} for name, value in points.items() if value is not None]
 
 
 def earned_by(nodes: Iterable[str], card: cr.Scorecard) -> list[Json]:
     """Return what each content, heading or criterion earned, as `Part` describes it."""
-    return [json.loads(_part_text(node, card)) for node in nodes]
+    return [json.loads(_node_text(node, card)) for node in nodes]
 
 
-def _part_text(node: str, card: cr.Scorecard) -> str:
-    """Return a `Part` as JSON. Joining texts that many parts share is faster than encoding its 13 objects."""
+def _node_text(node: str, card: cr.Scorecard) -> str:
+    """Return a `Part` as JSON. Joining texts that many nodes share is faster than encoding its 13 objects."""
     earned = card.score(node)
     return (
         f'{{"id": {_scalar_text(node)}, "points": {_points_text(earned.points)},'
@@ -122,7 +122,7 @@ def _unit_text(result: cr.Result, fields: Json) -> str:
         "contents": earned_by(card.contents, card),
         "subtotals": earned_by(fields.get("subtotals", ()), card),
         "criteria": [],  # their texts are put in below
-        "periods": _parts_of(card.periods),
+        "periods": _period_documents(card.periods),
     }
     documented_fields = {name: unit[name] for name in documents.UnitResult.model_fields}
-    return "".join(_pieces(documented_fields, "criteria", (_part_text(node, card) for node in card.criteria)))
+    return "".join(_pieces(documented_fields, "criteria", (_node_text(node, card) for node in card.criteria)))

@@ -1,12 +1,11 @@
-"""Reading and writing an *assigned target*: a criterion with one indicator for all units, and a level for each.
+"""Reading and writing an assigned target.
 
-Every commune plants forest, for example, but one must plant 200 ha and another 80. Those numbers are the *levels*,
-and stand under `targets` in the registrations. A *node* is a criterion as a dict of the covenant's YAML:
+Every commune plants forest, for example, but one must plant 200 ha and another 80. Those values stand under `targets`
+in the registrations. The node has the rule under `with`:
 
     {"indicator": {"figure": "rung", "better": "higher"}, "with": {"target": "registered", "below": "proportion"}}
 
-Its *rule* is what stands under `with`: `below` says what a miss earns, `each` is the bonus for a step beyond the
-target, and `most` caps it. The value `registered` (`LEFT_TO_UNITS`) leaves a setting to each unit.
+The value `registered` (`LEFT_TO_UNITS`) leaves a setting to each unit.
 Here *unit* mostly means a unit of measure, which a measure's title gives in brackets: “Trồng rừng (ha)”.
 """
 
@@ -66,7 +65,7 @@ class AssignedTarget:
 
 
 def is_assigned(node: Mapping[str, Any]) -> bool:
-    """Say whether a written criterion states its indicator, and leaves the level to each unit."""
+    """Say whether a written criterion states its indicator, and leaves the target to each unit."""
     return "indicator" in node and (node.get("with") or {}).get("target") == LEFT_TO_UNITS
 
 
@@ -95,24 +94,24 @@ def proposed_target(node: Mapping[str, Any]) -> AssignedTarget | None:
     A proposal is a sentence such as `Hỏi “Trồng rừng (ha)”, càng cao càng tốt: RULE`, which means “Ask for forest
     planted (ha), more is better”. What it leaves blank stays empty, for a person to fill in.
     """
-    parts = PROPOSAL.fullmatch(proposal_of(node))
-    if parts is None:
+    match = PROPOSAL.fullmatch(proposal_of(node))
+    if match is None:
         return None
     rule = {}
-    if parts["rule"] != UNSTATED:  # else the import could not read the rule, and a person must state it
+    if match["rule"] != UNSTATED:  # else the import could not read the rule, and a person must state it
         try:
-            rule = _read_rule(parts["rule"], node["points"])
+            rule = _read_rule(match["rule"], node["points"])
         except cr.CovenantError:  # the sentence states no rule for a target, so this is another kind of proposal
             return None
-    name, unit = name_and_unit(parts["title"])
+    name, unit = name_and_unit(match["title"])
     # Within the sentence, curly quotes were made straight. The criterion's title still has the original ones.
     name_in_title = vietnamese(node.get("title", ""))[: len(name)]
     if re.sub("[“”]", '"', name_in_title) == name:
         name = name_in_title
     if unit.endswith("?"):  # the blank “đơn vị tính?” (unit?)
         unit = ""
-    better = next((key for key, words in BETTER.items() if words in parts["traits"]), "")
-    return AssignedTarget(name, unit, better, rule=rule, other_sentences=parts["more"])
+    better = next((key for key, words in BETTER.items() if words in match["traits"]), "")
+    return AssignedTarget(name, unit, better, rule=rule, other_sentences=match["more"])
 
 
 def _read_rule(sentence: str, points: str) -> dict[str, str]:
@@ -222,11 +221,11 @@ def _edited_rule(stored: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[st
     return rule
 
 
-def fitting_levels(rules: Rules, covenant: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the units' registrations, with their levels fitted to the edited *covenant*.
+def fitting_targets(rules: Rules, covenant: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the units' registrations, with their targets fitted to the edited *covenant*.
 
     *rules* are those before the edit. If an assigned target was edited but still scores the same measure, each unit
-    keeps its level, such as 200 ha. Otherwise the units lose their levels for it.
+    keeps its target, such as 200 ha. Otherwise the units lose their targets for it.
     """
     registrations = rules.definition("registrations")
     for before, _siblings in outline(rules.definition("covenant")["contents"]):
@@ -234,15 +233,15 @@ def fitting_levels(rules: Rules, covenant: Mapping[str, Any]) -> dict[str, Any]:
         is_edited = any(before.get(key) != after.get(key) for key in ("indicator", "with"))
         if is_assigned(before) and is_edited:
             keeps_figure = before["indicator"]["figure"] == (after.get("indicator") or {}).get("figure")
-            # Levels for another measure would mean something else, so an empty node drops them.
-            _move_levels(registrations, rules.bloc.covenant.nodes[before["id"]], after if keeps_figure else {})
+            # Targets for another measure would mean something else, so an empty node drops them.
+            _move_targets(registrations, rules.bloc.covenant.nodes[before["id"]], after if keeps_figure else {})
     return registrations
 
 
-def _move_levels(registrations: dict[str, Any], old_criterion: Any, node: Mapping[str, Any]) -> None:
-    """Carry each unit's levels from the loaded *old_criterion* to its edited *node*; drop them if that asks for none.
+def _move_targets(registrations: dict[str, Any], old_criterion: Any, node: Mapping[str, Any]) -> None:
+    """Carry each unit's targets from the loaded *old_criterion* to its edited *node*; drop them if that asks for none.
 
-    Levels are stored under the ids of lines, and adding a bonus changes those ids. So they are moved under the id of
+    Targets are stored under the ids of lines, and adding a bonus changes those ids. So they are moved under the id of
     the criterion, which stays.
     """
     line_ids = [line.id for line in old_criterion.lines if line.is_of_indicator]
@@ -251,8 +250,8 @@ def _move_levels(registrations: dict[str, Any], old_criterion: Any, node: Mappin
         stored = [targets.pop(key) for key in (*line_ids, old_criterion.id) if key in targets]
         if stored and is_assigned(node):  # put back those settings that the edited rule still leaves to units
             settings: dict[str, Any] = {}
-            for levels in reversed(stored):  # so a line's own level outweighs one under the id of the criterion
-                settings.update(levels)
+            for values in reversed(stored):  # so a line's own value outweighs one under the id of the criterion
+                settings.update(values)
             targets[old_criterion.id] = {
                 name: value for name, value in settings.items() if node["with"].get(name) == LEFT_TO_UNITS
             }
@@ -300,9 +299,9 @@ def name_and_unit(title: str) -> tuple[str, str]:
     >>> name_and_unit("Trồng rừng (ha)")
     ('Trồng rừng', 'ha')
     """
-    parts = TITLE.fullmatch(title)
-    assert parts is not None
-    return parts["name"], parts["unit"] or ""
+    match = TITLE.fullmatch(title)
+    assert match is not None
+    return match["name"], match["unit"] or ""
 
 
 def _as_written(value: object) -> str:

@@ -1,7 +1,6 @@
 """The fields for the usual conditions of an award. Conditions that no field can show are kept.
 
-A *written* award is a dict of `awards.yaml`, and that whole file is the *policy*. The award's conditions are a list
-under `when`, such as `[{"rank": "<= 3"}, {"points": ">= 90"}]`. Each field states at most one of them.
+They are a list under `when`, such as `[{"rank": "<= 3"}, {"points": ">= 90"}]`. Each field states at most one of them.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """The forms that add, edit and remove an award: so many units in the order of their ranks, perhaps after a ballot.
 
-They edit the *policy*, which is `awards.yaml` as plain dicts and lists. A *decision* is an award or an election in it.
+A *decision* is an award or an election. A *share* says how much of an award must go to some, such as non-leaders.
 An award uses a ballot in two ways: a condition `{"passed": ID}` needs enough votes, and `ballot` in its quota orders
-the candidates by their votes. A *share* says what part of an award must go to some people, such as non-leaders.
+the candidates by their votes.
 """
 
 from __future__ import annotations

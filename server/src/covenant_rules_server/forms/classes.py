@@ -1,8 +1,7 @@
 """The classes of a year, as a table of names and least points. What the table does not show, it keeps.
 
-The form edits the *policy*, which is `awards.yaml` as plain values. An *entry* is one class in it, and its *band* is
-the range of totals that it covers, such as `70 ..< 90`. A class may also have a `quota`, `floors` (the share that each
-criterion must reach) and conditions under `when`.
+The *band* of a class is the range of totals that it covers, such as `70 ..< 90`. A class may also have a `quota`,
+`floors` (the share that each criterion must reach) and conditions under `when`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""The form for an election: an office that the bloc fills by ballot, such as next year's head.
-
-It edits the *policy*, which is `awards.yaml` as plain values. There each election names one of the `ballots`.
-"""
+"""The form for an election: an office, such as next year's head, that is filled by one of the policy's `ballots`."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 """The forms for counted ballots and the other facts of a year. What a form does not show, it keeps.
 
-Facts stand under `facts` in the *policy*, which is `awards.yaml`. Each kind has a *section*, such as `violations`,
-which a page shows as a table of rows. In the section `ballots`, a ballot has its totals, such as how many were
-`present`, and either the `votes` for each candidate or a `stated` list of those who passed.
+Each kind of fact has a *section* under `facts` in the policy, such as `violations`, which a page shows as a table of
+rows. In the section `ballots`, a ballot has its totals, such as how many were `present`, and either the `votes` for
+each candidate or a `stated` list of those who passed.
 """
 
 from __future__ import annotations
@@ -292,7 +292,7 @@ class FactForm(forms.Form):
         return self.table.section(rows, self.stored)
 
 
-def _subject_field(rules: Rules, name: str) -> forms.ChoiceField:
+def _who_field(rules: Rules, name: str) -> forms.ChoiceField:
     """Return the field that picks the unit or person whom a row of the section *name* is about.
 
     Its label says whether the list has units, persons or both.
@@ -303,7 +303,7 @@ def _subject_field(rules: Rules, name: str) -> forms.ChoiceField:
     if name in OF_UNITS_ONLY:
         offered = units
     elif name == "proposed":  # only those who can be proposed for some award
-        offered = {who for subjects in proposable(rules).values() for who in subjects}
+        offered = {who for ids in proposable(rules).values() for who in ids}
     label = _("Đơn vị, cá nhân")
     hint: Any = ""
     if offered == units:
@@ -356,7 +356,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     reports = {report.id: report.title for report in (policy.due if policy else ())}
     kinds = _suggested_kinds(rules) if name == "violations" else []
     return {
-        "unit": _subject_field(rules, name),
+        "unit": _who_field(rules, name),
         "award": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards)),
         "from": _from_field(rules),
         "quota": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(decisions)),

@@ -120,7 +120,7 @@ class FiguresForm(RowsForm):
             if is_value_untouched:  # only the note changed, so the stored value passes without being read again
                 value = stored.value
                 fields[f"value:{key}"] = forms.CharField(required=False)
-            elif parsed.mark == Mark.SLOT and parsed.part == "target":  # its unit is in other cells of the post
+            elif parsed.prefix == Mark.SLOT and parsed.cell == "target":  # its unit is in other cells of the post
                 fields[f"value:{key}"] = _target_field(question, data, answers, stage)
             else:
                 fields[f"value:{key}"] = _value_field(question)
@@ -254,9 +254,9 @@ def _value_field(question: Question) -> forms.Field:
     if question.choices and question.kind == "measure" and not question.quantity:  # a measure with named answers
         return forms.ChoiceField(choices=question.choices, required=False)
     key = Key.parse(question.key)
-    if key.mark == Mark.SLOT and key.part == "per":  # the step of a slot's bonus
+    if key.prefix == Mark.SLOT and key.cell == "per":  # the step of a slot's bonus
         return StepField(question.quantity)
-    if key.mark in (Mark.SLOT, Mark.TARGET):  # anything else that a unit registers
+    if key.prefix in (Mark.SLOT, Mark.TARGET):  # anything else that a unit registers
         return TargetField(question.quantity, unit_hint=question.unit_hint)
     return ValueField(question.quantity, unit_hint=question.unit_hint)
 
@@ -264,9 +264,9 @@ def _value_field(question: Question) -> forms.Field:
 def _target_field(question: Question, data: Mapping[str, Any], answers: Answers, stage: str) -> forms.Field:
     """Return the field for a slot's target. The other cells of its row say what that target is counted in."""
 
-    def cell(part: str) -> str:
+    def cell(name: str) -> str:
         """Return another cell of the row as it was posted, or else as it is stored."""
-        key = slot_key(Key.parse(question.key).name, part)
+        key = slot_key(Key.parse(question.key).name, name)
         return str(data.get(f"value:{key}", answers.shown(stage, key).value))
 
     if indicator := ready_indicators().get(cell("use")):  # the unit chose one of a sector's indicators

@@ -1,8 +1,6 @@
-"""Keeping the criteria with targets when the scoring table is uploaded again, since no table states them fully.
+"""Keeping slots and assigned targets when the scoring table is uploaded again, since no table states them fully.
 
-Those are the slots, and the *assigned targets*, which have one indicator for all units and a level for each. The ids
-of an imported table are its row numbers, so old and new criteria are *paired* by their titles.
-A *node* is a criterion as a dict of the covenant's YAML.
+The ids of an imported table are its row numbers, so old and new criteria are paired by their titles.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """The forms that edit what a year takes from other years or blocs: keep, update or end it.
 
-They edit `self.links`, the year's `links.yaml` as plain values. Its `sources` are published results, each under a
-name, and `self.records` holds their records. A source's `match` says which units there stand for a unit here.
-A *link* under `figures` or `groups` takes something `from` sources, and `earlier` lists those that count as past years.
+They edit `self.links`, and `self.records` holds the records of its `sources`. Links stand under `figures` or `groups`,
+and `earlier` lists the sources that count as past years.
 """
 
 from __future__ import annotations

@@ -1,8 +1,6 @@
 """The form in which a province chooses the blocs whose units it ranks together, by what those blocs published.
 
-Each *member* bloc is a *source* in `self.links`, the year's `links.yaml`, and is listed there under `units`.
-A *link* takes a figure or a group `from` sources. A source's `match` maps a unit's id here to its id there, where the
-two differ.
+Each member bloc is a source in `self.links`, and is listed there under `units`.
 """
 
 from __future__ import annotations

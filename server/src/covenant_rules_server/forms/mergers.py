@@ -1,7 +1,7 @@
 """The form that says which units were merged into one during the year, and how their figures are put together.
 
-The *successor* is the unit that the page is about, and `self.entry` is its dict in the registrations. Its predecessors,
-the *former* units, lose their entries and stand under its `merged_from`, with a *share* if only part of one joined.
+The *successor* is the unit that the page is about, and has `self.entry`. Its predecessors, the *former* units, lose
+their entries and stand under its `merged_from`, with a `share` if only part of one joined.
 """
 
 from __future__ import annotations

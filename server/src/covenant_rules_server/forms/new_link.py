@@ -1,9 +1,8 @@
 """The form that takes something from a publication: its awards as history, or a result as a figure or a group.
 
-The publication becomes a *source* in `self.links`, the year's `links.yaml`, under `self.name`. `self.records` has the
-sources that the year already uses. The field `take` says which result is taken, as `KIND:ID` (`rank:`, `points:1.2`),
-and `into` where it goes, as `figures:MEASURE` or `groups:GROUP`.
-A source's `match` lists, for a unit here, the units there that stand for it. Without an entry, the same id does.
+The publication becomes the source `self.name` in `self.links`. `self.records` has the sources that the year already
+uses. The field `take` says which result is taken, as `KIND:ID` (`rank:`, `points:1.2`), and `into` where it goes, as
+`figures:MEASURE` or `groups:GROUP`.
 """
 
 from __future__ import annotations
@@ -103,13 +102,13 @@ class NewLinkForm(LinkingForm):
     def _link(self, *, is_group: bool) -> dict[str, Any]:
         """Return the typed link as the file has it, such as `{"from": NAME, "take": "points", "of": "1.2"}`."""
         typed = self.cleaned_data
-        take, _colon, subject = typed["take"].partition(":")
+        take, _colon, result_id = typed["take"].partition(":")
         link: dict[str, Any] = {"from": self.name, "take": take}
         if take == "first":  # the file has no such kind, and writes it as “its rank is 1”
             link |= {"take": "rank", "is": "1"}
         elif is_group and take not in ("class", "award"):  # a group needs a yes or no, and the others are numbers
             raise forms.ValidationError({"into": _("Nhóm chỉ lập được từ hạng nhất, xếp loại hoặc khen thưởng.")})
-        put(link, "of", subject)
+        put(link, "of", result_id)
         put(link, "over", typed["over"])  # how several units there make one value here
         if typed["rounds"] and not is_group:
             link["rounding"] = "half_up"

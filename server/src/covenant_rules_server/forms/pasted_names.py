@@ -16,7 +16,7 @@ from django import forms
 from django.utils.translation import gettext as _
 
 # What numbers an item of a list: `1.`, `(2)`, `a)` or a bullet.
-LIST_MARK = re.compile(r"^(\(?\d{1,4}(?:[.)/]| ?[-–] )(?!\d)|[a-zđ][)/]\s|[-–+•*·]\s?)\s*")
+LIST_PREFIX = re.compile(r"^(\(?\d{1,4}(?:[.)/]| ?[-–] )(?!\d)|[a-zđ][)/]\s|[-–+•*·]\s?)\s*")
 TONES = "\u0300\u0301\u0303\u0309\u0323"
 ROW_NUMBER = re.compile(r"\d{1,4}[.)/]?|[IVX]{1,4}\.?|[a-zđ][.)/]|[-–+•*·]")
 NUMBER_HEADER = re.compile(r"s?tt|số (tt|thứ tự)|no\.?", re.IGNORECASE)
@@ -37,8 +37,8 @@ def read_names(text: str) -> list[str]:
     rows, column = _rows_and_name_column(_read_rows(text))
     # Take the names from all rows but headers. One cell may list several, with semicolons between them.
     cells = [_name_in(row, column) for row in rows if _name_column(row) is None]
-    parts = [LIST_MARK.sub("", part.strip()).rstrip(",. ") for cell in cells for part in cell.split(";")]
-    return _without_running_numbers([part for part in parts if part and not _is_filler(part)])
+    names = [LIST_PREFIX.sub("", name.strip()).rstrip(",. ") for cell in cells for name in cell.split(";")]
+    return _without_running_numbers([name for name in names if name and not _is_filler(name)])
 
 
 def _rows_and_name_column(rows: list[list[str]]) -> tuple[list[list[str]], int | None]:

@@ -1,7 +1,4 @@
-"""The form that adds an award for people of the units, who are proposed for it by name.
-
-It edits the *policy*, which is `awards.yaml` as plain values.
-"""
+"""The form that adds an award for people of the units, who are proposed for it by name."""
 
 from __future__ import annotations
 

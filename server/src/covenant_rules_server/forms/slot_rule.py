@@ -1,8 +1,7 @@
 """The fields for the rule that a slot gives all units' targets, which the pages of assigned targets use too.
 
-A *rule* has these settings. `below` says what a missed target earns. `each` is the bonus for one *step* beyond the
-target, and `most` caps it. `per` is the size of a step, `counted` says whether that is a per cent of the target
-(`relative`) or a plain difference (`points`), and `steps_of` whether part of a step counts.
+`per` is the size of a step of the bonus, `counted` says whether that is a per cent of the target (`relative`) or a
+plain difference (`points`), and `steps_of` whether part of a step counts.
 A *filling* is what one unit registered for a slot.
 """
 

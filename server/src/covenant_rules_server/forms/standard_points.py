@@ -11,7 +11,7 @@ from covenant_rules_server.forms.fields import stored_number
 
 
 def set_points(covenant: dict[str, Any], node: dict[str, Any], points: str) -> None:
-    """Give *node* new standard points, and update each total that was the exact sum of its parts.
+    """Give *node* new standard points, and update each total that was the exact sum of its addends.
 
     If a content of 30 has criteria of 10 and 20, and the 10 becomes 15, the content becomes 35. One of 40 stays 40.
     """
@@ -22,10 +22,10 @@ def set_points(covenant: dict[str, Any], node: dict[str, Any], points: str) -> N
         for parent, _siblings in outline(contents)
         if parent is not node and "criteria" in parent
     ]
-    exact_totals = [(parent, key, parts) for parent, key, parts in totals if parent.get(key) == _sum_of(parts)]
+    exact_totals = [(parent, key, addends) for parent, key, addends in totals if parent.get(key) == _sum_of(addends)]
     node["points"] = points
-    for parent, key, parts in reversed(exact_totals):  # the innermost first, since the outer ones add them up
-        parent[key] = _sum_of(parts)
+    for parent, key, addends in reversed(exact_totals):  # the innermost first, since the outer ones add them up
+        parent[key] = _sum_of(addends)
 
 
 def update_repeated_points(

@@ -1,10 +1,7 @@
-"""Which assigned targets share a rule. Nothing stores that: it is seen from their settings.
+"""Which assigned targets, the rows of `shared_rule.py`, share a rule. Nothing stores that: their settings show it.
 
-An *assigned target* is a criterion with one indicator for all units, and a level for each. Its *rule* says what a
-miss earns (`below`), and the bonus for exceeding it. The bonus has two *amounts*: `each` for a step, and `most` in all.
-An office may state them in per cent of the standard points although they are stored in points, so the library works
-out the *stated* amounts: 1 point of 50 and 0.6 of 30 are both 2 %.
-A *row* is a criterion on the page of the shared rule. It is *waiting* while its target is only proposed by an import.
+The *amounts* of a bonus are `each` and `most`. An office may state them in per cent of the standard points although
+they are stored in points, so the library works out the *stated* amounts: 1 point of 50 and 0.6 of 30 are both 2 %.
 """
 
 from __future__ import annotations

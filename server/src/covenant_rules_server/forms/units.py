@@ -1,7 +1,6 @@
 """The forms for the units of a year: paste new ones, and correct or remove one.
 
-A unit's *entry* is its dict in the registrations. A *post* says which parts of the covenant apply to a unit or person,
-and a *profile* is a sector's ready set of targets, which fills a unit's slots.
+A *post* says which criteria apply to a unit or person. A *profile* is a sector's ready set of targets for the slots.
 """
 
 from __future__ import annotations

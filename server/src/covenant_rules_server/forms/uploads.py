@@ -1,8 +1,7 @@
 """A year from uploaded files: a scoring table of Word or Excel, a `covenant.xlsx`, or the YAML files.
 
-The *parts* of a year are its `covenant`, `registrations`, `awards` and so on. A scoring table is an office's own
-document, from which the library imports only a covenant, with the row numbers as ids. An *open row* is a row of it
-about which the import has questions for the head. A *workbook* is the library's own `covenant.xlsx`.
+A scoring table is an office's own document, from which the library imports only a covenant, with the row numbers as
+ids. A *workbook* is the library's own `covenant.xlsx`.
 """
 
 from __future__ import annotations

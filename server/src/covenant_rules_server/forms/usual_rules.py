@@ -1,7 +1,4 @@
-"""The usual ways to score a criterion, written as the keys of a covenant's YAML.
-
-A *way* is what the head chose from the list on the criterion's page, such as `yes_no` or `penalty`.
-"""
+"""The usual ways to score a criterion, such as `yes_no` or `penalty`, written as the keys of a covenant's YAML."""
 
 from __future__ import annotations
 

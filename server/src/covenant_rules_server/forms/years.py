@@ -118,10 +118,10 @@ class LogFilterForm(forms.Form):
 
 def changes_of(form: forms.BaseForm) -> str:
     """Return what a valid form changed, for the log: “LABEL: new value” for each field, with choices in words."""
-    parts = []
+    fragments = []
     for name in form.changed_data:
         field = form.fields[name]
         words = {True: _("có"), False: _("không"), None: "—", **dict(getattr(field, "choices", ()))}
         value = form.cleaned_data[name]
-        parts.append(f"{field.label}: {words.get(value, value)}")
-    return "; ".join(parts)
+        fragments.append(f"{field.label}: {words.get(value, value)}")
+    return "; ".join(fragments)

@@ -2,7 +2,6 @@
 
 A `Membership` gives an account a role in a year, or in the whole installation. A *shared link* is an account with a
 key and no password. An *assessor* appraises only certain people, and has one more membership for each of them.
-Every change is logged under the *actor* who makes it.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """Change the texts of a year: propose an edition, review what it would do, and put it into force.
 
-The edition in force is stored as a *sheet*, and one that waits for the head as a *proposal*. To *enact* is to put
-into force. A review lists the *misfits*, saved figures that would be cleared, and the *moves*, changed results.
+To *enact* is to put into force. A review lists *misfits*, figures that would be cleared, and *moves*, changed results.
 Facts such as ballots are either written in the texts or *entered* in the browser, which stores them as `Votes`.
 """
 
@@ -38,8 +37,7 @@ from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
 from covenant_rules_server.state.kept_targets import with_renamed_targets
 from covenant_rules_server.state.keys import RETIRED, period_of
-from covenant_rules_server.state.levels import left_behind, with_levels_moved
-from covenant_rules_server.state.progress import Step
+from covenant_rules_server.state.levels import left_behind, with_targets_moved
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.rules import Rules, rules_in
 from covenant_rules_server.state.snapshots import Snapshot, last_id
@@ -143,7 +141,7 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
     if renames.keys:
         stranded = left_behind(in_force, draft.rules, renames.between(in_force, draft.rules), renames.unit)
         moves = {key: new_key for key, new_key in renames.keys.items() if key in stranded}
-        draft = evolve(draft, rules=with_levels_moved(draft.rules, moves))
+        draft = evolve(draft, rules=with_targets_moved(draft.rules, moves))
     # Where the draft has no targets for a renamed unit or row, those in force are carried over.
     if renames != Renames():
         draft = evolve(draft, rules=with_renamed_targets(in_force, draft.rules, renames))
@@ -289,9 +287,9 @@ def _apply_effects(changes: Effects, sheet: Sheet, stamp: dict[str, Any]) -> Non
     A unit whose result changes loses its appraisal or approval. A saved figure that the edition cannot keep is cleared,
     and the form on which it was entered goes back to its unit.
     """
-    # A form gets one step, so sending it back replaces a revocation.
-    steps = {
-        (move.round, move.unit): (Step.REVOKE, _("Giao ước được sửa làm kết quả của đơn vị thay đổi."))
+    # A form gets one signature, so sending it back replaces a revocation.
+    signatures = {
+        (move.round, move.unit): (Signature.Kind.REVOKE, _("Giao ước được sửa làm kết quả của đơn vị thay đổi."))
         for move in changes.moves
         if move.revoked
     }
@@ -300,8 +298,11 @@ def _apply_effects(changes: Effects, sheet: Sheet, stamp: dict[str, Any]) -> Non
         Figure.objects.create(**stamp, round=misfit.round, unit=misfit.unit, stage=misfit.stage, measure=misfit.key)
         # The year-end stores the figures of its months, but it is the month's own form that goes back.
         month = misfit.round.parts.filter(period=period_of(misfit.key)).first()
-        steps[month or misfit.round, misfit.unit] = (Step.SEND_BACK, f"{_('Theo giao ước đã sửa')}: {misfit.reason}")
-    for (round_, unit), (kind, reason) in steps.items():
+        signatures[month or misfit.round, misfit.unit] = (
+            Signature.Kind.SEND_BACK,
+            f"{_('Theo giao ước đã sửa')}: {misfit.reason}",
+        )
+    for (round_, unit), (kind, reason) in signatures.items():
         Signature.objects.create(**stamp, round=round_, unit=unit, kind=kind, reason=reason, figure=0, sheet=sheet)
 
 

@@ -1,8 +1,8 @@
 """Save figures, their evidence, and what peers say of them.
 
 A row of a form is named by its key. A unit writes at the stage `SELF`, as does a *juror* who gives it marks, and
-the appraiser writes at `FINAL`. *seen* is the round as the page showed it; a row that somebody else has saved since
-is *overtaken*. Stated points that new figures contradict are *displaced*, which clears them.
+the appraiser writes at `FINAL`. A row that somebody else has saved since it was seen is *overtaken*. Stated points
+that new figures contradict are *displaced*, which clears them.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """Take the folder that the server is started with: as a new year, or as a change to the one that came from it.
 
-A year keeps a digest of each *part* of the folder (covenant, registrations, awards, links) and of its reports, so that
-the next start sees what has changed. A changed text may have to wait for the head as a *proposal*. What comes from
-the folder has no account: its `by` is None.
+A year keeps a digest of each part of the folder and of its reports, so that the next start sees what has changed.
+What comes from the folder has no account: its `by` is None.
 """
 
 from __future__ import annotations

@@ -1,8 +1,4 @@
-"""Publish the results of a round, and change who sees them.
-
-The record of each publication continues that of the one before, so they form a chain. *seen* is the version that
-the head's page showed: the ids of the latest edition (`sheet`), facts (`votes`) and figure.
-"""
+"""Publish the results of a round, and change who sees them. Each publication's record continues the one before."""
 
 from __future__ import annotations
 

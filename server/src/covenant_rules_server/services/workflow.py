@@ -1,7 +1,6 @@
-"""The steps of a unit in a round: submit, appraise, approve, and back.
+"""Sign a unit's form in a round: submit, appraise, approve, and back.
 
-Each step is stored as a signature. *seen* is the version that the page showed: the ids of the latest edition (`sheet`)
-and figure. Nobody signs for what they have not seen, so a step on a *stale* page is refused.
+Nobody signs for what they have not seen, so a signature from a stale page is refused.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.answers import SELF
 from covenant_rules_server.state.approvals import dump_total, total_of
 from covenant_rules_server.state.permissions import FormRights
-from covenant_rules_server.state.progress import Progress, Status, Step, progress_of, progress_of_all
+from covenant_rules_server.state.progress import Progress, Status, progress_of, progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot, Version
 from covenant_rules_server.state.targets import targets_problem
 from covenant_rules_server.state.typed_targets import with_targets
@@ -30,12 +29,12 @@ def submit(actor: Actor, round_: Round, unit: str) -> None:
     with writing(round_.year):
         now = Snapshot.of(round_)
         progress = progress_of(now, unit)
-        if Step.SUBMIT in progress.steps:
+        if Signature.Kind.SUBMIT in progress.signatures:
             return
         if lock := FormRights.of(now, unit, SELF).lock:
             raise RefusedError(lock)
         check_submission(now, unit)
-        _sign(actor, now, unit, Step.SUBMIT)
+        _sign(actor, now, unit, Signature.Kind.SUBMIT)
 
 
 def check_submission(snapshot: Snapshot, unit: str) -> None:
@@ -60,7 +59,7 @@ def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:
         if problem := _obstacle(now, unit, progress, is_stale=is_stale):
             raise RefusedError(problem)
         if not progress.is_appraised:
-            _sign(actor, now, unit, Step.APPRAISE)
+            _sign(actor, now, unit, Signature.Kind.APPRAISE)
 
 
 def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) -> list[str]:
@@ -76,17 +75,17 @@ def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) 
             if problem := _obstacle(now, unit, progress, is_stale=is_stale):
                 problems.append(problem)
             else:
-                submission = progress.steps.get(Step.SUBMIT)
+                submission = progress.signatures.get(Signature.Kind.SUBMIT)
                 submitted_on[unit] = localdate(submission.at if submission else None)
         if submitted_on and round_.kind == Round.Kind.TARGETS:
             editions.enact_targets(actor, round_.year, with_targets(now.rules, now.answers, submitted_on))
             now = Snapshot.of(round_)  # the approvals are signed under the new edition
         for unit in submitted_on:
-            _sign(actor, now, unit, Step.APPROVE)
+            _sign(actor, now, unit, Signature.Kind.APPROVE)
     return problems
 
 
-def take_back(actor: Actor, round_: Round, unit: str, step: str, reason: str, *, as_head: bool) -> None:
+def take_back(actor: Actor, round_: Round, unit: str, kind: str, reason: str, *, as_head: bool) -> None:
     """Send a form back to its unit, or revoke its approval. Only the head undoes an approval."""
     with writing(round_.year):
         now = Snapshot.of(round_)
@@ -94,7 +93,7 @@ def take_back(actor: Actor, round_: Round, unit: str, step: str, reason: str, *,
         if status == Status.APPROVED and not as_head:
             raise RefusedError(_("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu."))
         if status != Status.DRAFT:  # a draft is with its unit already
-            _sign(actor, now, unit, step, reason)
+            _sign(actor, now, unit, kind, reason)
 
 
 def _figures_since(now: Snapshot, unit: str, seen: Version) -> list[int]:
@@ -117,9 +116,9 @@ def _obstacle(now: Snapshot, unit: str, progress: Progress, *, is_stale: bool) -
     return targets_problem(now.rules, now.answers(unit)) if now.round.kind == Round.Kind.TARGETS else ""
 
 
-def _sign(actor: Actor, now: Snapshot, unit: str, step: str, reason: str = "") -> None:
+def _sign(actor: Actor, now: Snapshot, unit: str, kind: str, reason: str = "") -> None:
     covered = {"figure": now.version.figure, "sheet_id": now.version.sheet}
-    total = dump_total(total_of(now, unit)) if step == Step.APPROVE else ""
+    total = dump_total(total_of(now, unit)) if kind == Signature.Kind.APPROVE else ""
     Signature.objects.create(
-        **actor.stamp(), **covered, round=now.round, unit=unit, kind=step, total=total, reason=reason
+        **actor.stamp(), **covered, round=now.round, unit=unit, kind=kind, total=total, reason=reason
     )

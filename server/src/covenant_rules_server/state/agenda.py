@@ -1,11 +1,9 @@
 """The one next thing that somebody has to do in a year.
 
-In each round a unit fills in its form and hands it in, *jurors* (other units) give their *marks* on it, an appraiser
-checks it, and the head approves it. The head and the appraisers are the *office*. Rounds build on each other:
-first the targets, then the months or a mid-year review, and last the year-end. The *due* round is the one to work on.
+The head and the appraisers are the *office*. The *due* round is the one to work on.
 
-A step is offered only if it closes nothing that another role still owes. Whoever is waited for is offered their
-step, so a year in which all do their next thing ends published with every result decided.
+An action is offered only if it closes nothing that another role still owes. Whoever is waited for is offered their
+action, so a year in which all do their next thing ends published with every result decided.
 """
 
 from __future__ import annotations
@@ -17,14 +15,14 @@ from itertools import chain
 
 from attrs import frozen
 
-from covenant_rules_server.models import Proposal, Publication, Role, Round, Sheet, Year
+from covenant_rules_server.models import Proposal, Publication, Role, Round, Sheet, Signature, Year
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.debts import Staffing, awaited_marks, jurors_among
 from covenant_rules_server.state.gaps import is_undetermined, missing_keys
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.permissions import Access, FormRights
-from covenant_rules_server.state.progress import Progress, Status, Step, progress_of_all
+from covenant_rules_server.state.progress import Progress, Status, progress_of_all
 from covenant_rules_server.state.publications import has_current_publication, publication_in_force
 from covenant_rules_server.state.questions import marks_of
 from covenant_rules_server.state.rounds_due import due_round, rounds_under_way
@@ -70,7 +68,7 @@ class Wait:
 
 
 @frozen
-class NextStep:
+class Todo:
     """An action in a round, with the first *unit* that it is about and the *count* of all such units."""
 
     action: Action
@@ -118,7 +116,7 @@ class _Form:
 
 @frozen
 class _RoundAgenda:
-    """The steps of one account in one round; the units that are *held_back* must finish an earlier round first."""
+    """The to-dos of one account in one round; the units that are *held_back* must finish an earlier round first."""
 
     access: Access
     staffing: Staffing
@@ -127,7 +125,7 @@ class _RoundAgenda:
     held_back: frozenset[str]
     is_due: bool
 
-    def steps(self) -> Iterator[NextStep]:
+    def todos(self) -> Iterator[Todo]:
         return chain(self._as_unit(), self._as_juror(), self._as_appraiser(), self._as_head(), self._as_office())
 
     def wait(self) -> Wait:
@@ -186,13 +184,13 @@ class _RoundAgenda:
             is_locked=is_locked,
         )
 
-    def _step(self, action: Action, forms: list[_Form]) -> Iterator[NextStep]:
-        """Yield one step that stands for all *forms*, if there are any."""
+    def _todo(self, action: Action, forms: list[_Form]) -> Iterator[Todo]:
+        """Yield one to-do that stands for all *forms*, if there are any."""
         if forms:
-            yield NextStep(action, self.snapshot.round, forms[0].unit, len(forms))
+            yield Todo(action, self.snapshot.round, forms[0].unit, len(forms))
 
-    def _as_unit(self) -> Iterator[NextStep]:
-        """Yield a step for each form of the account's own units that is a draft and can be written on."""
+    def _as_unit(self) -> Iterator[Todo]:
+        """Yield a to-do for each form of the account's own units that is a draft and can be written on."""
         snapshot = self.snapshot
         round_ = snapshot.round
         for unit in self.access.units:
@@ -201,28 +199,28 @@ class _RoundAgenda:
                 continue
             if unit in self.held_back and lacks_targets(snapshot.rules, unit):
                 continue  # the form gets its last rows only with the approval of the targets
-            if Step.SEND_BACK in progress.steps:
-                yield NextStep(Action.CORRECT, round_, unit)
+            if Signature.Kind.SEND_BACK in progress.signatures:
+                yield Todo(Action.CORRECT, round_, unit)
             elif self.is_due or round_.kind != Round.Kind.MIDYEAR:  # a missed mid-year does not count for the year
-                yield NextStep(Action.FILL_IN, round_, unit)
+                yield Todo(Action.FILL_IN, round_, unit)
 
-    def _as_juror(self) -> Iterator[NextStep]:
-        """Yield one step for all forms on which the account's own units have yet to give their marks."""
+    def _as_juror(self) -> Iterator[Todo]:
+        """Yield one to-do for all forms on which the account's own units have yet to give their marks."""
         snapshot = self.snapshot
         jurors = set(self.access.units).intersection(snapshot.rules.bloc.covenant.jurors.values())
         if snapshot.round.kind == Round.Kind.TARGETS or not jurors:
             return
         unmarked = [unit for unit in self.progress if any(_lacks_mark(snapshot, unit, juror) for juror in jurors)]
         if unmarked:
-            yield NextStep(Action.CROSS_SCORE, snapshot.round, count=len(unmarked))
+            yield Todo(Action.CROSS_SCORE, snapshot.round, count=len(unmarked))
 
-    def _as_appraiser(self) -> Iterator[NextStep]:
+    def _as_appraiser(self) -> Iterator[Todo]:
         forms = [form for form in self.forms if form.needs_appraiser and self.access.stage_for(form.unit) == FINAL]
-        yield from self._step(Action.APPRAISE, [form for form in forms if not form.has_gaps])
-        yield from self._step(Action.COMPLETE, [form for form in forms if form.has_gaps])
+        yield from self._todo(Action.APPRAISE, [form for form in forms if not form.has_gaps])
+        yield from self._todo(Action.COMPLETE, [form for form in forms if form.has_gaps])
 
-    def _as_head(self) -> Iterator[NextStep]:
-        """Yield the head's steps: approve finished forms, and unblock those that no appraiser can work on."""
+    def _as_head(self) -> Iterator[Todo]:
+        """Yield the head's to-dos: approve finished forms, and unblock those that no appraiser can work on."""
         if not self.access.is_head:
             return
         to_approve = []
@@ -238,12 +236,12 @@ class _RoundAgenda:
                 continue  # it is not the head's turn yet
             elif form.progress.is_approvable:
                 to_approve.append(form)
-        yield from self._step(Action.APPROVE, to_approve)
-        yield from self._step(Action.REOPEN, to_reopen)
-        yield from self._step(Action.INVITE_APPRAISER, without_appraiser)
+        yield from self._todo(Action.APPROVE, to_approve)
+        yield from self._todo(Action.REOPEN, to_reopen)
+        yield from self._todo(Action.INVITE_APPRAISER, without_appraiser)
 
-    def _as_office(self) -> Iterator[NextStep]:
-        """Yield the closing steps of a round: count the ballots, state missing facts, and publish.
+    def _as_office(self) -> Iterator[Todo]:
+        """Yield the closing to-dos of a round: count the ballots, state missing facts, and publish.
 
         They are offered to the head and the appraisers, once every result is approved and none is still a range.
         """
@@ -256,35 +254,35 @@ class _RoundAgenda:
         if not are_all_approved or any(form.is_undetermined for form in self.forms):
             return
         if results.awaits_ballots(snapshot):  # also after a publication, which left those awards open
-            yield NextStep(Action.COUNT_BALLOTS, round_)
+            yield Todo(Action.COUNT_BALLOTS, round_)
         if self.is_published:
             return
         if waiting_units := results.awaiting_facts(snapshot):
-            yield NextStep(Action.STATE_FACTS, round_, waiting_units[0], len(waiting_units))
+            yield Todo(Action.STATE_FACTS, round_, waiting_units[0], len(waiting_units))
         if self.access.is_head:
-            yield NextStep(Action.PUBLISH, round_)
+            yield Todo(Action.PUBLISH, round_)
 
 
-def next_step(access: Access, year: Year) -> NextStep:
+def next_todo(access: Access, year: Year) -> Todo:
     """Return the most pressing thing for an account: in the set-up, else in the earliest round under way.
 
     With nothing to do, it reads the published results, or waits.
     """
     due = due_round(year)
-    if access.is_head and (step := _set_up_step(year, due)):
-        return step
+    if access.is_head and (todo := _set_up_todo(year, due)):
+        return todo
     staffing = Staffing.of(year)
     agendas = []
     for agenda in _agendas(access, staffing, due):
-        if step := next(agenda.steps(), None):
-            return step
+        if todo := next(agenda.todos(), None):
+            return todo
         agendas.append(agenda)
     publication = publication_in_force(due)
     if publication and access.reads_summary(publication):
-        return NextStep(Action.READ_RESULTS, due, publication=publication)
+        return Todo(Action.READ_RESULTS, due, publication=publication)
     if access.oversees:
         return _while_waiting(access, staffing, agendas)
-    return NextStep(Action.WAIT, due)
+    return Todo(Action.WAIT, due)
 
 
 def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundAgenda]:
@@ -307,8 +305,8 @@ def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundA
             without_months |= unsettled
 
 
-def _while_waiting(access: Access, staffing: Staffing, agendas: list[_RoundAgenda]) -> NextStep:
-    """Return the step of somebody who oversees a year but has nothing to do in it.
+def _while_waiting(access: Access, staffing: Staffing, agendas: list[_RoundAgenda]) -> Todo:
+    """Return the to-do of somebody who oversees a year but has nothing to do in it.
 
     Usually that is to wait for the units of the earliest unfinished round. Where waiting would never end, the head is
     told to act instead: to invite a unit that cannot sign in, or to look into a result that stays open.
@@ -322,34 +320,34 @@ def _while_waiting(access: Access, staffing: Staffing, agendas: list[_RoundAgend
         uses_accounts = bool(staffing.clerks or staffing.invited)
         awaited_units = (*wait.drafts, *wait.jurors)
         if access.is_head and uses_accounts and not all(map(staffing.reaches, awaited_units)):
-            return NextStep(Action.INVITE, round_)  # an awaited unit has neither an account nor an invitation
-        return NextStep(Action.WAIT, round_, wait=wait)
+            return Todo(Action.INVITE, round_)  # an awaited unit has neither an account nor an invitation
+        return Todo(Action.WAIT, round_, wait=wait)
 
     # Nobody is waited for. A result may still be open, as where a linked year has none yet; its form says why.
     due = agendas[-1]
     undetermined_units = [form.unit for form in due.forms if form.is_undetermined]
     if access.is_head and undetermined_units:
-        return NextStep(Action.LOOK_INTO, due.snapshot.round, undetermined_units[0], len(undetermined_units))
-    return NextStep(Action.WAIT, due.snapshot.round)
+        return Todo(Action.LOOK_INTO, due.snapshot.round, undetermined_units[0], len(undetermined_units))
+    return Todo(Action.WAIT, due.snapshot.round)
 
 
-def _set_up_step(year: Year, due: Round) -> NextStep | None:
+def _set_up_todo(year: Year, due: Round) -> Todo | None:
     """Return what the head has yet to set up: review a proposed edit, add units, settle open rows, or invite.
 
     Open rows are criteria whose rule the import of a table could not decide. Neither they nor invitations are
     asked for once somebody has worked in a round.
     """
     if Proposal.objects.filter(year=year).exists():
-        return NextStep(Action.REVIEW_PROPOSAL, due)
+        return Todo(Action.REVIEW_PROPOSAL, due)
     snapshot = Snapshot.of(due)
     if not snapshot.rules.titles:
-        return NextStep(Action.ADD_UNITS, due)
+        return Todo(Action.ADD_UNITS, due)
     stored_rows = Sheet.objects.values_list("open_rows", flat=True).get(pk=snapshot.version.sheet)
     has_open_rows = bool(stored_rows) or any(warning.code == UNCONFIRMED for warning in snapshot.rules.bloc.warnings)
     is_invited = year.memberships.filter(role=Role.UNIT).exists() or year.invitation_set.filter(role=Role.UNIT).exists()
     if (is_invited and not has_open_rows) or any(round_.has_acts for round_ in year.rounds.all()):
         return None
-    return NextStep(Action.SETTLE_ROWS if has_open_rows else Action.INVITE, due)
+    return Todo(Action.SETTLE_ROWS if has_open_rows else Action.INVITE, due)
 
 
 def _lacks_mark(snapshot: Snapshot, unit: str, juror: str) -> bool:

@@ -1,7 +1,4 @@
-"""Caches of what is computed from acts, the stored entries of a year such as figures and signatures.
-
-Acts are only added, so a key that names the latest act never goes stale.
-"""
+"""Caches of what is computed from acts. A cache key that names the latest act never goes stale."""
 
 from __future__ import annotations
 

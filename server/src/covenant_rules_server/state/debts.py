@@ -1,8 +1,7 @@
 """What other roles still owe on a form, which an appraisal or approval would close.
 
-A unit owes its figures and the handing in. Its *jurors*, other units that cross-score it, owe their *marks*.
-The appraiser owes the appraisal. In a year with `locks`, nobody can add their part after a later step is signed.
-A month's round is a *part* of the year-end round, whose approval locks it too.
+A unit owes its figures and the handing in, its jurors their marks, and the appraiser the appraisal. In a year with
+`locks`, nobody can add theirs after a later signature. Approving the year-end locks its months too.
 """
 
 from __future__ import annotations
@@ -13,13 +12,13 @@ from collections.abc import Mapping
 from attrs import frozen
 from django.utils.timezone import now
 
-from covenant_rules_server.models import Role, Round, Year
+from covenant_rules_server.models import Role, Round, Signature, Year
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.gaps import is_undetermined, missing_keys
 from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.permissions import Access, FormRights
-from covenant_rules_server.state.progress import Status, Step, participants, progress_of
+from covenant_rules_server.state.progress import Status, participants, progress_of
 from covenant_rules_server.state.questions import marks_of, questionnaire
 from covenant_rules_server.state.snapshots import Snapshot
 
@@ -67,7 +66,7 @@ class Staffing:
 
 @frozen
 class Debts:
-    """The work of others that a step on the form of *unit* would shut out.
+    """The work of others that a signature on the form of *unit* would shut out.
 
     Attributes:
         jurors: the units whose marks it lacks, and that may still give them.
@@ -86,25 +85,24 @@ class Debts:
         return bool(self.jurors) or self.submission or self.figures or self.appraisal
 
 
-def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing: Staffing) -> Debts:
-    """Return what others have yet to do on a unit's form, and could no longer do once *step* is signed.
+def debts_of(snapshot: Snapshot, unit: str, kind: str, access: Access, staffing: Staffing) -> Debts:
+    """Return what others have yet to do on a unit's form, and could no longer do after a signature.
 
-    *step* is the appraisal or the approval, and *access* is whoever is about to sign it. What they may do themselves,
-    such as handing in for their own unit, is not counted.
+    Its *kind* is the appraisal or the approval, and *access* is whoever is about to sign it. What they may do
+    themselves, such as handing in for their own unit, is not counted.
     """
     progress = progress_of(snapshot, unit)
-    is_already_signed = progress.is_appraised if step == Step.APPRAISE else progress.status == Status.APPROVED
+    is_already_signed = progress.is_appraised if kind == Signature.Kind.APPRAISE else progress.status == Status.APPROVED
     if is_already_signed or not snapshot.round.year.locks:  # signing would close nothing
         return Debts(unit)
     marks = awaited_marks(snapshot, unit)
     awaits_submission = progress.status == Status.DRAFT and unit in staffing.clerks and unit not in access.units
 
-    if step == Step.APPRAISE:
+    if kind == Signature.Kind.APPRAISE:
         # The appraisal of the year-end locks no month, so the marks of months can still be given.
         rights = FormRights(snapshot.round, progress, FINAL)
         marks = {key: juror for key, juror in marks.items() if not rights.is_elsewhere(key)}
         return Debts(unit, jurors_among(snapshot, marks), submission=awaits_submission)
-
 
     # An approval also shuts out the appraiser, and with them any figure that is still missing.
     may_appraise = access.stage_for(unit) == FINAL
@@ -142,7 +140,7 @@ def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
 def _periods_open_for_marks(snapshot: Snapshot, unit: str, periods: set[str]) -> set[str]:
     """Return those of the *periods* for which a juror may still give the unit a mark."""
     # A mark is given in the round of its month if that has one, else in this round.
-    month_rounds = {part.period: part for part in snapshot.round.parts.select_related("year")}
+    month_rounds = {month.period: month for month in snapshot.round.parts.select_related("year")}
     open_periods = set()
     for period in periods:
         marked_in = snapshot.of_round(month_rounds.get(period, snapshot.round))
@@ -167,7 +165,7 @@ def _presumed_marks(snapshot: Snapshot, unit: str) -> set[str]:
         key
         for juror in jurors.intersection(participants(snapshot))
         for key in marks_of(snapshot, unit, juror)
-        if Key.parse(key).subject in presumed and key not in decided
+        if Key.parse(key).stem in presumed and key not in decided
     }
 
 

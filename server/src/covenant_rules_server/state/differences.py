@@ -1,7 +1,7 @@
 """How two editions of a year's texts (covenant, registrations, awards, links) differ, value by value.
 
-The texts are compared as plain dicts and lists. A *key* is the dotted path of a value without any ids, such as
-`awards.facts.violations`; the library has a label for it. A *place* is the same path for a reader, in titles.
+The texts are compared as plain dicts and lists. The library has a label for the dotted *path* of a value without any
+ids, such as `awards.facts.violations`. A *place* is the same path for a reader, in titles.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ class Difference:
 
 
 def differences(old: Rules, new: Rules) -> Iterator[Difference]:
-    """Yield all that differs, but for comments, layout and the levels of targets."""
+    """Yield all that differs, but for comments, layout and the values of targets."""
     titles = titles_of(old) | titles_of(new)
     for part in PARTS:
         yield from compare(_comparable(old, part), _comparable(new, part), part, titles, (part_title(part),))
@@ -39,7 +39,7 @@ def differences(old: Rules, new: Rules) -> Iterator[Difference]:
 
 
 def _comparable(rules: Rules, part: str) -> Any:
-    """Return a part without the levels of targets, which may be written in two ways and are listed on their own."""
+    """Return a part without the values of targets, which may be written in two ways and are listed on their own."""
     definition = rules.definition(part)
     if part == "registrations":
         for entry in definition.get("units") or []:
@@ -66,7 +66,7 @@ def titles_of(rules: Rules) -> dict[str, str]:
 
 
 def compare(
-    old: Any, new: Any, key: str, titles: Mapping[str, str], place: tuple[str, ...] = ()
+    old: Any, new: Any, path: str, titles: Mapping[str, str], place: tuple[str, ...] = ()
 ) -> Iterator[Difference]:
     """Yield each difference between two plain values, going down through their dicts and lists.
 
@@ -74,33 +74,35 @@ def compare(
     """
     if old == new:
         return
-    place = place or (label(key),)
+    place = place or (label(path),)
     place_text = " › ".join(title for title, _repeats in groupby(place))
     # A list that is missing on one side counts as empty, so that each member gets a line of its own.
     old_members = _members_by_id([] if old is None and isinstance(new, list) else old)
     new_members = _members_by_id([] if new is None and isinstance(old, list) else new)
 
     if old_members is None or new_members is None:  # single values, or lists whose members cannot be matched
-        yield _difference_of_values(place_text, old, new, key, titles)
+        yield _difference_of_values(place_text, old, new, path, titles)
         return
 
     for name in old_members | new_members:
         if isinstance(old or new, dict):  # a dict's key may extend the path; the id of a list's member does not
-            inner_key, title = _descend(key, name, titles)
+            inner_path, title = _descend(path, name, titles)
         else:
-            inner_key = key
+            inner_path = path
             title = titles.get(name, name)
-        yield from compare(old_members.get(name), new_members.get(name), inner_key, titles, (*place, title))
+        yield from compare(old_members.get(name), new_members.get(name), inner_path, titles, (*place, title))
 
     if isinstance(old, list) and _is_reordered(old_members, new_members):
-        yield Difference(place_text, describe(list(old_members), key, titles), describe(list(new_members), key, titles))
+        yield Difference(
+            place_text, describe(list(old_members), path, titles), describe(list(new_members), path, titles)
+        )
 
 
-def _difference_of_values(place: str, old: Any, new: Any, key: str, titles: Mapping[str, str]) -> Difference:
+def _difference_of_values(place: str, old: Any, new: Any, path: str, titles: Mapping[str, str]) -> Difference:
     """Describe two unequal values with titles for their ids, or with the ids if the titles hide the difference."""
-    old_text, new_text = describe(old, key, titles), describe(new, key, titles)
+    old_text, new_text = describe(old, path, titles), describe(new, path, titles)
     if old_text == new_text:
-        return Difference(place, describe(old, key), describe(new, key))
+        return Difference(place, describe(old, path), describe(new, path))
     return Difference(place, old_text, new_text)
 
 
@@ -111,42 +113,42 @@ def _is_reordered(old_members: Mapping[str, Any], new_members: Mapping[str, Any]
     return old_order != new_order
 
 
-def describe(value: Any, key: str = "", titles: Mapping[str, str] | None = None) -> str:
-    """Return a plain value under the path *key* on one line; with *titles*, its ids and choices in words."""
+def describe(value: Any, path: str = "", titles: Mapping[str, str] | None = None) -> str:
+    """Return a plain value under *path* on one line; with *titles*, its ids and choices in words."""
     if value is None:
         return "—"
     if isinstance(value, list):
-        return " | ".join(describe(member, key, titles) for member in value)
+        return " | ".join(describe(member, path, titles) for member in value)
     if isinstance(value, dict):
-        return _describe_mapping(value, key, titles)
-    if titles is None or key.rpartition(".")[2] in PROSE_KEYS:  # free text stays, even if it reads like an id
+        return _describe_mapping(value, path, titles)
+    if titles is None or path.rpartition(".")[2] in PROSE_KEYS:  # free text stays, even if it reads like an id
         return str(value)
-    choice = cr.label(key, str(value))
+    choice = cr.label(path, str(value))
     return spoken(choice) if choice else titles.get(value, str(value))
 
 
-def _describe_mapping(mapping: dict[str, Any], key: str, titles: Mapping[str, str] | None) -> str:
+def _describe_mapping(mapping: dict[str, Any], path: str, titles: Mapping[str, str] | None) -> str:
     """Return a mapping as "label: value; label: value", without its own id."""
     if "vi" in mapping:  # a text in both languages
         return spoken(mapping)
     omitted_keys = ["id"]
     if titles is not None and "title" in mapping:  # a person's name stands for their id
         omitted_keys.append("person")
-    parts = []
+    fragments = []
     for name, member in mapping.items():
         if name not in omitted_keys:
-            inner_key, title = _descend(key, name, titles or {})
-            parts.append(f"{title}: {describe(member, inner_key, titles)}")
-    return "; ".join(parts)
+            inner_path, title = _descend(path, name, titles or {})
+            fragments.append(f"{title}: {describe(member, inner_path, titles)}")
+    return "; ".join(fragments)
 
 
-def _descend(key: str, name: str, titles: Mapping[str, str]) -> tuple[str, str]:
+def _descend(path: str, name: str, titles: Mapping[str, str]) -> tuple[str, str]:
     """Return the path and the title of a member of a mapping. An id adds nothing to the path."""
-    inner_key = f"{key}.{name}"
-    is_id = name in titles or "." in name or cr.label(inner_key) is None
+    inner_path = f"{path}.{name}"
+    is_id = name in titles or "." in name or cr.label(inner_path) is None
     if is_id:
-        return key, titles.get(name, name)
-    return inner_key, label(inner_key)
+        return path, titles.get(name, name)
+    return inner_path, label(inner_path)
 
 
 def _sources(rules: Rules) -> dict[str, str]:

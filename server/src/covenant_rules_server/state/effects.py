@@ -1,7 +1,7 @@
 """What a new edition of the texts would do to the figures and results of a year. Nothing is saved here.
 
 A *misfit* is a saved figure that the new edition cannot keep, and a *move* is a changed result. The `Renames` give
-the new id of each unit and the new key of each figure. A *level* is the number that a unit registered as its target.
+the new id of each unit and the new key of each figure.
 """
 
 from __future__ import annotations
@@ -72,7 +72,7 @@ class Effects:
     awards: list[AwardChange] = field(factory=list)
 
 
-def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
+def target_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
     """Yield each number that a unit has as its target and that a new edition adds, changes or drops.
 
     A target whose criterion is merely renumbered is compared with itself under its new key. "—" stands for none.
@@ -83,16 +83,16 @@ def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Differen
     for registration in new.bloc.registrations:
         name = spoken(registration.title)
         old_id = old_ids.get(registration.unit)
-        old_levels = printed_levels(old, old_id) if old_id else {}
-        new_levels = printed_levels(new, registration.unit)
-        for key, old_level in old_levels.items():
+        old_values = printed_levels(old, old_id) if old_id else {}
+        new_values = printed_levels(new, registration.unit)
+        for key, old_value in old_values.items():
             # A target without a known new key keeps its own, unless another target has taken that.
             new_key = new_keys.get(key, "" if key in taken_keys else key)
-            new_level = new_levels.pop(new_key, "—")
-            if new_level != old_level:
-                yield Difference(f"{name}, {spoken(meanings(old)[key].label)}", old_level, new_level)
-        for key, added_level in new_levels.items():  # the loop above has popped all others
-            yield Difference(f"{name}, {spoken(meanings(new)[key].label)}", "—", added_level)
+            new_value = new_values.pop(new_key, "—")
+            if new_value != old_value:
+                yield Difference(f"{name}, {spoken(meanings(old)[key].label)}", old_value, new_value)
+        for key, added_value in new_values.items():  # the loop above has popped all others
+            yield Difference(f"{name}, {spoken(meanings(new)[key].label)}", "—", added_value)
 
 
 def effects(year: Year, new: Rules, renames: Renames) -> Effects:
@@ -126,13 +126,13 @@ def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised
 
 
 def _signed_targets(registration: cr.Registration, new_keys: Mapping[str, str]) -> object:
-    """Return, for comparing, a unit's levels and the rules in its slots; *new_keys* undo a mere renumbering."""
-    levels = set()
-    for (line_id, setting), level in registration.targets.items():
+    """Return, for comparing, a unit's target values and the rules in its slots; *new_keys* undo a mere renumbering."""
+    values = set()
+    for (line_id, setting), value in registration.targets.items():
         key = str(Key(Mark.TARGET, line_id, setting))
-        levels.add((new_keys.get(key, key), level))
+        values.add((new_keys.get(key, key), value))
     lines = (line for filling in registration.slots.values() for line in filling.lines)
-    return levels, [(line.rule.id, dict(line.settings)) for line in lines]
+    return values, [(line.rule.id, dict(line.settings)) for line in lines]
 
 
 def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str], outcome: Effects) -> None:
@@ -243,7 +243,7 @@ def _clear_reserved(round_: Round, reserved: frozenset[str], answers: dict[str, 
     misfits = [
         Misfit(round_, unit, SELF, key, answer.value, reason)
         for key, answer in answers[unit].own.items()
-        if answer.value and Key.parse(key).subject in reserved
+        if answer.value and Key.parse(key).stem in reserved
     ]
     if misfits:
         answers[unit] = answers[unit].updated(SELF, {misfit.key: Answer() for misfit in misfits})
@@ -264,7 +264,7 @@ def _clear_replaced(
     misfits = []
     for stage in (SELF, FINAL):
         for key, answer in answers[new.unit].at(stage).items():
-            measure = Key.parse(key).subject
+            measure = Key.parse(key).stem
             if answer.value and measure in replaced:
                 reason = message.format(spoken(new.title), spoken(old_titles[measure]), spoken(new_titles[measure]))
                 misfits.append(Misfit(round_, new.unit, stage, key, answer.value, reason))

@@ -1,8 +1,4 @@
-"""The sections of `facts` in the rules of awards, each as a table of rows that a page can show and edit.
-
-Facts earn no points but bear on awards: violations, withdrawals, groups and so on. The loaded rules of awards are
-called the *policy*, and its `year` holds the facts.
-"""
+"""The sections of `facts`, such as violations, each as a table that a page can edit. `policy.year` has them loaded."""
 
 from __future__ import annotations
 
@@ -128,13 +124,13 @@ def proposable(rules: Rules) -> dict[str, set[str]]:
     policy = rules.bloc.awards
     if policy is None:
         return {}
-    subjects = {}
+    ids_by_award = {}
     for award in policy.awards:
         if award.to_people:
-            subjects[award.id] = {person.person for person in policy.year.people}
+            ids_by_award[award.id] = {person.person for person in policy.year.people}
         elif award.quota and award.quota.order == "listed":
-            subjects[award.id] = {registration.unit for registration in rules.bloc.registrations}
-    return subjects
+            ids_by_award[award.id] = {registration.unit for registration in rules.bloc.registrations}
+    return ids_by_award
 
 
 def idle_sections(rules: Rules) -> set[str]:

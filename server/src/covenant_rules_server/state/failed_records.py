@@ -1,8 +1,4 @@
-"""Load a year although one of its sources no longer verifies.
-
-A *source* is the record of another bloc-year, from which the year's links take figures, units, groups or earlier
-awards. One that does not verify has *failed*, and the year is loaded as if those links were not there.
-"""
+"""Load a year although a source has *failed*, that is, no longer verifies: as if the links to it were not there."""
 
 from __future__ import annotations
 

@@ -1,8 +1,7 @@
-"""The *filling* of a slot: the indicator or lines that a unit registered for it, with its target.
+"""The filling of a slot: the indicator or lines that a unit registered for it, with its target.
 
-A *loaded* filling is the library's object. A *written* one is its dict in the unit's *entry* of the registrations,
-such as `{"use": ID, "with": {"target": 90}}`. A unit may instead name a *profile* of its sector, which fills
-its slots in their order.
+A written one is `{"use": ID, "with": {"target": 90}}`, for example. A unit may instead name a *profile* of its sector,
+which fills its slots in their order.
 """
 
 from __future__ import annotations

@@ -1,9 +1,4 @@
-"""What the form of a unit still lacks.
-
-A row is named by its key, such as `late@t3`. A *spare* row is shown only once it has an answer, so nobody is asked
-for it. A *deciding* row gives no points, but may settle a tie, a class or an award. A row with a *juror* is a mark
-that another unit gives.
-"""
+"""What the form of a unit still lacks. A *deciding* row gives no points, but may settle a tie, a class or an award."""
 
 from __future__ import annotations
 
@@ -60,7 +55,9 @@ def is_undetermined(snapshot: Snapshot, unit: str) -> bool:
     if not card.is_classified or not snapshot.rules.registrations[unit].ranked:  # no rank or award waits for it
         return False
     points = (card.unrounded, *(content.points for content in card.contents.values()))
-    return any(part.exact is None for part in points) or bool(card.open_vetoes or _deciding_gaps(snapshot, unit))
+    return any(interval.exact is None for interval in points) or bool(
+        card.open_vetoes or _deciding_gaps(snapshot, unit)
+    )
 
 
 def awaited_figures(snapshot: Snapshot, unit: str) -> Awaited:

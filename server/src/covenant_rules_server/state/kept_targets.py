@@ -1,10 +1,6 @@
 """Carry the targets in force over to a new edition of the texts that says nothing of them.
 
 Units type their targets on the server, so the head's own workbook has empty columns for them.
-
-A *field* of the form of targets is named by a key: `target:LINE:SETTING`, or `slot:CRITERION:target` for a slot.
-The number in it is a *level*. What a unit chose for a slot is its *filling*. In the registrations, the *entry* of
-a unit has its levels under `targets` and its fillings under `slots`.
 """
 
 from __future__ import annotations
@@ -18,7 +14,7 @@ import covenant_rules as cr
 
 from covenant_rules_server.state.fillings import fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
-from covenant_rules_server.state.levels import printed_levels, renumbered_levels, targets_by_field, written_level
+from covenant_rules_server.state.levels import printed_levels, renumbered_targets, targets_by_field, written_value
 from covenant_rules_server.state.meanings import Meaning, meanings, partners
 from covenant_rules_server.state.renames import Renames, unit_partners
 from covenant_rules_server.state.rules import Rules
@@ -33,7 +29,7 @@ def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Ma
     A field is copied only if *new* leaves it empty for all *units*. Both *keys* and *units* give new ids by old ones.
     A target that *new* refuses is left out, and the head sees that in the review of the edit.
     """
-    keys = {key: new_key for key, new_key in keys.items() if Key.parse(key).mark in (Mark.TARGET, Mark.SLOT)}
+    keys = {key: new_key for key, new_key in keys.items() if Key.parse(key).prefix in (Mark.TARGET, Mark.SLOT)}
     units = {unit: new_unit for unit, new_unit in units.items() if new_unit in new.registrations}
     if not keys or not units:
         return new
@@ -43,15 +39,15 @@ def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Ma
     # Slots come first, since their fillings bring the lines that some of the numbers belong to.
     for key, new_key in empty_fields.items():
         field = Key.parse(key)
-        if field.mark == Mark.SLOT and field.part == "target":
+        if field.prefix == Mark.SLOT and field.cell == "target":
             with suppress(cr.CovenantError):
                 new = _with_slot(old, new, field.name, Key.parse(new_key).name, units)
     try:
-        return _with_levels(old, new, empty_fields, units)
-    except cr.CovenantError:  # some level is refused, so take the fields one by one and skip those
+        return _with_targets(old, new, empty_fields, units)
+    except cr.CovenantError:  # some value is refused, so take the fields one by one and skip those
         for key, new_key in empty_fields.items():
             with suppress(cr.CovenantError):
-                new = _with_levels(old, new, {key: new_key}, units)
+                new = _with_targets(old, new, {key: new_key}, units)
         return new
 
 
@@ -85,7 +81,7 @@ def _counted_in(meaning: Meaning) -> tuple[str, ...]:
     return *meaning.counted_in, *re.findall(r"\([^(]*\)$", meaning.title.vi)
 
 
-def _with_levels(old: Rules, new: Rules, keys: Mapping[str, str], units: Mapping[str, str]) -> Rules:
+def _with_targets(old: Rules, new: Rules, keys: Mapping[str, str], units: Mapping[str, str]) -> Rules:
     """Return *new* with the number that each unit registered in *old* copied into its new field.
 
     *keys* gives the new field of each old one, and *units* the new id of each unit.
@@ -95,10 +91,10 @@ def _with_levels(old: Rules, new: Rules, keys: Mapping[str, str], units: Mapping
         old_targets = targets_by_field(old, old_entry["unit"])
         new_targets = targets_by_field(new, new_entry["unit"])
         for key, new_key in keys.items():
-            level = written_level(old, old_entry.get("targets") or {}, old_targets[key])
+            value = written_value(old, old_entry.get("targets") or {}, old_targets[key])
             for target in new_targets[new_key]:  # one field may serve several lines
-                if level is not None and _is_same_figure(old_targets[key][0], target, key):
-                    new_entry.setdefault("targets", {}).setdefault(target.line, {})[target.setting] = level
+                if value is not None and _is_same_figure(old_targets[key][0], target, key):
+                    new_entry.setdefault("targets", {}).setdefault(target.line, {})[target.setting] = value
                     _keep_signing_date(old_entry, new_entry)
     return _with_registrations(new, registrations)
 
@@ -113,10 +109,10 @@ def _with_slot(old: Rules, new: Rules, slot: str, new_slot: str, units: Mapping[
         new_filling = new.registrations[new_entry["unit"]].slots.get(new_slot)
         old_target = fixed_target(old_filling)
         if old_filling and is_unfilled:
-            # No unit fills the slot in the new edition: copy the whole filling, with its levels and measures.
+            # No unit fills the slot in the new edition: copy the whole filling, with its values and measures.
             filling = written_filling(old.bloc.covenant, old_entry, slot)
-            if levels := renumbered_levels(old, old_entry.get("targets") or {}, {slot: new_slot}):
-                new_entry.setdefault("targets", {}).update(levels)
+            if values := renumbered_targets(old, old_entry.get("targets") or {}, {slot: new_slot}):
+                new_entry.setdefault("targets", {}).update(values)
             _copy_measures(old_filling, old_measures, new, registrations)
         elif old_filling and old_target and new_filling and new_filling.title == old_filling.title:
             # The new edition names the same indicator without a number: copy only that.
@@ -139,7 +135,7 @@ def _copy_measures(filling: Any, old_measures: Mapping[str, Any], new: Rules, re
 
 def _is_same_figure(old: Target, new: Target, key: str) -> bool:
     """Say whether two paired fields ask about the same; a slot stays the same field under another indicator."""
-    return Key.parse(key).mark != Mark.SLOT or old.unit_hint == new.unit_hint
+    return Key.parse(key).prefix != Mark.SLOT or old.unit_hint == new.unit_hint
 
 
 def _paired_entries(

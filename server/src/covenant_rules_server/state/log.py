@@ -30,7 +30,7 @@ KINDS = {
     "sheet": _("Áp dụng giao ước"),
     **dict(Event.Kind.choices),
 }
-MARKS = {
+PREFIX_LABELS = {
     "points": _("điểm ghi sẵn"),
     "agreed": _("điểm thống nhất"),
     "self_score": _("điểm tự cho"),

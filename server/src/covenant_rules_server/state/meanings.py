@@ -1,9 +1,7 @@
 """What each row of a form means, so that a new edition cannot change the meaning of a saved figure unnoticed.
 
-Figures are saved under keys such as `late`, `points:1.2` or `target:1.2:target`, whose prefix is their *mark*.
-The ids in them change when a table is renumbered, so two editions are paired by meaning instead. A *subject* is
-a key without its period. The *owners* of a row are the criteria that use it. *Namesakes* are rows that read alike
-but stand under different headings.
+The ids in keys change when a table is renumbered, so two editions are paired by meaning instead. The *owners* of a row
+are the criteria that use it. *Namesakes* are rows that read alike but stand under different headings.
 """
 
 from __future__ import annotations
@@ -19,7 +17,7 @@ from attrs import evolve, field, frozen
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key, Mark, split_period
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.targets import SLOT_PARTS, Target, lines_of, open_targets, slot_key, typed_measure
+from covenant_rules_server.state.targets import SLOT_CELLS, Target, lines_of, open_targets, slot_key, typed_measure
 from covenant_rules_server.state.tasks import task_key
 
 SCALED_UNITS = ("money", "count", "number")
@@ -82,7 +80,7 @@ def _are_alike(old_place: tuple[str, ...], new_place: tuple[str, ...]) -> bool:
 
 
 @cached(MAX_YEARS)
-def subjects(rules: Rules) -> dict[str, cr.Text]:
+def titles_by_stem(rules: Rules) -> dict[str, cr.Text]:
     """Return the title of every row that a form can have, by its key without a period.
 
     A measure has a row for its value and one for its rejection (`invalid:`). A content or criterion has rows for
@@ -96,10 +94,10 @@ def subjects(rules: Rules) -> dict[str, cr.Text]:
         titles |= dict.fromkeys((name, f"invalid:{name}"), measure.title)
     titles |= {f"not_applicable:{name}": covenant.measures[name].title for name in covenant.jurors}
     for name, node in covenant.nodes.items():
-        titles |= {f"{mark}:{name}": node.title for mark in ("points", "agreed", "self_score", "not_applicable")}
+        titles |= {f"{prefix}:{name}": node.title for prefix in ("points", "agreed", "self_score", "not_applicable")}
     for criterion in covenant.criteria:
         if criterion.slot:
-            titles |= {slot_key(criterion.id, part): criterion.title for part in SLOT_PARTS}
+            titles |= {slot_key(criterion.id, cell): criterion.title for cell in SLOT_CELLS}
     for registration in rules.bloc.registrations:
         titles |= {f"waiver:{line.id}": line.title for line in lines_of(covenant, registration)}
         titles |= {target.key: target.title for target in open_targets(covenant, registration)}
@@ -112,24 +110,24 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
     covenant = rules.bloc.covenant
     outline = _Outline.of(covenant)
     by_key = {}
-    for subject, title in subjects(rules).items():
-        key = Key.parse(subject)
-        if key.mark in (Mark.MEASURE, Mark.INVALID):  # these name a measure
-            by_key[subject] = Meaning(
+    for stem, title in titles_by_stem(rules).items():
+        key = Key.parse(stem)
+        if key.prefix in (Mark.MEASURE, Mark.INVALID):  # these name a measure
+            by_key[stem] = Meaning(
                 title,
                 owners=tuple(outline.measure_owners.get(key.name, ())),
                 counted_in=_counted_in(covenant.measures[key.name].quantity, title),
                 place=outline.measure_places.get(key.name, ()),
             )
-        elif key.mark in (Mark.TARGET, Mark.WAIVER):  # these name a line
-            by_key[subject] = Meaning(
+        elif key.prefix in (Mark.TARGET, Mark.WAIVER):  # these name a line
+            by_key[stem] = Meaning(
                 title,
                 owners=tuple(outline.line_owners.get(key.name, ())),
                 place=outline.line_places.get(key.name, ()),
                 line=outline.line_names.get(key.name, ()),
             )
         else:  # the others name a content, a criterion or a list of tasks, or exempt from a mark or a period
-            by_key[subject] = Meaning(title, place=outline.criterion_places.get(key.name, ()))
+            by_key[stem] = Meaning(title, place=outline.criterion_places.get(key.name, ()))
     # A criterion may keep its title and get another indicator. So a target is named after the figure that it is for.
     for target in _shared_targets(rules):
         title = TARGET_OF.filled(target.unit_hint)
@@ -177,12 +175,12 @@ def _with_namesakes(by_key: Mapping[str, Meaning]) -> dict[str, Meaning]:
 
 def question_id(rules: Rules, key: str) -> str:
     """Return a hash of what a row means, by which a browser knows it. Unlike its *key*, it survives a renumbering."""
-    subject, period = split_period(key)
-    meaning = meanings(rules).get(subject)
+    stem, period = split_period(key)
+    meaning = meanings(rules).get(stem)
     if meaning is None:
         return key
     titles = [title.vi for title in (meaning.title, *meaning.owners)]
-    words = (sort_of(subject), period, titles, meaning.counted_in, meaning.line, meaning.place)
+    words = (sort_of(stem), period, titles, meaning.counted_in, meaning.line, meaning.place)
     return blake2s(repr(words).encode(), digest_size=8).hexdigest()
 
 
@@ -220,7 +218,7 @@ def _descriptions(by_key: Mapping[str, Meaning]) -> dict[str, list[tuple[str, ..
 def sort_of(key: str) -> tuple[str, ...]:
     """Return the kind of row that a key names, without its id: `("slot", "title")` for `slot:2.1:title`."""
     parsed = Key.parse(key)
-    return parsed.mark, parsed.part
+    return parsed.prefix, parsed.cell
 
 
 def _counted_in(quantity: cr.Quantity, title: cr.Text) -> tuple[str, ...]:

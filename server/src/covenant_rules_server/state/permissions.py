@@ -1,8 +1,7 @@
 """Who may see and do what in a year. Every such rule is here.
 
-Units fill in forms at the stage `SELF`, an appraiser decides over them at `FINAL`, and the head approves. An
-*assessor* appraises only the people assigned to them. The *board* stands above all blocs. A *juror* is a unit that
-gives marks on another's form, and a *peer* one that may read and dispute it. A year that rates persons is *private*.
+An *assessor* appraises only the people assigned to them. The *board* stands above all blocs. A *peer* is a unit that
+may read and dispute another's form. A year that rates persons is *private*.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """How far each unit is in a round: draft, submitted, appraised or approved.
 
-The status is not stored, but follows from the *steps* that were signed. A signature covers the figures up to the id
-in its `figure`. Ids grow with time, so a figure with a greater `pk` came later, and the appraisal or approval
-*falls* with it. The figures of months are held by the year-end round, whose `parts` they are.
+The status is not stored, but follows from the signatures. Each covers the figures up to the id in its `figure`, so an
+appraisal or approval *falls* with a later figure.
 """
 
 from __future__ import annotations
@@ -26,8 +25,6 @@ from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import DraftFigures, Snapshot, last_id
 
-Step = Signature.Kind
-
 
 class Status(TextChoices):
     """The states of a unit, in order."""
@@ -50,14 +47,14 @@ class Progress:
     """The state of one unit.
 
     Attributes:
-        steps: the signatures that no later one took back, by kind.
+        signatures: those that no later one took back, by kind.
         changed: by key, the ids of the later figures with which the appraisal or approval fell.
         undecided: the keys that are disputed, or were corrected after a decision.
         moved: the total with which the approval fell although no figure of the unit changed.
     """
 
     status: Status
-    steps: Mapping[str, Signature]
+    signatures: Mapping[str, Signature]
     changed: Mapping[str, int]
     undecided: tuple[str, ...]
     moved: MovedTotal | None = None
@@ -78,17 +75,17 @@ class Progress:
         return self.status in (Status.APPRAISED, Status.APPROVED)
 
     @property
-    def last_step(self) -> Signature | None:
+    def last_signature(self) -> Signature | None:
         """The latest signature; a revocation stays in view until somebody has looked at the form again."""
-        if Step.REVOKE in self.steps:
-            return self.steps[Step.REVOKE]
-        return max(self.steps.values(), key=lambda step: step.pk, default=None)
+        if Signature.Kind.REVOKE in self.signatures:
+            return self.signatures[Signature.Kind.REVOKE]
+        return max(self.signatures.values(), key=lambda signature: signature.pk, default=None)
 
     @property
     def shown_from(self) -> int:
         """The id of the last figure at the time when the form stopped being a draft."""
-        step = self.steps.get(Step.SUBMIT) or self.last_step
-        return step.figure if step else 0
+        signature = self.signatures.get(Signature.Kind.SUBMIT) or self.last_signature
+        return signature.figure if signature else 0
 
     @cached_property
     def first_change(self) -> Figure | None:
@@ -167,7 +164,10 @@ def _draft_units(snapshot: Snapshot) -> set[str]:
     for unit in participants(snapshot):
         signed = signatures.get(unit, ())
         # What is handed in is no draft whatever its figures, which need not be read then.
-        if Step.SUBMIT not in _steps_in_force(signed) and _signed_status(snapshot, unit, signed) == Status.DRAFT:
+        if (
+            Signature.Kind.SUBMIT not in _signatures_in_force(signed)
+            and _signed_status(snapshot, unit, signed) == Status.DRAFT
+        ):
             drafts.add(unit)
     return drafts
 
@@ -196,7 +196,7 @@ def late_submissions(snapshot: Snapshot) -> dict[str, date]:
     signatures = _signatures_of(snapshot)
     days = {}
     for unit in participants(snapshot):
-        first = next((step for step in signatures.get(unit, ()) if step.kind == Step.SUBMIT), None)
+        first = next((act for act in signatures.get(unit, ()) if act.kind == Signature.Kind.SUBMIT), None)
         if first and localdate(first.at) > due and _existed_on(snapshot, unit, due):
             days[unit] = localdate(first.at)
     return days
@@ -220,13 +220,13 @@ def _current_progress(
     progress = _progress(answers, snapshot.round.period, signatures, disputes)
     if progress.status != Status.APPROVED:
         return progress
-    approval = progress.steps[Step.APPROVE]
+    approval = progress.signatures[Signature.Kind.APPROVE]
     moved = moved_total(snapshot, approval)
     if moved is None:
         return progress
     # The total has moved since the approval, so the unit is only as far as its other signatures take it.
-    other_steps = tuple(step for step in progress.steps.values() if step != approval)
-    status_without_approval = _progress(answers, snapshot.round.period, other_steps, disputes).status
+    other_signatures = tuple(signature for signature in progress.signatures.values() if signature != approval)
+    status_without_approval = _progress(answers, snapshot.round.period, other_signatures, disputes).status
     return evolve(progress, status=status_without_approval, moved=moved)
 
 
@@ -235,21 +235,21 @@ def _progress(
     answers: Answers, period: str, signatures: tuple[Signature, ...], disputes: tuple[_Dispute, ...]
 ) -> Progress:
     """Return the progress that a unit's own figures and signatures give, whatever happens to its total."""
-    steps = _steps_in_force(signatures)
-    status = Status.SUBMITTED if Step.SUBMIT in steps else Status.DRAFT
+    in_force = _signatures_in_force(signatures)
+    status = Status.SUBMITTED if Signature.Kind.SUBMIT in in_force else Status.DRAFT
     changed: dict[str, int] = {}
-    if appraisal := steps.get(Step.APPRAISE):  # it falls with a later figure of the unit
+    if appraisal := in_force.get(Signature.Kind.APPRAISE):  # it falls with a later figure of the unit
         changed = {key: answer.pk for key, answer in answers.own.items() if answer.pk > appraisal.figure}
         if not changed:
             status = Status.APPRAISED
-    if approval := steps.get(Step.APPROVE):  # it falls with a later figure of the unit or of the appraiser
+    if approval := in_force.get(Signature.Kind.APPROVE):  # it falls with a later figure of the unit or of the appraiser
         latest = {key: answers.latest(key) for key in (*answers.own, *answers.decided)}
         changed = {key: pk for key, pk in latest.items() if pk > approval.figure}
         if not changed:
             status = Status.APPROVED
     # A month's round is held up only by its own figures; a round without a period, by all.
     undecided = tuple(key for key in _undecided_keys(answers, disputes) if period in ("", period_of(key)))
-    return Progress(status, steps, changed, undecided)
+    return Progress(status, in_force, changed, undecided)
 
 
 def _undecided_keys(answers: Answers, disputes: tuple[_Dispute, ...]) -> set[str]:
@@ -263,21 +263,21 @@ def _undecided_keys(answers: Answers, disputes: tuple[_Dispute, ...]) -> set[str
     return undecided
 
 
-def _steps_in_force(signatures: tuple[Signature, ...]) -> dict[str, Signature]:
+def _signatures_in_force(signatures: tuple[Signature, ...]) -> dict[str, Signature]:
     """Return by kind the signatures that no later one has taken back."""
-    # For each new step, the earlier ones that stay. Sending a form back leaves none.
+    # For each new signature, the earlier ones that stay. Sending a form back leaves none.
     survivors: dict[str, tuple[str, ...]] = {
-        Step.SUBMIT: (Step.APPRAISE, Step.APPROVE, Step.REVOKE),
-        Step.APPRAISE: (Step.SUBMIT,),
-        Step.APPROVE: (Step.SUBMIT, Step.APPRAISE),
-        Step.REVOKE: (Step.SUBMIT,),
-        Step.SEND_BACK: (),
+        Signature.Kind.SUBMIT: (Signature.Kind.APPRAISE, Signature.Kind.APPROVE, Signature.Kind.REVOKE),
+        Signature.Kind.APPRAISE: (Signature.Kind.SUBMIT,),
+        Signature.Kind.APPROVE: (Signature.Kind.SUBMIT, Signature.Kind.APPRAISE),
+        Signature.Kind.REVOKE: (Signature.Kind.SUBMIT,),
+        Signature.Kind.SEND_BACK: (),
     }
-    steps: dict[str, Signature] = {}
+    in_force: dict[str, Signature] = {}
     for signature in signatures:
-        steps = {kind: step for kind, step in steps.items() if kind in survivors[signature.kind]}
-        steps[signature.kind] = signature
-    return steps
+        in_force = {kind: earlier for kind, earlier in in_force.items() if kind in survivors[signature.kind]}
+        in_force[signature.kind] = signature
+    return in_force
 
 
 def _signatures_of(snapshot: Snapshot) -> dict[str, tuple[Signature, ...]]:

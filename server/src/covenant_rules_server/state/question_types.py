@@ -49,9 +49,9 @@ class Question:
 
     @property
     def cell(self) -> str:
-        """The part of a slot's row that it asks for, such as `title` for `slot:2.1:title`; else nothing."""
+        """The cell of a slot's row that it asks for, such as `title` for `slot:2.1:title`; else nothing."""
         key = Key.parse(self.key)
-        return key.part if key.mark == Mark.SLOT else ""
+        return key.cell if key.prefix == Mark.SLOT else ""
 
     @property
     def slot(self) -> str:

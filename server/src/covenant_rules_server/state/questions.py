@@ -1,9 +1,7 @@
 """What the form of a unit asks in a round, in sections.
 
 The library gives the form as pages of rows: one page for each content, and a last one for special cases. Here each
-row becomes a `Question`. A row is named by its key, such as `late@t3` or `points:1.2`; that of a heading begins
-with `#`. A *spare* row is shown only once it has an answer. A *juror* is a unit that gives a *mark* on another's
-form. A *linked* figure is taken from other results, such as last year's, so nobody is asked for it.
+row becomes a `Question`; the key of a heading begins with `#`. Nobody is asked for a figure that a link supplies.
 """
 
 from __future__ import annotations
@@ -21,7 +19,7 @@ from covenant_rules_server.state import targets
 from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
-from covenant_rules_server.state.meanings import subjects
+from covenant_rules_server.state.meanings import titles_by_stem
 from covenant_rules_server.state.question_types import Question, Questionnaire, Section, section_heading
 from covenant_rules_server.state.rule_sentences import rule_sentences, sample_rows
 from covenant_rules_server.state.rules import HALF_YEAR, Rules
@@ -81,9 +79,9 @@ def reserved_keys(rules: Rules) -> frozenset[str]:
 
 def key_title(rules: Rules, key: str) -> str:
     """Return what a figure is about, with its period."""
-    subject, period = split_period(key)
+    stem, period = split_period(key)
     periods = [candidate.title for candidate in rules.bloc.covenant.periods if candidate.id == period]
-    return ", ".join([spoken(subjects(rules).get(subject, subject)), *map(spoken, periods)])
+    return ", ".join([spoken(titles_by_stem(rules).get(stem, stem)), *map(spoken, periods)])
 
 
 @cached(1_024)
@@ -153,9 +151,9 @@ def _special_sections(questions: Iterable[Question]) -> tuple[list[Section], lis
             sections.append(Section(section_heading(title), [], seldom=question.key not in ("#deciding", "#last_year")))
             if question.key == "#deciding":
                 deciding_rows = sections[-1].questions  # the same list, which the next rows fill
-        elif key.mark == Mark.NOT_APPLICABLE and not key.name:  # an exemption from the whole period
+        elif key.prefix == Mark.NOT_APPLICABLE and not key.name:  # an exemption from the whole period
             leave.questions.append(evolve(question, spare=False))
-        elif key.mark == Mark.AGREED:
+        elif key.prefix == Mark.AGREED:
             agreed.questions.append(evolve(question, juror=APPRAISER_ONLY))
         else:
             sections[-1].questions.append(question)
@@ -212,8 +210,8 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
     key = Key.parse(row.key)
     # Who enters it: the unit (None), a juror, or the appraiser where a row could override a juror's mark.
     juror = covenant.jurors.get(key.name)
-    is_special_row_of_mark = juror and key.mark != Mark.MEASURE  # such as the rejection of a juror's mark
-    if is_special_row_of_mark or key.subject in reserved_keys(rules):
+    is_special_row_of_mark = juror and key.prefix != Mark.MEASURE  # such as the rejection of a juror's mark
+    if is_special_row_of_mark or key.stem in reserved_keys(rules):
         juror = APPRAISER_ONLY
 
     title = row.title

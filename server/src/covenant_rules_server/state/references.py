@@ -1,8 +1,7 @@
 """Keep references right when an edit gives a criterion or measure another id.
 
 Tie-breakers, the conditions of awards and links name them by id, as in `{"highest": "revenue"}` or
-`{"points": {"of": "1.2"}}`. The *subject* of a reference is the key by which editions are paired:
-`revenue` for a measure, and `points:1.2` for a criterion.
+`{"points": {"of": "1.2"}}`. Editions are paired by the stems of these: `revenue` and `points:1.2`.
 """
 
 from __future__ import annotations
@@ -33,17 +32,17 @@ NAMED = {
 
 @frozen
 class Reference:
-    """An id that is written in *holder* under *field*; *mark* tells a criterion's from a measure's."""
+    """An id that is written in *holder* under *field*; *prefix* tells a criterion's from a measure's."""
 
     holder: dict[str, Any]
     field: str
-    mark: Mark
+    prefix: Mark
 
     @property
-    def subject(self) -> str:
+    def stem(self) -> str:
         """The key by which editions are paired."""
         name, _period = split_period(self.holder[self.field])
-        return str(Key(self.mark, name))
+        return str(Key(self.prefix, name))
 
 
 def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, Any]:
@@ -60,20 +59,20 @@ def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, A
     new_keys = partners(meanings(rules), meanings(edited))
 
     for reference in (*_tie_breakers(covenant["ranking"]), *_conditions(awards)):
-        old_subject = reference.subject
+        old_stem = reference.stem
         written = reference.holder[reference.field]
-        # This changes `covenant` or `awards` in place, and with it the subject of the reference.
-        reference.holder[reference.field] = _with_new_id(written, old_subject, new_keys)
-        if reference.subject != old_subject and _is_unused_measure(edited, old_subject):
-            covenant["measures"].pop(old_subject, None)  # the edit had kept the old measure only for this reference
+        # This changes `covenant` or `awards` in place, and with it the stem of the reference.
+        reference.holder[reference.field] = _with_new_id(written, old_stem, new_keys)
+        if reference.stem != old_stem and _is_unused_measure(edited, old_stem):
+            covenant["measures"].pop(old_stem, None)  # the edit had kept the old measure only for this reference
     _move_linked_figures(links, new_keys)
     return {"covenant": covenant, "awards": awards, "links": links}
 
 
-def _with_new_id(written: str, subject: str, new_keys: Mapping[str, str]) -> str:
-    """Return a *written* reference with the new id of its *subject*. It keeps its period: `1.2@t3` becomes `1.3@t3`."""
+def _with_new_id(written: str, stem: str, new_keys: Mapping[str, str]) -> str:
+    """Return a *written* reference with the new id of its *stem*. It keeps its period: `1.2@t3` becomes `1.3@t3`."""
     _name, period = split_period(written)
-    return in_period(Key.parse(new_keys.get(subject, subject)).name, period)
+    return in_period(Key.parse(new_keys.get(stem, stem)).name, period)
 
 
 def _move_linked_figures(links: dict[str, Any], new_keys: Mapping[str, str]) -> None:
@@ -112,23 +111,21 @@ def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
     after = meanings(new)
     new_keys = partners(before, after)
     message = _("{}: chỗ trước đây xét “{}” nay xét “{}”. Nếu không đúng ý, hãy sửa ở “Toàn văn (YAML)”.")
-    for part, _position, subject in unchanged:
-        if subject in before and subject in after and new_keys.get(subject) != subject:
-            yield message.format(label(part), spoken(before[subject].label), spoken(after[subject].label))
+    for section, _position, stem in unchanged:
+        if stem in before and stem in after and new_keys.get(stem) != stem:
+            yield message.format(label(section), spoken(before[stem].label), spoken(after[stem].label))
 
 
 def _references_in(rules: Rules) -> list[tuple[str, int, str]]:
-    """Return the part, the position in it and the subject of each reference."""
+    """Return the section, the position in it and the stem of each reference."""
     tie_breakers = _tie_breakers(rules.definition("covenant")["ranking"])
     conditions = _conditions(rules.definition("awards"))
-    by_part = {
-        "ranking.tie_breakers": [reference.subject for reference in tie_breakers],
-        "awards": [reference.subject for reference in conditions],
+    by_section = {
+        "ranking.tie_breakers": [reference.stem for reference in tie_breakers],
+        "awards": [reference.stem for reference in conditions],
         "links": [split_period(key)[0] for key in rules.definition("links").get("figures") or {}],
     }
-    return [
-        (part, position, subject) for part, subjects in by_part.items() for position, subject in enumerate(subjects)
-    ]
+    return [(section, position, stem) for section, stems in by_section.items() for position, stem in enumerate(stems)]
 
 
 def _tie_breakers(ranking: Mapping[str, Any]) -> Iterator[Reference]:

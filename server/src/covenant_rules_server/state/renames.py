@@ -1,8 +1,7 @@
 """Pair the units and figures of stored acts with a new edition, and find what the head must be asked.
 
-Acts name a unit by its id and a figure by its key, but a new edition may renumber or reword them. What keeps its
-meaning is *paired* automatically. Anything in use whose id is gone or means something else is a *doubt*, and
-the head's answers become the `Renames`. A *level* is the number that a unit registered as a target.
+A new edition may renumber or reword them. What keeps its meaning is paired automatically. Anything in use whose id is
+gone or means something else is a *doubt*, and the head's answers become the `Renames`.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from attrs import field, frozen
 from covenant_rules_server.models import Evidence, Figure, Membership, Signature, Year
 from covenant_rules_server.state.answers import Answer, Answers
 from covenant_rules_server.state.keys import RETIRED, in_period, split_period
-from covenant_rules_server.state.levels import left_behind, level_columns
+from covenant_rules_server.state.levels import left_behind, target_columns
 from covenant_rules_server.state.meanings import Meaning, meanings, moved_periods, partners, sort_of
 from covenant_rules_server.state.rules import Rules
 
@@ -39,8 +38,8 @@ class Renames:
 
     def key(self, key: str) -> str:
         """Return the new key of a figure."""
-        subject, period = split_period(key)
-        return in_period(self.keys.get(subject, subject), period)
+        stem, period = split_period(key)
+        return in_period(self.keys.get(stem, stem), period)
 
     def between(self, old: Rules, new: Rules) -> dict[str, str]:
         """Return the new key of each old one: as the titles pair them, unless these renames say otherwise."""
@@ -61,7 +60,7 @@ class Renames:
 
 @frozen
 class Doubt:
-    """Something with acts or levels whose id is gone, or has another meaning now; *suggestion* is what it may be."""
+    """Something with acts or targets whose id is gone, or has another meaning now; *suggestion* is what it may be."""
 
     kind: str  # a field of `Renames`
     old: str
@@ -84,15 +83,15 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     personal_roles = Membership.objects.filter(year=year, member__key=None)  # not those of shared links
     used_units = _distinct("unit", figures, files, signatures, personal_roles)
 
-    subjects_and_periods = [split_period(key) for key in _distinct("measure", figures, files)]
+    stems_and_periods = [split_period(key) for key in _distinct("measure", figures, files)]
     periods_with_new_days = moved_periods(old, new)
-    redated_keys = {subject for subject, period in subjects_and_periods if period in periods_with_new_days}
+    redated_keys = {stem for stem, period in stems_and_periods if period in periods_with_new_days}
     new_keys = Renames().between(old, new)
-    used_keys = {subject for subject, _period in subjects_and_periods} | left_behind(old, new, new_keys)
+    used_keys = {stem for stem, _period in stems_and_periods} | left_behind(old, new, new_keys)
     # Targets that came from a file have no acts, and would be lost if only their heading was reworded.
     # So one counts as in use if it has no partner, while a new row without a partner has the same title.
     unpaired_titles = {meanings(new)[key].title for key in meanings(new).keys() - new_keys.values()}
-    for key in level_columns(old):
+    for key in target_columns(old):
         if key not in new_keys and meanings(old)[key].title in unpaired_titles:
             used_keys.add(key)
     return [

@@ -1,8 +1,4 @@
-"""Stored figures become reports of the library, and its entries become figures.
-
-The server has two stages: `SELF` is what a unit reported, and `FINAL` is that with the appraiser's decisions over it.
-A *group* holds the answers of units that are scored as one: a unit, and those that were merged into it.
-"""
+"""Stored figures become reports of the library, and its entries become figures."""
 
 from __future__ import annotations
 
@@ -50,11 +46,11 @@ def read_reports(rules: Rules, group: tuple[Answers, ...]) -> cr.Bloc:
     return evolve(own, reports=(*own.reports, *(evolve(report, stage=FINAL) for report in own.reports)))
 
 
-def join_reports(bloc: cr.Bloc, parts: list[cr.Bloc]) -> cr.Bloc:
-    """Return *bloc* with the reports of all *parts*; of two for one unit and stage, the later."""
-    reports = {(report.unit, report.stage): report for part in parts for report in part.reports}
+def join_reports(bloc: cr.Bloc, others: list[cr.Bloc]) -> cr.Bloc:
+    """Return *bloc* with the reports of all *others*; of two for one unit and stage, the later."""
+    reports = {(report.unit, report.stage): report for other in others for report in other.reports}
     ordered = sorted(reports.values(), key=lambda report: report.stage != SELF)  # the units' own first
-    return evolve(bloc, reports=ordered, illustrative=any(part.illustrative for part in parts))
+    return evolve(bloc, reports=ordered, illustrative=any(other.illustrative for other in others))
 
 
 def try_changes(
@@ -124,10 +120,10 @@ def _add_figure(answers: dict[str, Answer], row: Mapping[str, Any]) -> None:
     # "No" in a special row, such as an exemption, takes it back. The server stores that as an empty value.
     is_withdrawn = key.is_special and is_no(row["value"])
     answers[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
-    if is_withdrawn and key.mark in (Mark.POINTS, Mark.AGREED):
+    if is_withdrawn and key.prefix in (Mark.POINTS, Mark.AGREED):
         # A form has one row for stated and agreed points, so its "no" clears both.
-        answers.setdefault(str(evolve(key, mark=Mark.POINTS)), Answer())
-        answers.setdefault(str(evolve(key, mark=Mark.AGREED)), Answer())
+        answers.setdefault(str(evolve(key, prefix=Mark.POINTS)), Answer())
+        answers.setdefault(str(evolve(key, prefix=Mark.AGREED)), Answer())
 
 
 def _deciding_last(stages: Collection[str], bloc: cr.Bloc) -> list[str]:

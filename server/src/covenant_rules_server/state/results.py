@@ -1,8 +1,7 @@
 """Points, ranks and awards of a round. A unit is scored anew only when figures that bear on it change.
 
-A *snapshot* is a round at one moment. Most units are scored alone, from the *group* of their own answers and those of
-units merged into them. One whose points depend on others, as on the bloc's mean or on a superior's staff, needs
-the whole bloc. Figures have the stages `SELF` (the unit's) and `FINAL` (after the appraisal).
+Most units are scored alone, from their group of answers. One whose points depend on others, as on the bloc's mean or
+on a superior's staff, needs the whole bloc.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""Which round of a year is due, and which earlier ones still need work.
-
-The rounds follow each other: the targets, then the months or a mid-year review, and last the year-end.
-"""
+"""Which round of a year is due, and which earlier ones still need work."""
 
 from __future__ import annotations
 
@@ -75,8 +72,8 @@ def _is_closed(round_: Round) -> bool:
     publication = publication_in_force(round_)
     if publication is None:
         return False
-    last_step = Signature.objects.filter(round=round_).last()
-    return last_step is None or last_step.at <= publication.at
+    last_signature = Signature.objects.filter(round=round_).last()
+    return last_signature is None or last_signature.at <= publication.at
 
 
 def _came_too_late(midyear: Round) -> bool:

@@ -1,8 +1,6 @@
 """The rules of a year as the library reads them, without any figure.
 
-They are four texts or *parts*: the covenant, the registrations, the rules of awards (the *policy*) and the links.
-A *link* takes figures, units or groups from a *source*, which is the record of another bloc-year. A source may also
-be the year itself, as where a *superior's* points follow those of the staff. A stored edition is a *sheet*.
+A source may also be the year itself, as where a *superior's* points follow those of the staff.
 """
 
 from __future__ import annotations

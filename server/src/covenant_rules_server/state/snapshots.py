@@ -1,8 +1,4 @@
-"""A round at one moment: its rules and the figures of its units.
-
-Acts are only added and their ids grow, so the ids of the latest edition (*sheet*), facts (*votes*) and figure name
-a moment. The *holder* of a round stores its figures: for a month that is the year-end, else the round itself.
-"""
+"""A round with its rules and figures at one moment, named by the latest ids of sheet, facts (`votes`) and figure."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
 """The publications that a year can draw on, and those that it does.
 
-A *source* is another bloc-year's record that a year has copied, under a name, to take figures or units from it.
-The copy stays as it is when that other year is published again or withdrawn; the source is then *outdated*.
+A year keeps a copy of each source. If the other year is published again or withdrawn, that stays, but is *outdated*.
 """
 
 from __future__ import annotations

@@ -29,7 +29,7 @@ class _Days(NamedTuple):
 
 
 @frozen
-class SummaryParts:
+class SummaryYears:
     """The *published* results, and the names of the years that are *unpublished* or rest on *outdated* sources."""
 
     published: dict[Publication, cr.Standings]
@@ -37,7 +37,7 @@ class SummaryParts:
     outdated: list[str]
 
 
-def summary_parts(edition: str, kind: str) -> SummaryParts:
+def summary_years(edition: str, kind: str) -> SummaryYears:
     """Return the published results that the summary of one calendar year adds up, for one *kind* of round.
 
     It covers the blocs of that *edition* and the movements that run in it, but no ratings of persons.
@@ -50,7 +50,7 @@ def summary_parts(edition: str, kind: str) -> SummaryParts:
             publications[year] = _results_of_movement(year, bloc, kind, days)
 
     published = {year: publication for year, publication in publications.items() if publication}
-    return SummaryParts(
+    return SummaryYears(
         published={publication: recorded_standings(bytes(publication.record)) for publication in published.values()},
         unpublished=[year.title for year in publications if year not in published],
         outdated=[name for year, publication in published.items() for name in resting_on_old(year, publication)],

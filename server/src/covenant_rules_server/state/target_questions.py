@@ -1,10 +1,4 @@
-"""What the form of a unit asks in the round of targets.
-
-Its first section asks for a *level* (a number) for each target that the covenant leaves open. Its second has a row
-of *cells* for each slot, in which the unit chooses a ready indicator or types its own: name, unit, target and so on.
-What a slot holds now is its *filling*. A slot *has a rule* if the covenant says how its target is scored; if not,
-the unit chooses that too. A *spare* question is shown only once it has an answer.
-"""
+"""What a unit's form asks in the round of targets: a value for each open target, and then the cells of each slot."""
 
 from __future__ import annotations
 
@@ -46,27 +40,27 @@ def _description_in(filling: Any, rules: Rules, unit: str) -> TargetDescription 
 
 
 def target_sections(rules: Rules, unit: str) -> tuple[Section, Section]:
-    """Return the section of a unit's levels, and that of its slots."""
+    """Return the section of a unit's target values, and that of its slots."""
     covenant = rules.bloc.covenant
     registration = rules.registrations[unit]
-    level_questions = []
-    keys_without_level = set()
+    open_questions = []
+    keys_without_value = set()
     for target in targets.open_targets(covenant, registration):
-        level_questions.append(_level_question(rules, unit, target))
+        open_questions.append(_target_question(rules, unit, target))
         if registration.targets.get((target.line, target.setting)) is None:
-            keys_without_level.add(targets.row_key(covenant, registration, target))
+            keys_without_value.add(targets.row_key(covenant, registration, target))
     return (
-        Section(section_heading(_("Mức đăng ký")), level_questions),
-        Section(section_heading(_("Chỉ tiêu")), _slot_rows(rules, unit, keys_without_level)),
+        Section(section_heading(_("Mức đăng ký")), open_questions),
+        Section(section_heading(_("Chỉ tiêu")), _slot_rows(rules, unit, keys_without_value)),
     )
 
 
-def _level_question(rules: Rules, unit: str, target: targets.Target) -> Question:
-    """Return the question for one open target, with the level that is in force."""
+def _target_question(rules: Rules, unit: str, target: targets.Target) -> Question:
+    """Return the question for one open target, with the value that is in force."""
     covenant = rules.bloc.covenant
     registration = rules.registrations[unit]
-    level = registration.targets.get((target.line, target.setting))
-    level_text = "" if level is None else grouped(target.quantity.format(level, language()))
+    value = registration.targets.get((target.line, target.setting))
+    value_text = "" if value is None else grouped(target.quantity.format(value, language()))
 
     title = spoken(target.title)
     unit_hint = target.unit_hint
@@ -74,7 +68,7 @@ def _level_question(rules: Rules, unit: str, target: targets.Target) -> Question
     if description := _descriptions(rules, unit).get((target.line, target.setting)):
         title = spoken(titled(target.title, description))
         unit_hint = description.figure.vi
-        how = _level_hint(description, has_periods=bool(covenant.periods))
+        how = _target_hint(description, has_periods=bool(covenant.periods))
     elif target.quantity.unit != "count":  # without a description, the title at least says what to type, such as a rate
         title = f"{title} ({spoken(target.quantity.name)})"
     if target.setting != "target":  # the unit registers another setting of the line, which needs its name
@@ -84,22 +78,22 @@ def _level_question(rules: Rules, unit: str, target: targets.Target) -> Question
     # asks for it. But if that field is a slot's cell, this question stays to show the number in force.
     asking_key = targets.row_key(covenant, registration, target)
     is_asked_elsewhere = asking_key != target.key
-    shows_level_of_slot = Key.parse(asking_key).mark == Mark.SLOT and bool(level_text)
+    shows_value_of_slot = Key.parse(asking_key).prefix == Mark.SLOT and bool(value_text)
     criterion_ids = {line.id: criterion.id for criterion in covenant.criteria for line in criterion.lines}
     return Question(
         target.key,
         "measure",
         title,
         number=criterion_ids.get(target.line, target.line),
-        target=level_text,
+        target=value_text,
         how=how,
         quantity=target.quantity,
         unit_hint=unit_hint,
-        spare=is_asked_elsewhere and not shows_level_of_slot,
+        spare=is_asked_elsewhere and not shows_value_of_slot,
     )
 
 
-def _slot_rows(rules: Rules, unit: str, keys_without_level: set[str]) -> list[Question]:
+def _slot_rows(rules: Rules, unit: str, keys_without_value: set[str]) -> list[Question]:
     """Return the heading and the cells of each slot. A rule is printed once above the slots that share it."""
     covenant = rules.bloc.covenant
     ready_options = _ready_options(covenant)
@@ -112,7 +106,7 @@ def _slot_rows(rules: Rules, unit: str, keys_without_level: set[str]) -> list[Qu
         if rule and rule != previous_rule:
             rows.append(Question("#rule", "rule", rule))
         previous_rule = rule
-        heading, target_cell = _heading_and_target_cell(criterion, rules, unit, keys_without_level)
+        heading, target_cell = _heading_and_target_cell(criterion, rules, unit, keys_without_value)
         rows.append(heading)
         for question in _slot_cells(criterion, target_cell, ready_options):
             hint = _cell_hint(question.cell, has_rule=criterion.slot.with_ is not None)
@@ -120,7 +114,7 @@ def _slot_rows(rules: Rules, unit: str, keys_without_level: set[str]) -> list[Qu
     return rows
 
 
-def _level_hint(description: TargetDescription, *, has_periods: bool) -> str:
+def _target_hint(description: TargetDescription, *, has_periods: bool) -> str:
     """Return what to enter for a target whose indicator the covenant states."""
     hint = _("Ghi mức được giao cho từng kỳ.") if has_periods else _("Ghi mức được giao; kết quả sẽ báo cáo sau.")
     if description.better == "lower":
@@ -146,7 +140,7 @@ def _cell_hint(cell: str, *, has_rule: bool) -> str:
 
 
 def _heading_and_target_cell(
-    criterion: Any, rules: Rules, unit: str, keys_without_level: set[str]
+    criterion: Any, rules: Rules, unit: str, keys_without_value: set[str]
 ) -> tuple[Question, Question]:
     """Return the heading of a slot and the cell for its target. Both say what fills the slot now, if anything does."""
     heading = Question("#", "section", spoken(criterion.title), criterion.id, points(criterion.points))
@@ -166,7 +160,7 @@ def _heading_and_target_cell(
             cell = evolve(cell, quantity=description.quantity, unit_hint=description.figure.vi)
             title = titled(title, description)
 
-    if cell.key in keys_without_level:  # the indicator is chosen, but its number is missing
+    if cell.key in keys_without_value:  # the indicator is chosen, but its number is missing
         how = _("Đang áp dụng: {}. Hãy ghi mức đăng ký.").format(spoken(title))
     elif fixed := fixed_target(filling):  # a new number alone would change the target
         number = grouped(fixed.quantity.format(fixed.value, language()))
@@ -179,7 +173,7 @@ def _heading_and_target_cell(
 
 def _slot_cells(criterion: Any, target_cell: Question, ready_options: Options) -> Iterator[Question]:
     """Yield the cells of a slot's row in their order. Those that this slot does not ask for are spare."""
-    keys = {part: targets.slot_key(criterion.id, part) for part in targets.SLOT_PARTS}
+    keys = {name: targets.slot_key(criterion.id, name) for name in targets.SLOT_CELLS}
     has_rule = criterion.slot.with_ is not None
     own_settings = targets.own_settings(criterion.slot)
 

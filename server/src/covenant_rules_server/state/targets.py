@@ -1,11 +1,6 @@
 """What each unit has to register, and whether its form of targets is complete.
 
 Targets are figures of their own round. Once approved, they become part of the registrations (`typed_targets.py`).
-
-An *open target* is a setting of a line that the covenant leaves to each unit; its key is `target:LINE:SETTING`.
-A slot has a *row* of *parts* instead, with the keys `slot:CRITERION:PART`: a ready indicator to `use`, or one's own
-`title`, `unit` and `way` of scoring, and then the `target`. What a slot holds now is its *filling*. A slot *has a
-rule* (`with_`) if the covenant says how its target is scored.
 """
 
 from __future__ import annotations
@@ -24,7 +19,7 @@ from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.wording import spoken
 
 RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
-OWN_PARTS = ("title", "unit", "way", "merge")
+OWN_CELLS = ("title", "unit", "way", "merge")
 ADDS_UP = _("Cộng được")
 RULE_LABELS = {
     "below": _("Khi chưa đạt chỉ tiêu"),
@@ -43,7 +38,7 @@ RULE_CHOICES = {
     "counted": {"relative": _("Phần trăm của chỉ tiêu"), "points": _("Số chênh lệch tuyệt đối, hoặc điểm phần trăm")},
     "steps_of": {"part": _("Được tính theo tỷ lệ"), "whole": _("Không được tính")},
 }
-SLOT_PARTS = ("use", *OWN_PARTS, "target", "bonus", *RULE_LABELS)
+SLOT_CELLS = ("use", *OWN_CELLS, "target", "bonus", *RULE_LABELS)
 WAYS = {
     "proportional": _("Theo tỷ lệ hoàn thành"),
     "higher": _("Đủ điểm khi đạt từ mức đăng ký trở lên"),
@@ -69,9 +64,9 @@ class Target:
         return str(Key(Mark.TARGET, self.line, self.setting))
 
 
-def slot_key(criterion: str, part: str) -> str:
-    """Return the key of one part of what a unit registers for a slot."""
-    return str(Key(Mark.SLOT, criterion, part))
+def slot_key(criterion: str, cell: str) -> str:
+    """Return the key of one cell of what a unit registers for a slot."""
+    return str(Key(Mark.SLOT, criterion, cell))
 
 
 def own_title(name: str, counted_in: str) -> str:
@@ -133,8 +128,8 @@ def missing_targets(rules: Rules, answers: Answers) -> set[str]:
             needed_keys.add(row_key(covenant, registration, target))
     for criterion in covenant.criteria:
         if criterion.slot and criterion.id not in registration.slots:  # an empty slot
-            parts = _needed_parts(criterion.slot, is_ready=slot_key(criterion.id, "use") in filled_keys)
-            needed_keys.update(slot_key(criterion.id, part) for part in parts)
+            cells = _needed_cells(criterion.slot, is_ready=slot_key(criterion.id, "use") in filled_keys)
+            needed_keys.update(slot_key(criterion.id, cell) for cell in cells)
     return needed_keys - filled_keys
 
 
@@ -144,7 +139,7 @@ def own_settings(slot: Any) -> list[str]:
     return [name for name, value in rule.items() if value == LEFT_TO_UNITS]
 
 
-def _needed_parts(slot: Any, *, is_ready: bool) -> list[str]:
+def _needed_cells(slot: Any, *, is_ready: bool) -> list[str]:
     if is_ready:
         return own_settings(slot)
     return ["title", "way", *own_settings(slot)]
@@ -154,9 +149,9 @@ def replaced_lines(registration: cr.Registration, filled_keys: Container[str]) -
     """Return the lines of the slots that a unit fills anew on its form; their targets go with them."""
     replaced: set[str] = set()
     for slot, filling in registration.slots.items():
-        filled_parts = {part for part in SLOT_PARTS if slot_key(slot, part) in filled_keys}
-        only_changes_number = filled_parts == {"target"} and fixed_target(filling)
-        if filled_parts and not only_changes_number:
+        filled_cells = {cell for cell in SLOT_CELLS if slot_key(slot, cell) in filled_keys}
+        only_changes_number = filled_cells == {"target"} and fixed_target(filling)
+        if filled_cells and not only_changes_number:
             replaced.update(line.id for line in filling.lines)
     return replaced
 
@@ -217,25 +212,25 @@ def targets_problem(rules: Rules, answers: Answers) -> str:
     if not filled_keys and lacks_targets(rules, unit):
         return _("{} chưa ghi chỉ tiêu nào.").format(title)
     for criterion in rules.bloc.covenant.criteria:
-        filled_parts = {part for part in SLOT_PARTS if slot_key(criterion.id, part) in filled_keys}
+        filled_cells = {cell for cell in SLOT_CELLS if slot_key(criterion.id, cell) in filled_keys}
         filling = rules.registrations[unit].slots.get(criterion.id)
-        if filled_parts and criterion.slot and (problem := row_problem(criterion.slot, filling, filled_parts)):
+        if filled_cells and criterion.slot and (problem := row_problem(criterion.slot, filling, filled_cells)):
             return problem.format(title, criterion.id)
     return ""
 
 
-def row_problem(slot: Any, filling: Any, filled_parts: set[str]) -> str:
+def row_problem(slot: Any, filling: Any, filled_cells: set[str]) -> str:
     """Return what is wrong with the row of a slot, or nothing. The message has a `{}` for unit and criterion each."""
-    overrides_rule = slot.with_ is not None and not filled_parts <= {"use", *OWN_PARTS, *own_settings(slot)}
+    overrides_rule = slot.with_ is not None and not filled_cells <= {"use", *OWN_CELLS, *own_settings(slot)}
     if overrides_rule:
         return str(_("{}, tiêu chí {}: khối đã quy định cách tính điểm; xóa điểm thưởng hoặc mức tự ghi trái với nó."))
-    is_ready = "use" in filled_parts
-    if is_ready and not filled_parts.isdisjoint(OWN_PARTS):  # both a ready indicator and one's own
+    is_ready = "use" in filled_cells
+    if is_ready and not filled_cells.isdisjoint(OWN_CELLS):  # both a ready indicator and one's own
         return str(
             _("{}, tiêu chí {}: đã chọn chỉ tiêu có sẵn thì để trống tên, đơn vị tính và ô “Cao hay thấp là tốt”.")
         )
-    if filled_parts == {"target"} and filling and (has_one_target(slot, filling) or fixed_target(filling)):
+    if filled_cells == {"target"} and filling and (has_one_target(slot, filling) or fixed_target(filling)):
         return ""  # a new number for the indicator in force
-    if not filled_parts.issuperset(_needed_parts(slot, is_ready=is_ready)):  # an incomplete row
+    if not filled_cells.issuperset(_needed_cells(slot, is_ready=is_ready)):  # an incomplete row
         return str(_("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm."))
     return ""

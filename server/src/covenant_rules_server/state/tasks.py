@@ -29,7 +29,7 @@ def task_key(task_list: str, period: str | None) -> str:
 
 def is_task_list(key: str) -> bool:
     """Say whether a key is that of a list."""
-    return Key.parse(key).mark == Mark.TASKS
+    return Key.parse(key).prefix == Mark.TASKS
 
 
 def dump_tasks(tasks: Iterable[Mapping[str, str]]) -> str:
@@ -52,26 +52,26 @@ def task_rows(unit: str, key: str, value: str) -> list[dict[str, str]]:
 def value_text(key: str, value: str) -> str:
     """Return the stored value of any row for a reader: choices by their labels, and numbers as a report has them."""
     parsed = Key.parse(key)
-    if parsed.mark == Mark.TASKS:
+    if parsed.prefix == Mark.TASKS:
         return _task_list_text(value)
-    if parsed.mark == Mark.SLOT and (cell_text := _slot_cell_text(parsed.part, value)) is not None:
+    if parsed.prefix == Mark.SLOT and (cell_text := _slot_cell_text(parsed.cell, value)) is not None:
         return cell_text
-    text = readable_id(value) if parsed.mark == Mark.MEASURE else value  # a measure's value may be a level's id
-    is_figure = parsed.name and parsed.mark in (Mark.MEASURE, Mark.TARGET, Mark.SLOT)  # and not points or a yes
+    text = readable_id(value) if parsed.prefix == Mark.MEASURE else value  # a measure's value may be a level's id
+    is_figure = parsed.name and parsed.prefix in (Mark.MEASURE, Mark.TARGET, Mark.SLOT)  # and not points or a yes
     return printed_figure(text) if is_figure else unpadded(written(text))
 
 
-def _slot_cell_text(part: str, value: str) -> str | None:
+def _slot_cell_text(cell: str, value: str) -> str | None:
     """Return the choice or the name in a cell of a slot's row for a reader; None for a cell with a number."""
-    if part == "way":
+    if cell == "way":
         return str(WAYS.get(value, value))
-    if part == "use" and value in ready_indicators():
+    if cell == "use" and value in ready_indicators():
         return ready_indicators()[value].label
-    if part == "merge" and value:
+    if cell == "merge" and value:
         return label("merge", value)
-    if part in RULE_CHOICES:
-        return str(RULE_CHOICES[part].get(value, value))
-    if part in ("title", "unit"):  # a name may be a year, which must not be printed as a number
+    if cell in RULE_CHOICES:
+        return str(RULE_CHOICES[cell].get(value, value))
+    if cell in ("title", "unit"):  # a name may be a year, which must not be printed as a number
         return value
     return None
 

@@ -1,9 +1,6 @@
 """Write what units typed on the form of targets into the registrations.
 
-The registrations are edited as plain dicts. The *entry* of a unit has its numbers under `targets`, by line, and the
-*filling* of each slot under `slots`. A slot's *row* on the form has *parts*: a ready indicator to `use`, or one's own
-`title`, `unit` and `way` of scoring, and then the `target`. A slot *has a rule* (`with_`) if the covenant says how
-its target is scored. An own indicator needs a measure, under which the unit later reports its result.
+A unit's own indicator needs a measure, under which the unit later reports its result.
 """
 
 from __future__ import annotations
@@ -21,7 +18,7 @@ from covenant_rules_server.state.rules import Rules, as_compared
 from covenant_rules_server.state.targets import (
     AMOUNT_FIELDS,
     RESULT,
-    SLOT_PARTS,
+    SLOT_CELLS,
     first_key,
     has_one_target,
     open_targets,
@@ -50,14 +47,14 @@ def with_targets(
         values = {key: answer.value for key, answer in answers_of(unit).at(FINAL).items() if answer.value}
         if values:
             entry["signed"] = entry.get("signed") or signed[unit]
-        _write_levels(rules, entry, values)
+        _write_targets(rules, entry, values)
         _write_slots(rules, registrations, entry, values, skips_faulty_rows=is_draft)
     if registrations == rules.definition("registrations"):
         return rules
     return rules.replace(registrations=registrations)
 
 
-def _write_levels(rules: Rules, entry: dict[str, Any], values: Mapping[str, str]) -> None:
+def _write_targets(rules: Rules, entry: dict[str, Any], values: Mapping[str, str]) -> None:
     """Put the typed numbers into a unit's entry, and drop those of lines that a new filling replaces."""
     covenant = rules.bloc.covenant
     registration = rules.registrations[entry["unit"]]
@@ -65,8 +62,8 @@ def _write_levels(rules: Rules, entry: dict[str, Any], values: Mapping[str, str]
         # The form asks only once for a target that several lines share.
         shared_key = first_key(covenant, registration, target)
         if value := values.get(target.key) or values.get(shared_key):
-            levels = _dict_under(entry, "targets")
-            _dict_under(levels, target.line)[target.setting] = value
+            targets = _dict_under(entry, "targets")
+            _dict_under(targets, target.line)[target.setting] = value
     for line in replaced_lines(registration, values):
         (entry.get("targets") or {}).pop(line, None)
 
@@ -81,32 +78,32 @@ def _write_slots(
 ) -> None:
     """Put a filling into a unit's entry for each slot in whose row something is typed."""
     for criterion in rules.bloc.covenant.criteria:
-        parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
-        filled_parts = {part for part, text in parts.items() if text}
-        if not criterion.slot or not filled_parts:
+        cells = {cell: values.get(slot_key(criterion.id, cell), "") for cell in SLOT_CELLS}
+        filled_cells = {cell for cell, text in cells.items() if text}
+        if not criterion.slot or not filled_cells:
             continue
         present = rules.registrations[entry["unit"]].slots.get(criterion.id)
-        if skips_faulty_rows and row_problem(criterion.slot, present, filled_parts):
+        if skips_faulty_rows and row_problem(criterion.slot, present, filled_cells):
             continue
-        filling = _row_filling(rules, registrations, entry, criterion, parts)
+        filling = _row_filling(rules, registrations, entry, criterion, cells)
         _dict_under(entry, "slots")[criterion.id] = filling
         # A newly chosen indicator, and any filling under a rule, holds its own target.
         # So a number that the entry has for this slot under `targets` is dropped.
-        if parts["use"] or parts["title"] or criterion.slot.with_ is not None:
+        if cells["use"] or cells["title"] or criterion.slot.with_ is not None:
             (entry.get("targets") or {}).pop(criterion.id, None)
 
 
-def is_row_in_force(rules: Rules, unit: str, criterion: Any, parts: Mapping[str, str]) -> bool:
+def is_row_in_force(rules: Rules, unit: str, criterion: Any, cells: Mapping[str, str]) -> bool:
     """Say whether approving the row of a slot would leave its filling and its measure as they are."""
     entries, measures = _entries_and_measures(rules)
     entry = entries.get(unit, {})
     present = rules.registrations[unit].slots.get(criterion.id)
-    filled_parts = {part for part, text in parts.items() if text}
-    if criterion.id not in (entry.get("slots") or {}) or row_problem(criterion.slot, present, filled_parts):
+    filled_cells = {cell for cell, text in cells.items() if text}
+    if criterion.id not in (entry.get("slots") or {}) or row_problem(criterion.slot, present, filled_cells):
         return False
     measure = typed_measure(present)
     scratch = {"measures": dict(measures)}  # a copy, since `_row_filling` writes the row's measure into it
-    filling = _row_filling(rules, scratch, entry, criterion, parts)
+    filling = _row_filling(rules, scratch, entry, criterion, cells)
     typed = [filling, scratch["measures"].get(measure)]
     in_force = [entry["slots"][criterion.id], measures.get(measure)]
     return bool(as_compared(typed) == as_compared(in_force))
@@ -120,63 +117,63 @@ def _entries_and_measures(rules: Rules) -> tuple[Mapping[str, Any], Mapping[str,
 
 
 def _row_filling(
-    rules: Rules, registrations: dict[str, Any], entry: dict[str, Any], criterion: Any, parts: Mapping[str, str]
+    rules: Rules, registrations: dict[str, Any], entry: dict[str, Any], criterion: Any, cells: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the filling that a row asks for. The measure of a unit's own indicator is added to *registrations*."""
     has_rule = criterion.slot.with_ is not None
-    settings = {name: parts[name] for name in own_settings(criterion.slot) if parts[name]}
-    if parts["use"]:  # a ready indicator
-        return {"use": parts["use"], "with": settings}
+    settings = {name: cells[name] for name in own_settings(criterion.slot) if cells[name]}
+    if cells["use"]:  # a ready indicator
+        return {"use": cells["use"], "with": settings}
 
     present = rules.registrations[entry["unit"]].slots.get(criterion.id)
     fixed = fixed_target(present)
     # Without a new title, the indicator in force stays and only its number is new.
-    if present and not parts["title"] and (fixed or has_one_target(criterion.slot, present)):
+    if present and not cells["title"] and (fixed or has_one_target(criterion.slot, present)):
         comes_from_profile = criterion.id not in (entry.get("slots") or {})
         # The sector's profile chose this ready indicator. The entry now names it itself, with the typed settings.
         if has_rule and present.ready and comes_from_profile:
             return {"use": present.ready.id, "with": settings}
         filling = written_filling(rules.bloc.covenant, entry, criterion.id)
-        retarget(filling, fixed.setting if fixed else "target", parts["target"])
+        retarget(filling, fixed.setting if fixed else "target", cells["target"])
         return filling
 
     # The unit's own indicator.
     measures = _dict_under(registrations, "measures")
     if not has_rule:
-        return _own_filling_without_rule(rules, measures, criterion, parts)
+        return _own_filling_without_rule(rules, measures, criterion, cells)
     measure = _own_measure(present, criterion.id, {*measures, *rules.bloc.covenant.measures})
-    return _own_filling_under_rule(rules, measures, measure, parts) | {"with": settings}
+    return _own_filling_under_rule(rules, measures, measure, cells) | {"with": settings}
 
 
 def _own_filling_without_rule(
-    rules: Rules, measures: dict[str, Any], criterion: Any, parts: Mapping[str, str]
+    rules: Rules, measures: dict[str, Any], criterion: Any, cells: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return a filling with lines on the measure that all units share for this slot, and add that to *measures*."""
     measure = _shared_measure(rules, criterion.id)
     title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
     measures.setdefault(measure, {"title": title, **AMOUNT_FIELDS})
-    return _filling_with_lines(parts, measure, has_bonus=bool(criterion.limits.bonus))
+    return _filling_with_lines(cells, measure, has_bonus=bool(criterion.limits.bonus))
 
 
 def _own_filling_under_rule(
-    rules: Rules, measures: dict[str, Any], measure: str, parts: Mapping[str, str]
+    rules: Rules, measures: dict[str, Any], measure: str, cells: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the title and indicator of a filling on the unit's own *measure*, and define that in *measures*."""
     if not _is_shared(rules, measure):  # one that other units report under too is not redefined
-        measures[measure] = _measure_definition(parts, measures.get(measure) or {})
-    indicator = {"figure": measure, "better": "lower" if parts["way"] == "lower" else "higher"}
-    return {"title": own_title(parts["title"], parts["unit"]), "indicator": indicator}
+        measures[measure] = _measure_definition(cells, measures.get(measure) or {})
+    indicator = {"figure": measure, "better": "lower" if cells["way"] == "lower" else "higher"}
+    return {"title": own_title(cells["title"], cells["unit"]), "indicator": indicator}
 
 
-def _measure_definition(parts: Mapping[str, str], stored: Mapping[str, Any]) -> dict[str, Any]:
+def _measure_definition(cells: Mapping[str, str], stored: Mapping[str, Any]) -> dict[str, Any]:
     """Return the measure of a unit's own indicator. It keeps the *stored* decimals while its title stays."""
-    title = own_title(parts["title"], parts["unit"])
-    unit = "percent" if parts["unit"] == "%" else "number"
+    title = own_title(cells["title"], cells["unit"])
+    unit = "percent" if cells["unit"] == "%" else "number"
     keeps_decimals = as_compared(stored.get("title")) == title and "decimals" in stored
-    decimals = stored["decimals"] if keeps_decimals else decimals_of(parts["unit"])
+    decimals = stored["decimals"] if keeps_decimals else decimals_of(cells["unit"])
     definition = {"title": title, **AMOUNT_FIELDS, "unit": unit, "decimals": decimals}
-    if parts["merge"]:
-        definition["merge"] = parts["merge"]
+    if cells["merge"]:
+        definition["merge"] = cells["merge"]
     return definition
 
 
@@ -211,18 +208,18 @@ def _dict_under(values: dict[str, Any], key: str) -> dict[str, Any]:
     return inner
 
 
-def _filling_with_lines(parts: Mapping[str, str], measure: str, *, has_bonus: bool) -> dict[str, Any]:
+def _filling_with_lines(cells: Mapping[str, str], measure: str, *, has_bonus: bool) -> dict[str, Any]:
     """Return the filling of a slot without a rule: a scoring line as the unit chose it, and perhaps a bonus."""
-    target = parts["target"]
-    better = "lower" if parts["way"] == "lower" else "higher"
-    if parts["way"] == "proportional":
+    target = cells["target"]
+    better = "lower" if cells["way"] == "lower" else "higher"
+    if cells["way"] == "proportional":
         lines = [{"award": "core.proportional", "with": {"target": target, "exceed": "stop"}}]
     else:
         lines = [{"award": "core.target_met", "with": {"target": target, "better": better}}]
-    if has_bonus and parts["bonus"]:
-        settings = {"target": target, "per": "1", "each": parts["bonus"], "better": better, "steps_of": "part"}
+    if has_bonus and cells["bonus"]:
+        settings = {"target": target, "per": "1", "each": cells["bonus"], "better": better, "steps_of": "part"}
         lines.append({"bonus": "core.exceed_points", "with": settings})
     return {
-        "title": own_title(parts["title"], parts["unit"]),
+        "title": own_title(cells["title"], cells["unit"]),
         "lines": [{**line, "from": {"actual": measure}} for line in lines],
     }

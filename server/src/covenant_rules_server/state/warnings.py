@@ -97,7 +97,7 @@ def _outliers(rules: Rules, forms: tuple[Answers, ...]) -> list[cr.Diagnostic]:
         {"unit": answers.unit, "measure": key, "value": answer.value}
         for answers in forms
         for key, answer in answers.at(FINAL).items()
-        if answer.value and Key.parse(key).subject in scaled
+        if answer.value and Key.parse(key).stem in scaled
     ]
     try:
         bloc = cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc

@@ -1,4 +1,4 @@
-"""Asking for a second press before a step shuts out work that others still owe, which is its `Debts`.
+"""Asking for a second press before somebody signs a form that has debts.
 
 An example is approving a unit that still lacks its jurors' marks. A post shows where it comes from: a button sends
 `pressed`, a page that has not asked yet has the hidden field `guarded`, and one that has asked has `asked`.
@@ -24,9 +24,9 @@ def is_first_press(request: HttpRequest) -> bool:
 
 
 def must_ask(request: HttpRequest, debts: Debts) -> bool:
-    """Say whether a step waits for a second press.
+    """Say whether a signature waits for a second press.
 
-    Programs of earlier releases press no button and expect the step at once. One that sends the page's own
+    Programs of earlier releases press no button and expect it signed at once. One that sends the page's own
     fields is held back only from shutting jurors out.
     """
     if is_first_press(request):
@@ -36,14 +36,14 @@ def must_ask(request: HttpRequest, debts: Debts) -> bool:
 
 def describe_debts(debts: Debts, rules: Rules) -> str:
     """Return the name of a unit with what its form still waits for."""
-    parts = []
+    fragments = []
     if debts.submission:
-        parts.append(_("chưa nộp phiếu"))
+        fragments.append(_("chưa nộp phiếu"))
     if debts.figures:
-        parts.append(_("còn thiếu số liệu"))
+        fragments.append(_("còn thiếu số liệu"))
     if debts.jurors:
         jurors = "; ".join(spoken(rules.titles[juror]) for juror in debts.jurors)
-        parts.append(f"{_('chờ điểm chấm chéo của')} {jurors}")
+        fragments.append(f"{_('chờ điểm chấm chéo của')} {jurors}")
     if debts.appraisal:
-        parts.append(_("chưa được thẩm định"))
-    return f"{spoken(rules.titles[debts.unit])}: {' · '.join(parts)}"
+        fragments.append(_("chưa được thẩm định"))
+    return f"{spoken(rules.titles[debts.unit])}: {' · '.join(fragments)}"

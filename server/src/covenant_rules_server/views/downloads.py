@@ -1,7 +1,6 @@
 """Downloads of a round: its *papers*, which are Word and Excel documents such as the minutes, and its folder of files.
 
-An account that *oversees* reads everything of the year, as the head does. A *source* is another year's or bloc's
-published result that this year draws on.
+A *source* is another year's or bloc's published result that this year draws on.
 """
 
 from __future__ import annotations

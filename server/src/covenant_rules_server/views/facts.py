@@ -1,8 +1,4 @@
-"""The pages of ballots, and of violations and other facts.
-
-Each kind of fact has a *section*. A post is read against the version that its page showed (`seen`), since somebody
-else may have saved in between.
-"""
+"""The pages of ballots, and of violations and other facts. Each kind of fact has a *section*."""
 
 from __future__ import annotations
 

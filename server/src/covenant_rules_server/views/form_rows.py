@@ -1,7 +1,7 @@
 """The rows of a unit's form as a page shows them, each with its answer, its history and its files.
 
 A row shows a `Question`: a heading, the title of a criterion, or something to fill in. A slot, in which the unit
-registers an indicator, has several such rows, its *cells*: a sector's ready indicator (`use`), or else the `OWN_PARTS`
+registers an indicator, has several such rows, its *cells*: a sector's ready indicator (`use`), or else the `OWN_CELLS`
 that describe one of its own, and the `target`. A *draft* is a form that the unit has not yet handed in.
 """
 
@@ -24,7 +24,7 @@ from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.questions import Question, questionnaire
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.targets import OWN_PARTS
+from covenant_rules_server.state.targets import OWN_CELLS
 from covenant_rules_server.wording import spoken
 
 SPARE_TASKS = 2  # empty rows; the page's script adds more, and so does saving
@@ -235,7 +235,7 @@ def _with_slots(rows: list[FormRow]) -> Iterator[FormRow]:
         reason = next((cell.answer.note for cell in cells if cell.unsaved), "")
         for cell in cells:
             # Where the slot has an indicator, a reader is spared the empty cells for describing another one.
-            is_unneeded = indicator and cell.question.cell in OWN_PARTS and not cell.is_used
+            is_unneeded = indicator and cell.question.cell in OWN_CELLS and not cell.is_used
             if cell.editable or not is_unneeded:
                 yield evolve(cell, indicator=indicator, reason=reason, ends_slot=cell is cells[-1])
 

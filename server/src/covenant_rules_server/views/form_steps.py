@@ -45,16 +45,16 @@ class FormStep:
 
 
 def form_steps(sections: list[FormSection]) -> list[FormStep]:
-    """Return a step for each content, or for each part of a long one, and one for all that is seldom needed."""
+    """Return a step for each content, or for each chunk of a long one, and one for all that is seldom needed."""
     usual = [section for section in sections if not section.seldom]
     if sum(_count_fields(section.rows) for section in usual) <= LONG_FORM:  # a short form is one step without a title
         return [FormStep("", sections)]
     steps = []
     for section in usual:
         title = f"{printed_number(section.heading.number)} {section.heading.title}".strip()
-        parts = list(_split_rows(section.rows))
-        for number, rows in enumerate(parts, start=1):
-            suffix = f" ({number}/{len(parts)})" if len(parts) > 1 else ""
+        chunks = list(_split_rows(section.rows))
+        for number, rows in enumerate(chunks, start=1):
+            suffix = f" ({number}/{len(chunks)})" if len(chunks) > 1 else ""
             steps.append(FormStep(f"{title}{suffix}", [evolve(section, rows=rows)]))
     if seldom := [section for section in sections if section.seldom]:
         steps.append(FormStep(_("Trường hợp đặc biệt"), seldom, optional=True))
@@ -67,12 +67,12 @@ def _count_fields(rows: list[FormRow]) -> int:
 
 
 def _split_rows(rows: list[FormRow]) -> Iterator[list[FormRow]]:
-    """Yield the rows in parts of about `STEP_SIZE` fields, without tearing a criterion apart."""
+    """Yield the rows in chunks of about `STEP_SIZE` fields, without tearing a criterion apart."""
     start = 0
     for position, row in enumerate(rows):
         follows_field = position > 0 and rows[position - 1].question.is_asked
         if not (row.question.kind in ("section", "criterion") and follows_field):
-            continue  # a part may only begin with the heading or criterion after a field
+            continue  # a chunk may only begin with the heading or criterion after a field
         if _count_fields(rows[start:position]) >= STEP_SIZE and _count_fields(rows[position:]) >= SHORTEST_STEP:
             yield rows[start:position]
             start = position

@@ -1,8 +1,4 @@
-"""Decorators that find the round of a request and refuse whoever has no business there, and readers of posted fields.
-
-A *round* is a time in which units hand something in, such as the mid-year review or the year-end. `Access` holds the
-roles of the signed-in account. An account is a person, or a *shared link*, which has a `key` and many users.
-"""
+"""Decorators that find the round of a request and refuse whoever has no business there; readers of posted fields."""
 
 from __future__ import annotations
 

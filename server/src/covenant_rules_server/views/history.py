@@ -13,7 +13,7 @@ from covenant_rules_server.forms.years import LogFilterForm
 from covenant_rules_server.models import Year
 from covenant_rules_server.state import log
 from covenant_rules_server.state.keys import RETIRED, Key, split_period
-from covenant_rules_server.state.meanings import subjects
+from covenant_rules_server.state.meanings import titles_by_stem
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.tasks import value_text
 from covenant_rules_server.views.guards import Request, for_admin, for_overseers
@@ -26,7 +26,7 @@ ACTS_PER_PAGE = 100
 def history(request: Request) -> HttpResponse:
     """List who did what in a year."""
     rules = Snapshot.of(request.round).rules
-    return _log(request, request.round.year, rules.titles, subjects(rules))
+    return _log(request, request.round.year, rules.titles, titles_by_stem(rules))
 
 
 @for_admin
@@ -45,14 +45,14 @@ def _log(
     rounds = {round_.pk: round_ for round_ in year.rounds.all()} if year else {}
     periods = {round_.period: str(round_) for round_ in rounds.values() if round_.period}
     for entry in page:  # each is a dict from the database, whose ids are replaced by words for the template
-        # The key of a figure names its subject and perhaps a period. Its mark tells a special row, such as a waiver.
-        subject, period = split_period(entry["key"])
-        mark = Key.parse(subject).mark
-        about = (_title(entry["whose"], units), _title(subject, measures), str(log.MARKS.get(mark, "")))
+        # The key of a figure names its stem and perhaps a period. Its prefix tells a special row, such as a waiver.
+        stem, period = split_period(entry["key"])
+        prefix = Key.parse(stem).prefix
+        about = (_title(entry["whose"], units), _title(stem, measures), str(log.PREFIX_LABELS.get(prefix, "")))
         entry["about"] = ", ".join(filter(None, about))
         entry["action"] = log.KINDS[entry["action"]]
         entry["round"] = periods.get(period, period) or rounds.get(entry["in_round"], "")
-        entry["content"] = value_text(subject, entry["content"])
+        entry["content"] = value_text(stem, entry["content"])
     return render(request, "history.html", {"form": form, "page": page})
 
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.models import Round, Year
-from covenant_rules_server.state.agenda import Action, NextStep, next_step
+from covenant_rules_server.state.agenda import Action, Todo, next_todo
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.wording import spoken
@@ -50,23 +50,23 @@ class Prompt:
 
 def prompt_for(access: Access, year: Year) -> Prompt:
     """Return the one next thing for an account in a year."""
-    step = next_step(access, year)
-    if step.action == Action.WAIT:
-        return Prompt(step.round, " ".join(_waits(step)) or str(_("Hiện bạn không có việc gì phải làm.")))
-    text, route = LINKS[step.action]
+    todo = next_todo(access, year)
+    if todo.action == Action.WAIT:
+        return Prompt(todo.round, " ".join(_waits(todo)) or str(_("Hiện bạn không có việc gì phải làm.")))
+    text, route = LINKS[todo.action]
     name = ""
-    if step.action == Action.STATE_FACTS:  # the only sentence that names what it is about
-        name = spoken(Snapshot.of(step.round).rules_with_facts.names.get(step.unit, step.unit))
-    return Prompt(step.round, text.format(step.count, name=name), _url(step, route))
+    if todo.action == Action.STATE_FACTS:  # the only sentence that names what it is about
+        name = spoken(Snapshot.of(todo.round).rules_with_facts.names.get(todo.unit, todo.unit))
+    return Prompt(todo.round, text.format(todo.count, name=name), _url(todo, route))
 
 
-def _waits(step: NextStep) -> Iterator[str]:
+def _waits(todo: Todo) -> Iterator[str]:
     """Yield a sentence for each role that the round waits for."""
-    wait = step.wait
+    wait = todo.wait
     if wait.drafts:  # units that have not handed in
         yield _("Đang chờ {} đơn vị nộp phiếu.").format(len(wait.drafts))
     if wait.jurors:  # units that still owe others their marks
-        titles = Snapshot.of(step.round).rules.titles
+        titles = Snapshot.of(todo.round).rules.titles
         names = "; ".join(spoken(titles[juror]) for juror in wait.jurors[:MAX_NAMES])
         if len(wait.jurors) > MAX_NAMES:
             names += f" (+{len(wait.jurors) - MAX_NAMES})"
@@ -75,10 +75,10 @@ def _waits(step: NextStep) -> Iterator[str]:
         yield _("Đang chờ thẩm định {} phiếu.").format(len(wait.unappraised))
 
 
-def _url(step: NextStep, route: str) -> str:
-    """Return the address of a step's page, which is that of a publication, of a unit's form, or of the round."""
-    if step.publication:
-        return reverse(route, args=[step.publication.pk])
+def _url(todo: Todo, route: str) -> str:
+    """Return the address of a to-do's page, which is that of a publication, of a unit's form, or of the round."""
+    if todo.publication:
+        return reverse(route, args=[todo.publication.pk])
     if route == "unit":
-        return reverse(route, args=[step.round.pk, step.unit])
-    return reverse(route, args=[step.round.pk]) + SUFFIXES.get(step.action, "")
+        return reverse(route, args=[todo.round.pk, todo.unit])
+    return reverse(route, args=[todo.round.pk]) + SUFFIXES.get(todo.action, "")

@@ -1,8 +1,7 @@
 """The warnings that can affect a result, for the pages that show results and for the forms.
 
-An account that *oversees* reads everything of the year. An *insider* of a unit reads all of that unit, and a *peer*
-speaks for a unit in a year whose units see each other's figures. Stated points are *overruled*, and do not count,
-where the figures of other units contradict them. `SELF` and `FINAL` are the stages of the unit and of the appraisal.
+An *insider* of a unit reads all of that unit, and a *peer* speaks for a unit in a year whose units see each other's
+figures. Stated points are *overruled*, and do not count, where the figures of other units contradict them.
 """
 
 from __future__ import annotations

@@ -1,8 +1,6 @@
 """The home page of a round: how far each unit is, and what its figures give. The head approves units there.
 
-A *snapshot* is the round as the reader may see it. An account that *oversees* reads everything of the year.
-A unit's *debts* are the work that others still owe on its form, and that approving it would shut out. The head is
-asked about those first: the page is then opened with `?ask=UNIT`, and lists only these units.
+The head is asked about debts first: the page is then opened with `?ask=UNIT`, and lists only these units.
 """
 
 from __future__ import annotations
@@ -22,7 +20,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from covenant_rules_server.models import Proposal, Round
+from covenant_rules_server.models import Proposal, Round, Signature
 from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import SELF
@@ -32,7 +30,6 @@ from covenant_rules_server.state.log import recent_restore
 from covenant_rules_server.state.progress import (
     Progress,
     Status,
-    Step,
     late_submissions,
     late_units,
     participants,
@@ -224,7 +221,7 @@ def _debts(request: Request, snapshot: Snapshot, units: Collection[str]) -> dict
         return {}
     staffing = Staffing.of(request.round.year)
     chosen = (unit for unit in participants(snapshot) if unit in units)
-    debts = (debts_of(snapshot, unit, Step.APPROVE, request.access, staffing) for unit in chosen)
+    debts = (debts_of(snapshot, unit, Signature.Kind.APPROVE, request.access, staffing) for unit in chosen)
     return {owed.unit: owed for owed in debts if owed}
 
 

@@ -1,7 +1,6 @@
 """The pages that say who has which role, in a year or, where *year* is None, in the whole installation.
 
-Access comes in three forms: an account with a password, which an *invitation* creates; a *shared link*, which is an
-account without a password; and a *token*, with which a program reads published results.
+They also make the *tokens* with which programs read published results.
 """
 
 from __future__ import annotations

@@ -118,15 +118,15 @@ def summary(request: Request, number: int) -> HttpResponse:
 
 @login_not_required
 @gzip_page
-def details(request: HttpRequest, number: int, part: str) -> HttpResponseBase:
+def details(request: HttpRequest, number: int, document: str) -> HttpResponseBase:
     """Give the page, the minutes or the record of a publication, as they were made."""
     publication = get_object_or_404(_publications(), pk=number)
     if not Access.of(request.user, publication.round.year).reads_details(publication):
         raise PermissionDenied
-    content = bytes(getattr(publication, part))
-    if part == "page":
+    content = bytes(getattr(publication, document))
+    if document == "page":
         return HttpResponse(content)
-    return FileResponse(BytesIO(content), as_attachment=True, filename=FILE_NAMES[part])
+    return FileResponse(BytesIO(content), as_attachment=True, filename=FILE_NAMES[document])
 
 
 def account(request: Request, number: int, unit: str) -> HttpResponse:

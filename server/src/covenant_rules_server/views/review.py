@@ -48,7 +48,7 @@ def review(request: Request, unit: str) -> HttpResponse:
         "answers": [(step, [row for row in step.rows if row.answer.value or row.files]) for step in steps],
         "gaps": [(step, gaps) for step in steps if (gaps := [row for row in step.rows if row.is_own_gap])],
         # The months or quarters that have rounds of their own, with how many figures each lacks.
-        "months": [(part, count) for part in request.round.parts.all() if (count := gaps_by_period[part.period])],
+        "months": [(month, count) for month in request.round.parts.all() if (count := gaps_by_period[month.period])],
         "warnings": form_warnings(request.access, snapshot, unit),
         "is_six_months": snapshot.is_six_months,
         "gap_count": gaps_by_period.total(),

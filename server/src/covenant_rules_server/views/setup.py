@@ -33,7 +33,7 @@ from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
 from covenant_rules_server.state.ballots import outdated_ballots
 from covenant_rules_server.state.differences import differences
-from covenant_rules_server.state.effects import level_changes
+from covenant_rules_server.state.effects import target_changes
 from covenant_rules_server.state.questions import sample_rows
 from covenant_rules_server.state.references import strayed_references
 from covenant_rules_server.state.renames import doubts
@@ -76,10 +76,10 @@ def setup(request: Request) -> HttpResponse:
 
 
 @for_head
-def edit(request: Request, form_class: Callable[..., DraftForm], **subject: object) -> HttpResponse:
-    """Show or save one of the forms that edit the draft. *subject* goes to the form, such as a criterion's `name`."""
+def edit(request: Request, form_class: Callable[..., DraftForm], **arguments: object) -> HttpResponse:
+    """Show or save one of the forms that edit the draft. *arguments* go to the form, such as a criterion's `name`."""
     year = request.round.year
-    form = form_class(posted(request), request.FILES or None, editions.draft_of(year), **subject)
+    form = form_class(posted(request), request.FILES or None, editions.draft_of(year), **arguments)
     # The draft was edited since the page was opened. Its fields may belong to other rows now, so it is not shown again.
     if form.has_error(NON_FIELD_ERRORS, OUTDATED):
         return error_response(request, HTTPStatus.OK, str(form.non_field_errors()[0]), back=request.get_full_path())
@@ -104,11 +104,11 @@ def shared_rule(request: Request) -> HttpResponseBase:
 
 
 @for_head
-def links(request: Request, form_class: type[LinkingForm], **subject: object) -> HttpResponseBase:
+def links(request: Request, form_class: type[LinkingForm], **arguments: object) -> HttpResponseBase:
     """Link the year to publications whose details the head may read."""
     year = request.round.year
     publications = linkable_publications(request.user, year)
-    return edit(request, request.round.pk, form_class=form_class, year=year, publications=publications, **subject)
+    return edit(request, request.round.pk, form_class=form_class, year=year, publications=publications, **arguments)
 
 
 @for_head
@@ -151,7 +151,7 @@ def changes(request: Request) -> HttpResponse:
             # Warn if no recorded violation would be left, and list the units' targets that would change.
             kept_violations = review.facts.get("violations") or draft.rules.facts().get("violations")
             context["drops_violations"] = current.facts().get("violations") and not kept_violations
-            context["levels"] = list(level_changes(current, review.draft.rules, review.renames))
+            context["levels"] = list(target_changes(current, review.draft.rules, review.renames))
             # Compare again, now with the recorded facts as they would be carried over.
             context["differences"] = differences(current, draft.rules.with_facts(review.facts))
     return render(request, "changes.html", context)
@@ -184,8 +184,8 @@ def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
     """Yield the text of each warning that the page lists, with the id of the criterion to link to, or an empty one."""
     for warning in rules.bloc.warnings:
         if warning.code not in (*SHOWN_ELSEWHERE, *REMARKS):
-            subject = warning.values.get("node") or warning.values.get("criterion")
-            node = subject.vi if subject else ""
+            named = warning.values.get("node") or warning.values.get("criterion")
+            node = named.vi if named else ""
             yield explain([warning], names=rules.names), node if node in rules.bloc.covenant.nodes else ""
 
 

@@ -1,8 +1,4 @@
-"""Signing in: with a password, by an invitation, or by a shared link.
-
-A *shared link* is an account with a `key` instead of a password; whoever opens it types their own name.
-An *invitation* is a link that gives a role once, or lets an existing account choose a new password.
-"""
+"""Signing in: with a password, by an invitation, or by a shared link."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""The files of a unit: its Excel form, a filled one that it uploads, and the evidence for its figures.
-
-A unit writes figures at the stage `SELF`, and its appraiser at `FINAL`. Each figure has a *key*.
-"""
+"""The files of a unit: its Excel form, a filled one that it uploads, and the evidence for its figures."""
 
 from __future__ import annotations
 
@@ -136,9 +133,9 @@ def _own_key(key: str, questions: Mapping[str, Question]) -> str:
     only for comparison.
     """
     parsed = Key.parse(key)
-    self_score_key = str(evolve(parsed, mark=Mark.SELF_SCORE))
+    self_score_key = str(evolve(parsed, prefix=Mark.SELF_SCORE))
     is_decided_by_others = key in questions and questions[key].juror is not None
-    if parsed.mark == Mark.POINTS and is_decided_by_others and self_score_key in questions:
+    if parsed.prefix == Mark.POINTS and is_decided_by_others and self_score_key in questions:
         return self_score_key
     return key
 

@@ -1,9 +1,4 @@
-"""The page with one unit's form: the unit and its appraiser enter figures, and other units give their opinions.
-
-The unit writes at the stage `SELF` and the appraiser at `FINAL`; any other reader has no stage. Each of the two ends
-with a *step*: the unit submits, and the appraiser signs the appraisal. A *snapshot* is the round as the reader may see
-it, and a form posts the version that it showed as `seen`. *Debts* are work of others that a step would shut out.
-"""
+"""The page with one unit's form: the unit and its appraiser enter figures, and other units give their opinions."""
 
 from __future__ import annotations
 
@@ -21,7 +16,7 @@ from django.views.decorators.http import require_POST
 
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.forms.figures import FiguresForm, OpinionsForm, ReasonForm, RowsForm, with_row_reasons
-from covenant_rules_server.models import Round, Sheet
+from covenant_rules_server.models import Round, Sheet, Signature
 from covenant_rules_server.services import figures, workflow
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, SELF, Answer
@@ -29,7 +24,7 @@ from covenant_rules_server.state.conflicts import try_entry
 from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import awaited_figures, is_blank, missing_keys
 from covenant_rules_server.state.permissions import FormRights
-from covenant_rules_server.state.progress import Status, Step, progress_of
+from covenant_rules_server.state.progress import Status, progress_of
 from covenant_rules_server.state.questions import key_title, questionnaire
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import lacks_targets
@@ -41,17 +36,18 @@ from covenant_rules_server.views.guards import Request, actor, for_members, seen
 from covenant_rules_server.views.next_steps import prompt_for
 from covenant_rules_server.views.notices import form_warnings
 
-STAGE_OF_STEP: dict[str, str] = {Step.SUBMIT: SELF, Step.APPRAISE: FINAL}
+STAGE_OF_SIGNATURE: dict[str, str] = {Signature.Kind.SUBMIT: SELF, Signature.Kind.APPRAISE: FINAL}
 
 
 @for_members
-def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
-    """Show or save a unit's form. With a *step*, save it and then take that step, unless a row was refused."""
+def unit_page(request: Request, unit: str, signature: str = "") -> HttpResponse:
+    """Show or save a unit's form. With a kind of *signature*, save and then sign it, unless a row was refused."""
     snapshot = readable_snapshot(request, unit)
     if request.method != "POST":
         return render_form(request, snapshot, unit, {}, {})
     stage = request.access.stage_for(unit)
-    if step and stage != STAGE_OF_STEP[step]:  # only the unit submits, and only its appraiser signs the appraisal
+    # Only the unit submits, and only its appraiser signs the appraisal.
+    if signature and stage != STAGE_OF_SIGNATURE[signature]:
         raise PermissionDenied
     form, outcome = _save(request, seen_snapshot(request, snapshot), unit, stage)
     for warning in form.warnings():
@@ -62,32 +58,34 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
     if problems := form.problems() | outcome.problems:  # the other rows are saved; show the refused ones as typed
         unsaved = {key: answer for key, answer in form.typed.items() if key in problems}
         return render_form(request, request.access.view_of(request.round), unit, unsaved, problems)
-    if outcome.saved or not step:  # a step has its own message, so “nothing changed” is not said beside it
+    if outcome.saved or not signature:  # signing has its own message, so “nothing changed” is not said
         report_saved(request, outcome.saved)
-    return _finish_post(request, unit, step)
+    return _finish_post(request, unit, signature)
 
 
-def _finish_post(request: Request, unit: str, step: str) -> HttpResponse:
-    """Take the *step*, if there is one, now that the form is saved, and redirect back to the form.
+def _finish_post(request: Request, unit: str, signature: str) -> HttpResponse:
+    """Add the *signature*, if there is one, now that the form is saved, and redirect back to the form.
 
-    Two things postpone a step: the unit must first review its answers, or the appraiser must first be told whose work
+    Two things postpone it: the unit must first review its answers, or the appraiser must first be told whose work
     signing would shut out.
     """
-    if step == Step.SUBMIT and _needs_review(request, unit):
+    if signature == Signature.Kind.SUBMIT and _needs_review(request, unit):
         return redirect("review", request.round.pk, unit)
     page = reverse("unit", args=[request.round.pk, unit])
-    if step == Step.APPRAISE and must_ask(request, _debts(request, request.access.view_of(request.round), unit)):
+    if signature == Signature.Kind.APPRAISE and must_ask(
+        request, _debts(request, request.access.view_of(request.round), unit)
+    ):
         return redirect(f"{page}?{QUESTION}=1")  # it names the debts, and asks for a second press
     with shown_as_message(request):
-        if step == Step.SUBMIT:
+        if signature == Signature.Kind.SUBMIT:
             workflow.submit(actor(request), request.round, unit)
             messages.success(request, _("Đã nộp phiếu."))
-        elif step == Step.APPRAISE:
+        elif signature == Signature.Kind.APPRAISE:
             workflow.appraise(actor(request), request.round, unit, seen_version(request))
             messages.success(request, _("Đã thẩm định xong phiếu này."))
-    # On a long form, “save and continue” posts the number of the part to open next.
-    next_part = request.POST.get("next", "")
-    return redirect(f"{page}#step-{next_part}" if next_part.isascii() and next_part.isdecimal() else page)
+    # On a long form, “save and continue” posts the number of the `FormStep` to open next.
+    position = request.POST.get("next", "")
+    return redirect(f"{page}#step-{position}" if position.isascii() and position.isdecimal() else page)
 
 
 @for_members
@@ -119,10 +117,10 @@ def send_back(request: Request, unit: str) -> HttpResponse:
     form = ReasonForm(request.POST)
     if not form.is_valid():
         raise RefusedError(_("Xin ghi lý do, không quá 4.000 ký tự."))
-    step = Step.REVOKE if "revoke" in request.POST else Step.SEND_BACK
+    signature = Signature.Kind.REVOKE if "revoke" in request.POST else Signature.Kind.SEND_BACK
     reason = form.cleaned_data["reason"]
-    workflow.take_back(actor(request), request.round, unit, step, reason, as_head=request.access.is_head)
-    messages.success(request, _("Đã hủy phê duyệt.") if step == Step.REVOKE else _("Đã trả lại phiếu."))
+    workflow.take_back(actor(request), request.round, unit, signature, reason, as_head=request.access.is_head)
+    messages.success(request, _("Đã hủy phê duyệt.") if signature == Signature.Kind.REVOKE else _("Đã trả lại phiếu."))
     return redirect("unit", request.round.pk, unit)
 
 
@@ -226,7 +224,7 @@ def _points_context(snapshot: Snapshot, unit: str, rights: FormRights) -> dict[s
 
 
 def _debts(request: Request, snapshot: Snapshot, unit: str) -> Debts:
-    return debts_of(snapshot, unit, Step.APPRAISE, request.access, Staffing.of(request.round.year))
+    return debts_of(snapshot, unit, Signature.Kind.APPRAISE, request.access, Staffing.of(request.round.year))
 
 
 def _needs_review(request: Request, unit: str) -> bool:
@@ -249,13 +247,13 @@ def _needs_review(request: Request, unit: str) -> bool:
 
 def _periods(request: Request, snapshot: Snapshot, unit: str) -> Iterator[tuple[Round, cr.Interval | None]]:
     """Yield the round of each month or quarter whose form the reader may open, with the unit's total if it is shown."""
-    for part in request.round.parts.select_related("year"):
-        month = snapshot.of_round(part)
+    for month_round in request.round.parts.select_related("year"):
+        month = snapshot.of_round(month_round)
         progress = progress_of(month, unit)
         if request.access.reads(unit, progress):
             card = results.scorecard(month, unit)
             is_shown = card.is_classified and request.access.reads_points(month, unit, progress)
-            yield part, card.total if is_shown else None
+            yield month_round, card.total if is_shown else None
 
 
 def _save(request: Request, seen: Snapshot, unit: str, stage: str | None) -> tuple[RowsForm, figures.Outcome]:

@@ -30,7 +30,7 @@ from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR, outdated_titles, verified_year_before
-from covenant_rules_server.state.summary import summary_parts
+from covenant_rules_server.state.summary import summary_years
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
 from covenant_rules_server.views.next_steps import Prompt, prompt_for
@@ -176,23 +176,23 @@ def _publications(rows: list[BlocRow], kind: str) -> list[Publication]:
 
 def _summary_paper(request: Request, edition: str, kind: str) -> HttpResponseBase:
     """Give the Word paper that sums up all blocs' published results of one *edition* and *kind* of round."""
-    parts = summary_parts(edition, kind)
-    if not parts.published:
+    covered = summary_years(edition, kind)
+    if not covered.published:
         raise Http404
-    standings = list(parts.published.values())
-    previous = [verified_year_before(request.user, publication.round) for publication in parts.published]
+    standings = list(covered.published.values())
+    previous = [verified_year_before(request.user, publication.round) for publication in covered.published]
     paper_warnings: list[cr.Diagnostic] = []
     paper = cr.papers(
         standings,
         previous=previous,
         language=language(),
-        unpublished=parts.unpublished,
-        outdated=parts.outdated,
+        unpublished=covered.unpublished,
+        outdated=covered.outdated,
         warnings=paper_warnings,
     )[OVERVIEW]
     # Before the download, warn of blocs that rest on replaced results, and repeat each bloc's own warnings.
-    warnings = outdated_warnings(parts.outdated)
-    for publication in parts.published:
+    warnings = outdated_warnings(covered.outdated)
+    for publication in covered.published:
         year = publication.round.year
         of_bloc = published_warnings(Access.of(request.user, year), publication)
         warnings += [f"{year.title}: {warning}" for warning in of_bloc]
