@@ -244,7 +244,7 @@ def check_command(
 
 def _report_data(name: str, report: Conformance, overwritten: list[str]) -> dict[str, Any]:
     """Return the JSON of `plugins check` for the sector *name*."""
-    warnings = _rule_warnings(report.subject.sector)
+    warnings = _rule_warnings(report.tested.sector)
     return {
         "sector": name,
         "passed": report.passed,
@@ -265,7 +265,7 @@ def _report_data(name: str, report: Conformance, overwritten: list[str]) -> dict
 
 def _print_report(report: Conformance, overwritten: list[str], language: Language) -> None:
     """Print the definitions whose fingerprints were *overwritten*, the warnings, the failures and the outcome."""
-    warnings = _rule_warnings(report.subject.sector)
+    warnings = _rule_warnings(report.tested.sector)
     for definition in overwritten:
         write(say("ready.overwritten", language, definition) + "\n")
     failures = [outcome for outcome in report.outcomes if outcome.is_bad]

@@ -1,8 +1,7 @@
 """K01 to K15: the checks of the conformance kit for one rule, each a function that yields its failures.
 
-The *subject* is the sector under test. A rule is its author's Python *function*, and also the *formula* that the engine
-traced from it; `rule.reading` has what that tracing found. A `Call` is a drawn sample of evidence and settings, which
-can be evaluated either way. A *quantity* says which values are allowed, and its `grain` is their step, if any.
+`rule.reading` has what tracing found. A `Call` is a drawn sample of evidence and settings, which either the function
+or the formula can evaluate.
 
 Most checks stop at the first sample that fails. Each is run for every rule, so that the closing line can say how many
 ran; what concerns the whole sector is looked up once.
@@ -56,7 +55,7 @@ Failures = Iterator[str]
 
 @frozen
 class Check:
-    """A check with its code, such as `K07`. *run* takes the subject, and the rule or other thing to check."""
+    """A check with its code, such as `K07`. *run* takes the sector, and the rule or other thing to check."""
 
     code: str
     run: Callable[[Subject, Any], Failures]
@@ -78,13 +77,13 @@ def _tracing_warnings(rule: Rule, *codes: str) -> Failures:
             yield f"{warning.message('en')}: {warning.help('en')}"
 
 
-def identity(subject: Subject, rule: Rule) -> Failures:
+def identity(tested: Subject, rule: Rule) -> Failures:
     """Check that the sector's id equals its name and all ids are plain, NFC and of the sector."""
-    if subject.author.id != subject.name:
-        yield f"the sector is called `{subject.author.id}`, its entry point `{subject.name}`"
+    if tested.author.id != tested.name:
+        yield f"the sector is called `{tested.author.id}`, its entry point `{tested.name}`"
     sector, _, name = rule.id.partition(".")
-    if sector != subject.author.id or not IDENTIFIER.fullmatch(name):
-        yield f"`{rule.id}` is not an id of sector `{subject.author.id}`"
+    if sector != tested.author.id or not IDENTIFIER.fullmatch(name):
+        yield f"`{rule.id}` is not an id of sector `{tested.author.id}`"
     if unicodedata.normalize("NFC", rule.id) != rule.id:
         yield f"`{rule.id}` is not in NFC"
 
@@ -93,12 +92,12 @@ def identity(subject: Subject, rule: Rule) -> Failures:
 _PLACEHOLDER = re.compile(r"\b(todo|fixme|xxx|tbd|lorem|placeholder)\b|^\W*$", re.IGNORECASE)
 
 
-def words(subject: Subject, rule: Rule) -> Failures:
+def words(tested: Subject, rule: Rule) -> Failures:
     """Check that titles exist in both languages, differ, and hold no placeholder; a figure's states no scale."""
-    titles = {rule.id: rule.title, subject.author.id: subject.sector.title}
-    titles |= {measure.id: measure.title for measure in subject.sector.measures.values()}
-    titles |= {profile.id: profile.title for profile in subject.sector.profiles.values()}
-    titles |= {f"use: {ready.id}": ready.title for ready in subject.sector.ready.values()}
+    titles = {rule.id: rule.title, tested.author.id: tested.sector.title}
+    titles |= {measure.id: measure.title for measure in tested.sector.measures.values()}
+    titles |= {profile.id: profile.title for profile in tested.sector.profiles.values()}
+    titles |= {f"use: {ready.id}": ready.title for ready in tested.sector.ready.values()}
     for name, title in titles.items():
         for language, text in (("vi", title.vi), ("en", title.en)):
             if _PLACEHOLDER.search(text):
@@ -264,7 +263,7 @@ def _values_to_compare(value: Fraction, quantity: Quantity) -> list[Fraction]:
     return [other for other in sorted(higher | ends) if other != value and limits.contains(other)]
 
 
-def pure(subject: Subject, rule: Rule) -> Failures:
+def pure(tested: Subject, rule: Rule) -> Failures:
     """Check that tracing the rule again gives the same fingerprint, in this process and in fresh ones."""
     # A function that reads the clock, a random number or the like gives another formula when it is traced again.
     if rule.function is not None:
@@ -276,7 +275,7 @@ def pure(subject: Subject, rule: Rule) -> Failures:
         if again.parameters != rule.parameters:
             yield "two readings have different parameters"
     name = edition_name(rule)
-    for environment, fingerprints in fingerprints_in_fresh_processes(subject.name).items():
+    for environment, fingerprints in fingerprints_in_fresh_processes(tested.name).items():
         if fingerprints.get(name) != rule.fingerprint:
             yield f"a fresh process ({environment}) reads {fingerprints.get(name)}"
 
@@ -298,15 +297,15 @@ def explained(_: Subject, rule: Rule) -> Failures:
             yield f"`{parameter.name}` is asked for, but no formula uses it"
     for call in _samples(rule)[:8]:
         for language in get_args(Language):
-            steps = steps_of(call.formula, call.evidence, language)
-            account = "\n".join(step.text for step in steps)
+            workings = steps_of(call.formula, call.evidence, language)
+            account = "\n".join(working.text for working in workings)
             used = {symbol.name for symbol in symbols(call.formula)}
             for name, value in call.evidence.items():
                 value_text = readable_value(value, quantity_of(rule, name), language)
                 if name in used and value_text not in account:
                     yield f"{_call_text(call)}: `{name}` is not told in {language}"
                     return
-            if steps[-1].value != call.by_formula():
+            if workings[-1].value != call.by_formula():
                 yield f"{_call_text(call)}: the last step is not the points"
                 return
 
@@ -348,36 +347,36 @@ def _values_at_thresholds(call: Call, rule: Rule, name: str) -> Iterator[Fractio
                 yield value
 
 
-def documented(subject: Subject, rule: Rule) -> Failures:
+def documented(tested: Subject, rule: Rule) -> Failures:
     """Check that the rule has a docstring and that the examples in it run."""
     if not rule.doc:
         yield "the rule has no docstring"
     parser, runner = doctest.DocTestParser(), doctest.DocTestRunner(verbose=False)
-    test = parser.get_doctest(rule.doc, dict(vars(subject.module)), rule.id, None, 0)
+    test = parser.get_doctest(rule.doc, dict(vars(tested.module)), rule.id, None, 0)
     output: list[str] = []
     if runner.run(test, out=output.append).failed:
         yield "an example of the docstring fails:\n" + "".join(output)
 
 
-def light(subject: Subject, _: Rule) -> Failures:
+def light(tested: Subject, _: Rule) -> Failures:
     """Check that importing the plugin loads nothing heavy and nothing of a network."""
-    modules = forbidden_imports(subject.name)
+    modules = forbidden_imports(tested.name)
     if modules:
-        yield f"importing `{subject.module.__name__}` loads {', '.join(modules)}"
+        yield f"importing `{tested.module.__name__}` loads {', '.join(modules)}"
 
 
-def isolated(subject: Subject, rule: Rule) -> Failures:
+def isolated(tested: Subject, rule: Rule) -> Failures:
     """Check that the rule has the same fingerprint when another installed plugin is broken."""
     name = edition_name(rule)
-    alone, beside = fingerprints_beside_broken_plugin(subject.name)
+    alone, beside = fingerprints_beside_broken_plugin(tested.name)
     if name not in beside or beside[name] != alone.get(name):
         yield "beside a broken plugin the rule reads differently"
 
 
-def stable(subject: Subject, rule: Rule) -> Failures:
+def stable(tested: Subject, rule: Rule) -> Failures:
     """Check that a plugin's rule still means what its author committed to `fingerprints.json`."""
-    if subject.name != CORE:
-        yield from Publication(subject).faults([edition_name(rule)])
+    if tested.name != CORE:
+        yield from Publication(tested).faults([edition_name(rule)])
 
 
 def _call_text(call: Call) -> str:

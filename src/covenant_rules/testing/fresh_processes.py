@@ -1,7 +1,4 @@
-"""Load a sector in fresh Python processes, to see whether its rules depend on their surroundings, and what it imports.
-
-A rule's *fingerprint* is the hash of the formula that is traced from it, so it must be the same everywhere.
-"""
+"""Load a sector in fresh Python processes, to see that its fingerprints are the same in all, and what it imports."""
 
 from __future__ import annotations
 

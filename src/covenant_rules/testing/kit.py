@@ -1,9 +1,8 @@
 """Run the conformance kit on a sector, with or without pytest, and count what ran.
 
-The *subject* is the sector under test. Each check has a code from K01 to K19, and is run on a rule, on a ready
-definition such as a criterion, or on the whole sector. `plugins check --commit` stores the sector's fingerprints in a
-file, `subject.committed`, with the code of the newest check. Only the checks up to that one are *binding*, so a newer
-kit fails no released plugin. An author may list *expected failures*, which then must fail.
+Each check has a code from K01 to K19, and is run on a rule, on a ready definition such as a criterion, or on the whole
+sector. The code of the newest check is committed with the fingerprints. Only the checks up to that one are *binding*,
+so a newer kit fails no released plugin. An author may list *expected failures*, which then must fail.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, p
 from covenant_rules.testing.ready_fingerprints import READY
 from covenant_rules.testing.samples import least_points
 from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, Subject
-from covenant_rules.testing.subject import subject as load_subject
+from covenant_rules.testing.subject import subject as load_tested
 from covenant_rules.text.language import Language, Text, say, word
 
 NO_FAILURES: Mapping[str, str] = {}
@@ -38,11 +37,11 @@ EASED_IN_0_8 = ("K15", "K17", "K18")
 Checked = Rule | Ready | LoadedSector
 
 
-def _all_else_is_kept(subject: Subject, sector: LoadedSector) -> Iterator[str]:
+def _all_else_is_kept(tested: Subject, sector: LoadedSector) -> Iterator[str]:
     """Check that what K15 leaves out means what was committed: measures, profiles, older editions, all that is gone."""
     checked_by_k15 = {edition_name(rule) for rule in sector.rules.values()}
     checked_by_k15.update(prefix + name for prefix in (USE, INDICATOR) for name in sector.ready)
-    publication = Publication(subject)
+    publication = Publication(tested)
     return publication.faults(name for name in publication.names if name not in checked_by_k15)
 
 
@@ -93,7 +92,7 @@ class Outcome:
 class Conformance:
     """Everything that the kit found of one sector."""
 
-    subject: Subject
+    tested: Subject
     outcomes: tuple[Outcome, ...]
 
     @property
@@ -103,19 +102,19 @@ class Conformance:
 
     def closing(self, language: Language = "en") -> str:
         """Return the last lines of the kit's report: how many checks ran, what came of them, and what to commit."""
-        sector = self.subject.sector
+        sector = self.tested.sector
         bad = [outcome for outcome in self.outcomes if outcome.is_bad]
         lines = []
         # A line on the ready definitions, after a reminder if their fingerprints were never committed.
         if sector.ready:
-            if predates_fingerprints(self.subject):
+            if predates_fingerprints(self.tested):
                 lines.append(say("ready.uncommitted", language, sector.id))
             failed = sum(isinstance(outcome.rule, Ready) for outcome in bad)
             cases = sum(len(ready.cases) for ready in sector.ready.values())
             lines.append(say("ready.conformance", language, len(sector.ready), cases, failed))
         # Checks that are newer than the plugin's last `--commit` were not run, and the author is told which.
-        binding = {check.code for check, _ in _binding_checks(self.subject)}
-        not_run = sorted({check.code for check, _ in _every_check(self.subject)} - binding)
+        binding = {check.code for check, _ in _binding_checks(self.tested)}
+        not_run = sorted({check.code for check, _ in _every_check(self.tested)} - binding)
         if not_run:
             lines.append(say("ready.spared", language, ", ".join(not_run), sector.id))
         lines.append(self._counts(language))
@@ -126,8 +125,8 @@ class Conformance:
 
     def _counts(self, language: Language) -> str:
         """Return the line that counts the checks of the rules by their verdicts; of all checks, if there is no rule."""
-        sector = self.subject.sector
-        version = sector.origin.version if self.subject.installed else word("commands.absent_2")
+        sector = self.tested.sector
+        version = sector.origin.version if self.tested.installed else word("commands.absent_2")
         if not sector.rules:  # a sector of ready definitions alone
             passed = sum(outcome.verdict == "passed" for outcome in self.outcomes)
             count = len(self.outcomes)
@@ -148,33 +147,33 @@ class Conformance:
 
 
 def check_one(
-    subject: Subject, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
+    tested: Subject, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
 ) -> Outcome:
     """Run one check of one rule; *expected* names failures that are known, with their reasons."""
     try:
-        messages = list(check.run(subject, rule))
+        messages = list(check.run(tested, rule))
     except (Exception, SystemExit) as error:  # noqa: BLE001  (the author's function runs in checks)
         messages = [f"the check stops with {type(error).__name__}: {error}"]
     is_expected = _failure_name(check, rule) in expected
-    if is_expected and not messages and _failed_wrongly_before(subject, check, rule):
+    if is_expected and not messages and _failed_wrongly_before(tested, check, rule):
         is_expected = False  # it passes because the kit was fixed, which must not fail the plugin
     return Outcome(check, rule, "; ".join(messages), is_expected)
 
 
-def _failed_wrongly_before(subject: Subject, check: Check, rule: Checked) -> bool:
+def _failed_wrongly_before(tested: Subject, check: Check, rule: Checked) -> bool:
     """Say whether an older kit failed this check wrongly, at the time of the plugin's last `--commit`.
 
     Its author may then have listed it as an expected failure, and must not be failed now that it passes.
     """
     if check.code in EASED_IN_0_8:
         # K19 came with 0.8, so an earlier last check shows a commit by an older kit.
-        return bool(subject.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
+        return bool(tested.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
     # Until 0.14 it tried a rule with fixed points in a line that is too small for them.
     if check.run in (limited, directed) and isinstance(rule, Rule) and least_points(rule) > 0:
         return True
     # The kit of 0.4.0, which stored no last check, took a penalty for a gain.
     is_penalty = check.run is directed and isinstance(rule, Rule) and may_move_either_way(rule)
-    return is_penalty and LAST_CHECK not in subject.committed
+    return is_penalty and LAST_CHECK not in tested.committed
 
 
 def run_conformance_checks(
@@ -185,46 +184,45 @@ def run_conformance_checks(
     Raises:
         ConformanceFailure: the sector is not there, cannot be loaded, or has no rules.
     """
-    subject = _checkable_subject(name, expected_failures)
+    tested = _checkable_sector(name, expected_failures)
     outcomes = [
-        check_one(subject, check, rule, expected_failures)
-        for check, rule in _binding_checks(subject)
+        check_one(tested, check, rule, expected_failures) for check, rule in _binding_checks(tested)
     ]
-    return Conformance(subject, tuple(outcomes))
+    return Conformance(tested, tuple(outcomes))
 
 
-def _binding_checks(subject: Subject) -> Iterator[tuple[Check, Checked]]:
+def _binding_checks(tested: Subject) -> Iterator[tuple[Check, Checked]]:
     """Yield the checks that the kit had at the plugin's last `--commit`, each with what it is run on."""
     # Where the file names no last check, its entries show whether 0.3 or 0.4 wrote it.
-    implied = LAST_CHECK_OF_0_3 if predates_fingerprints(subject) else LAST_CHECK_OF_0_4
-    last = subject.committed.get(LAST_CHECK, implied)
-    return ((check, rule) for check, rule in _every_check(subject) if check.code <= last)
+    implied = LAST_CHECK_OF_0_3 if predates_fingerprints(tested) else LAST_CHECK_OF_0_4
+    last = tested.committed.get(LAST_CHECK, implied)
+    return ((check, rule) for check, rule in _every_check(tested) if check.code <= last)
 
 
-def _every_check(subject: Subject) -> Iterator[tuple[Check, Checked]]:
+def _every_check(tested: Subject) -> Iterator[tuple[Check, Checked]]:
     """Yield each check with each rule, ready definition or sector that it is for."""
-    for rule in subject.sector.rules.values():
+    for rule in tested.sector.rules.values():
         yield from ((check, rule) for check in CHECKS)
-    for ready in subject.sector.ready.values():
+    for ready in tested.sector.ready.values():
         yield from ((check, ready) for check in (READY_IS_STABLE, *READY_CHECKS))
-    if subject.name != CORE:
-        yield SECTOR_IS_STABLE, subject.sector
+    if tested.name != CORE:
+        yield SECTOR_IS_STABLE, tested.sector
 
 
-def _checkable_subject(name: str, expected: Mapping[str, str]) -> Subject:
+def _checkable_sector(name: str, expected: Mapping[str, str]) -> Subject:
     """Load the sector *name*; refuse it if it is empty, or an *expected* failure is unknown or has no reason."""
-    subject = load_subject(name)
-    if not (subject.sector.rules or subject.sector.ready):
+    tested = load_tested(name)
+    if not (tested.sector.rules or tested.sector.ready):
         raise ConformanceFailure(
             f"K01 identity: sector `{name}` has no rules, so nothing would be checked"
         )
-    known = {_failure_name(check, rule) for check, rule in _every_check(subject)}
+    known = {_failure_name(check, rule) for check, rule in _every_check(tested)}
     for failure, reason in expected.items():
         if failure not in known:
             raise ConformanceFailure(f"the expected failure `{failure}` names no check of a rule")
         if not reason.strip():
             raise ConformanceFailure(f"the expected failure `{failure}` has no reason")
-    return subject
+    return tested
 
 
 def conformance(
@@ -243,15 +241,15 @@ def conformance(
     """
     import pytest  # noqa: PLC0415  (the kit runs without pytest too)
 
-    subject = _checkable_subject(name, expected_failures)
+    tested = _checkable_sector(name, expected_failures)
     cases = [
         pytest.param(check, rule, id=f"{check.code}-{check.title.en}-{_checked_name(check, rule)}")
-        for check, rule in _binding_checks(subject)
+        for check, rule in _binding_checks(tested)
     ]
 
     @pytest.mark.parametrize(("check", "rule"), cases)
     def test(check: Check, rule: Checked) -> None:
-        outcome = check_one(subject, check, rule, expected_failures)
+        outcome = check_one(tested, check, rule, expected_failures)
         if outcome.is_bad:
             reason = outcome.message or outcome.verdict
             raise ConformanceFailure(f"{outcome.name} ({check.title.en}): {reason}")
@@ -259,23 +257,23 @@ def conformance(
     return test
 
 
-def corrected_rules(subject: Subject) -> list[str]:
+def corrected_rules(tested: Subject) -> list[str]:
     """Return the rules whose committed fingerprint is that of a formula which the library had misread."""
-    publication = Publication(subject)
+    publication = Publication(tested)
     return list(filter(publication.is_corrected, publication.names))
 
 
-def commit(subject: Subject) -> list[str]:
+def commit(tested: Subject) -> list[str]:
     """Write the fingerprints of a sector beside its module, and return the names whose meaning that overwrites.
 
     Raises:
         ConformanceFailure: the package has reached version 1, and a committed definition changed or is gone.
     """
-    publication = Publication(subject)
+    publication = Publication(tested)
     changed = [name for name in publication.names if publication.change(name)]
     # From version 1 on, covenants rely on what was published. Before that, the author may still change it.
-    if changed and subject.is_released:
-        remedy = f"if it was never published, delete its lines in `{subject.file.name}`"
+    if changed and tested.is_released:
+        remedy = f"if it was never published, delete its lines in `{tested.file.name}`"
         failures = (f"K15 stable: {publication.change(name)}; {remedy}" for name in changed)
         raise ConformanceFailure("\n".join(failures))
     entries = publication.entries()
@@ -283,5 +281,5 @@ def commit(subject: Subject) -> list[str]:
     entries[LAST_CHECK] = max(check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE))
     # With a line for each, a diff shows which definitions a release adds.
     lines = [f"  {json.dumps(key)}: {json.dumps(entry)}" for key, entry in entries.items()]
-    subject.file.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
+    tested.file.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
     return changed

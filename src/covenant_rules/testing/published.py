@@ -1,9 +1,8 @@
 """What was published keeps its meaning: a sector is compared with its `fingerprints.json`, in both directions.
 
 A *definition* is an edition of a rule, such as `police.rate@1`, or a ready criterion, a measure or a profile. It is
-*declared* if the sector has it today, and *committed* if `plugins check --commit` wrote it into that file. Since 0.8
-the file holds each definition's `Meaning`, under `PUBLISHED` and its name; before, it held only fingerprints.
-A rule is *pinned* where it is named with its edition.
+*declared* if the sector has it today. Since 0.8 the file holds each definition's `Meaning`, under `PUBLISHED` and its
+name; before, it held only fingerprints.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ from covenant_rules.text.semantics import REAL_VALUES
 class Publication:
     """The definitions of a sector, as they were committed and as they are."""
 
-    subject: Subject
+    tested: Subject
 
     @property
     def names(self) -> list[str]:
@@ -39,12 +38,12 @@ class Publication:
 
     def faults(self, names: Iterable[str]) -> Iterator[str]:
         """Yield what the kit objects to in these definitions, each with its remedy."""
-        command = f"`covenant-rules plugins check {self.subject.name} --commit`"
+        command = f"`covenant-rules plugins check {self.tested.name} --commit`"
         uncommitted = []
         for name in names:
             change = self.change(name)
             # A changed meaning is always a fault, but before version 1 the author may accept it.
-            if change and self.subject.is_released:
+            if change and self.tested.is_released:
                 yield change
             elif change:
                 yield f"{change} (before version 1, {command} accepts the change)"
@@ -84,7 +83,7 @@ class Publication:
                 return changed_formula(name)
         key = key_before_0_8(name)
         if definition.kind == "ready" and key in self._committed:
-            is_same = had_ready_fingerprint(key, self._committed[key], self.subject.sector)
+            is_same = had_ready_fingerprint(key, self._committed[key], self.tested.sector)
             if not is_same:
                 return f"`{name}` changed: pin its rules to the editions that they had, or {ADVICE_OF_NEW_ID}"
         return None
@@ -96,7 +95,7 @@ class Publication:
         """
         # A committed name that is no longer declared may still mean something, as the id of a renamed rule does.
         names = {*self._committed_meanings, *self._declared}
-        for name in self.subject.sector.editions:
+        for name in self.tested.sector.editions:
             names.update(self._names_before_renaming(name))
         entries: dict[str, Any] = {}
         for name in names:
@@ -111,7 +110,7 @@ class Publication:
 
     @cached_property
     def _committed(self) -> Mapping[str, Any]:
-        return self.subject.committed
+        return self.tested.committed
 
     @cached_property
     def _committed_meanings(self) -> Mapping[str, Meaning]:
@@ -124,24 +123,24 @@ class Publication:
 
     @cached_property
     def _declared(self) -> Mapping[str, Definition]:
-        return definitions_of(self.subject.sector)
+        return definitions_of(self.tested.sector)
 
     @cached_property
     def _registry(self) -> Registry:
         """The installed sectors, with the one under test in place of any installed version of it."""
-        sector = self.subject.sector
+        sector = self.tested.sector
         installed = Registry.discover(strict=False).plugins
         others = [plugin for plugin in installed if plugin.sector != sector.id]
         return Registry((Plugin.of(sector), *others))
 
     @cached_property
     def _comparison(self) -> Comparison:
-        return Comparison(self.subject.sector, self._committed, self._registry)
+        return Comparison(self.tested.sector, self._committed, self._registry)
 
     def _names_before_renaming(self, name: str) -> list[str]:
         """Return `police.old@2` for `police.new@2`, if that rule was formerly called `police.old`."""
         rule_id, _, edition = name.partition("@")
-        return [f"{former}@{edition}" for former in self.subject.sector.rules[rule_id].formerly]
+        return [f"{former}@{edition}" for former in self.tested.sector.rules[rule_id].formerly]
 
     def _is_committed(self, name: str) -> bool:
         """Say whether the file has the declared definition *name*, under that name or a former one."""

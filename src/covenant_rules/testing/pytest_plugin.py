@@ -30,7 +30,7 @@ if hasattr(pytest, "version_tuple"):
 
 
 def _holds_worked_cases(path: Path) -> bool:
-    """Say whether a file has two of the three marks of ours: `rule: sector.name`, `evidence` and `gives`.
+    """Say whether a file has two of the three signs of ours: `rule: sector.name`, `evidence` and `gives`.
 
     The text is searched, not parsed, so that an author's file with a typo in it is still collected and reported.
     """
@@ -38,10 +38,10 @@ def _holds_worked_cases(path: Path) -> bool:
         text = path.read_bytes()
     except OSError:
         return False
-    marks = len(set(re.findall(KEYS_OF_A_CASE, text)))
+    signs = len(set(re.findall(KEYS_OF_A_CASE, text)))
     if re.search(RULE_OF_A_SECTOR, text):
-        marks += 1
-    return marks > 1
+        signs += 1
+    return signs > 1
 
 
 class CaseFile(pytest.File):

@@ -1,9 +1,8 @@
 """The checks of a ready criterion, condition, quota or scorecard: it is unchanged, and its worked cases hold.
 
-A *worked case* is a dict from the definition's author. Its `gives` is what must come out: the points of a criterion,
-whether a condition holds, or the number of places that a quota has among `of` units.
-Each case goes through a real covenant, so it tests the wiring as well as the rules. For conditions and quotas that is
-`COVENANT`, whose only criterion, `1.1`, takes a grade.
+A case is a dict, whose `gives` is what must come out: the points of a criterion, whether a condition holds, or the
+number of places that a quota has among `of` units. Each goes through a real covenant, so it tests the wiring as well
+as the rules. For conditions and quotas that is `COVENANT`, whose only criterion, `1.1`, takes a grade.
 """
 
 from __future__ import annotations
@@ -33,20 +32,20 @@ from covenant_rules.text.language import exact_text
 CASE_KEYS = ("says", "figures", "with", "points", "of", "gives")
 
 
-def predates_fingerprints(subject: Subject) -> bool:
+def predates_fingerprints(tested: Subject) -> bool:
     """Say whether no ready definition has a committed fingerprint, as in a plugin written for 0.3."""
-    return not any(name.startswith((READY, PUBLISHED)) for name in subject.committed)
+    return not any(name.startswith((READY, PUBLISHED)) for name in tested.committed)
 
 
-def unchanged(subject: Subject, ready: Ready) -> Iterator[str]:
+def unchanged(tested: Subject, ready: Ready) -> Iterator[str]:
     """Check that the ready definition is the committed one."""
-    if not predates_fingerprints(subject):
-        yield from Publication(subject).faults([USE + ready.id, INDICATOR + ready.id])
+    if not predates_fingerprints(tested):
+        yield from Publication(tested).faults([USE + ready.id, INDICATOR + ready.id])
 
 
-def worked(subject: Subject, ready: Ready) -> Iterator[str]:
+def worked(tested: Subject, ready: Ready) -> Iterator[str]:
     """Check that it has worked cases and gives what each says; a scorecard must load."""
-    registry = registry_with(subject.name)
+    registry = registry_with(tested.name)
     if ready.kind is Kind.SCORECARD:
         # A whole covenant has no cases. If it does not load, this raises, which fails the check.
         load(ready, registry=registry)

@@ -2,7 +2,7 @@
 
 They bind a plugin until its next `--commit`, which replaces them by those of `meanings.py`. So what is hashed here must
 stay exactly as it was: the definition as JSON, with what the names in it refer to. A rule has several *spellings*:
-its id or a former one, bare or *pinned* to an edition, as in `police.rate@2`.
+its id or a former one, bare or pinned.
 """
 
 from __future__ import annotations
@@ -59,9 +59,9 @@ def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> boo
 
 def _rules_named_by(ready: Ready, sector: LoadedSector) -> dict[str, Rule]:
     """Return the sector's rules that a definition or its computed measures use, by the names written there."""
-    parts = _scoring_json([ready.definition, ready.optional, ready.indicator])
+    content = _scoring_json([ready.definition, ready.optional, ready.indicator])
     known = {**sector.rules, **sector.editions}
-    strings = _strings_in([parts, _referenced(parts, sector)])
+    strings = _strings_in([content, _referenced(content, sector)])
     return {name: known[name] for name in strings if name in known}
 
 
@@ -91,30 +91,30 @@ def _spellings(rule: Rule, sector: LoadedSector) -> list[str]:
 
 def fingerprints_of(ready: Ready, sector: LoadedSector) -> dict[str, str]:
     """Return the fingerprints of a definition by key. Its indicator has one of its own, since it may be added later."""
-    parts = [
+    content = [
         str(ready.kind),
         _scoring_json(ready.definition),
         _settings_json(ready.defaults),
         [[name, _scoring_json(line)] for name, line in ready.optional.items()],
         _ordered_json(ready.points),
     ]
-    fingerprints = {READY + ready.id: _hash(parts, sector)}
+    fingerprints = {READY + ready.id: _hash(content, sector)}
     if ready.indicator:
         fingerprints[INDICATOR + ready.id] = _hash(_scoring_json(ready.indicator), sector)
     return fingerprints
 
 
-def _hash(parts: object, sector: LoadedSector) -> str:
-    return fingerprint(json.dumps([parts, _referenced(parts, sector)], sort_keys=True))
+def _hash(content: object, sector: LoadedSector) -> str:
+    return fingerprint(json.dumps([content, _referenced(content, sector)], sort_keys=True))
 
 
-def _referenced(parts: object, sector: LoadedSector) -> dict[str, object]:
-    """Return what the names in *parts* stand for, directly or through other measures.
+def _referenced(content: object, sector: LoadedSector) -> dict[str, object]:
+    """Return what the names in *content* stand for, directly or through other measures.
 
     A computed measure of the sector stands for its definition, and a rule without an edition for today's edition.
     """
     referenced: dict[str, object] = {}
-    pending = list(_strings_in(parts))
+    pending = list(_strings_in(content))
     while pending:
         name = pending.pop()
         if name in referenced:

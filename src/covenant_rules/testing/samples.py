@@ -1,8 +1,7 @@
 """Random calls of a rule: its settings and tables, and evidence at and around their thresholds.
 
 All choices come from a `Tape` of bytes that Hypothesis draws, so their order decides what a seed gives.
-*Evidence* is the figures that a rule takes. A *quantity* says which values are allowed, and its `grain` is their step,
-if any. A rule that `takes_every_evidence`, such as a decision table, takes any number of figures under any names.
+A rule that `takes_every_evidence`, such as a decision table, takes any number of figures under any names.
 
 A `Table` has a column for each figure, and rows with a `Band` of values for each column and the points that they earn.
 """

@@ -2,7 +2,7 @@
 
 K17 tries the *advice* in a unit's account, which says what figures would have earned more. K18 looks at a rule's
 `terms`, its author's own words for the units' forms, which must state every threshold of its formula.
-Both load each of the criterion's *worked cases* as a bloc of one unit, in a covenant of that one criterion.
+Both load each of the criterion's worked cases as a bloc of one unit, in a covenant of that one criterion.
 """
 
 from __future__ import annotations
@@ -37,9 +37,9 @@ _NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")  # "1.250,5" or "2/3"
 _EXACT_NUMBER = re.compile(r"\d+(\.\d+|/[1-9]\d*)?")  # "1250.5" or "2/3", but not "1.2.3" or "2/0"
 
 
-def advice_is_true(subject: Subject, ready: Ready) -> Iterator[str]:
+def advice_is_true(tested: Subject, ready: Ready) -> Iterator[str]:
     """Check that the account gives true advice in each worked case that earns less than the standard points."""
-    for number, bloc in _worked_blocs(subject, ready):
+    for number, bloc in _worked_blocs(tested, ready):
         (criterion,) = bloc.covenant.criteria
         card = score(bloc)[UNIT].card
         points = card.criteria[criterion.id].points.exact
@@ -49,10 +49,10 @@ def advice_is_true(subject: Subject, ready: Ready) -> Iterator[str]:
         advice = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
         # A newer kit must not fail a released plugin. If its `fingerprints.json` names no last check, it was written
         # by a kit that did not try the advice, so the plugin is spared until its next `plugins check --commit`.
-        is_spared = LAST_CHECK not in subject.committed
+        is_spared = LAST_CHECK not in tested.committed
         if advice is None or is_spared:
             continue
-        load_with = partial(_load_case, subject, ready, ready.cases[number - 1])
+        load_with = partial(_load_case, tested, ready, ready.cases[number - 1])
         if not _earns_as_advised(advice, points, bloc, load_with):
             yield f"case {number} does not earn more with the figures that its account asks for"
 
@@ -83,9 +83,9 @@ def _earns_as_advised(
     return earned.points.exact == advice.points and advice.points > points_before
 
 
-def thresholds_are_stated(subject: Subject, ready: Ready) -> Iterator[str]:
+def thresholds_are_stated(tested: Subject, ready: Ready) -> Iterator[str]:
     """Check that the form of each worked case names every threshold of a rule with `terms`, in both languages."""
-    for number, bloc in _worked_blocs(subject, ready):
+    for number, bloc in _worked_blocs(tested, ready):
         for language in get_args(Language):
             numbers = _numbers_on_form(bloc, language)
             for line in _lines_with_terms(bloc.covenant):
@@ -99,20 +99,20 @@ def thresholds_are_stated(subject: Subject, ready: Ready) -> Iterator[str]:
                     return
 
 
-def _worked_blocs(subject: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
+def _worked_blocs(tested: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
     """Yield the number and the bloc of each worked case of a criterion; K16 names those that do not load."""
     if ready.kind is not Kind.CRITERION:
         return
     for number, case in enumerate(ready.cases, start=1):
         try:
-            bloc = _load_case(subject, ready, case, {})
+            bloc = _load_case(tested, ready, case, {})
         except CovenantError:
             continue
         if bloc.registrations:
             yield number, bloc
 
 
-def _load_case(subject: Subject, ready: Ready, case: Case, changes: Mapping[str, str]) -> Bloc:
+def _load_case(tested: Subject, ready: Ready, case: Case, changes: Mapping[str, str]) -> Bloc:
     """Load a worked case as a bloc, with *changes* to its figures."""
     points = points_of(ready, case)
     criterion: dict[str, Any] = {"id": "1.1", "points": points, "use": ready.id}
@@ -121,7 +121,7 @@ def _load_case(subject: Subject, ready: Ready, case: Case, changes: Mapping[str,
     content = {"id": "1", "title": "1", "points": points, "criteria": [criterion]}
     row = {**row_of(ready, case), **changes}
     return load(
-        {**COVENANT, "contents": [content]}, registry=registry_with(subject.name), reports=[row]
+        {**COVENANT, "contents": [content]}, registry=registry_with(tested.name), reports=[row]
     )
 
 

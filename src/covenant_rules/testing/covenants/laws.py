@@ -1,9 +1,8 @@
 """The five invariants of one covenant. Each takes a trial and yields what is wrong with it.
 
-A *trial* is drawn figures of one unit, its `subject`, with the `card` of what they score. It `is_contradictory` if the
-reader warns of them, as of a part above its whole; limits and directions are not judged on such figures.
-A figure is named by its measure and perhaps a period, as in `late@h1`. Points are an `Interval`, whose `exact` is None
-while they are still a range.
+A trial `is_contradictory` if the reader warns of its figures, as of a part above its whole; limits and directions are
+not judged on those. A figure is named by its measure and perhaps a period, as in `late@h1`. Points are an `Interval`,
+whose `exact` is None while they are still a range.
 """
 
 from __future__ import annotations
@@ -41,7 +40,7 @@ Faults = Iterator[str]
 
 
 def totals_within_limits(trial: Trial, allowed: Interval) -> Faults:
-    """The total lies within *allowed*, and no part passes a limit that the covenant sets for it."""
+    """The total lies within *allowed*, and no node passes a limit that the covenant sets for it."""
     card = trial.card
     if not card.is_classified or trial.is_contradictory:
         return
@@ -74,29 +73,29 @@ def _beyond_limits(
         "bonus": (bonus, None, limits.bonus),
         "penalty": (penalty, None, limits.penalty),
     }
-    for part, (value, low, high) in limited.items():
+    for kind, (value, low, high) in limited.items():
         if value.exact is None:
             continue
         if low is not None and value.exact <= low - step:
-            yield f"{name} has {part} {_points_text(value)}, below its limit of {exact_text(low)}"
+            yield f"{name} has {kind} {_points_text(value)}, below its limit of {exact_text(low)}"
         if high is not None and value.exact >= high + step:
-            yield f"{name} has {part} {_points_text(value)}, above its limit of {exact_text(high)}"
+            yield f"{name} has {kind} {_points_text(value)}, above its limit of {exact_text(high)}"
 
 
 def better_never_scores_less(
     trial: Trial, data: st.DataObject, measures: Collection[str]
 ) -> Faults:
     """Of two drawn values of one of *measures*, the one that the rules call better earns no less."""
-    subject = trial.subject
+    reporter = trial.reporter
     names = [name for name in trial.figures if name.partition("@")[0] in measures]
     if not names:
         return
     name = data.draw(any_of(names), label="the figure that changes")
-    quantity = subject.quantities[name]
-    value = data.draw(subject.values(name), label="its value")
+    quantity = reporter.quantities[name]
+    value = data.draw(reporter.values(name), label="its value")
     # A fall of a few hundredths shows only between neighbours.
     neighbour = value - step_to_try(quantity)
-    other = data.draw(st.just(neighbour) | subject.values(name), label="its other value")
+    other = data.draw(st.just(neighbour) | reporter.values(name), label="its other value")
     yield from _losses_at(trial, name, value, other)
 
 
@@ -104,19 +103,19 @@ def neighbours_never_score_less(trial: Trial, measures: Collection[str]) -> Faul
     """Moving a figure of *measures* one step up or down from *trial*, the better value earns no less."""
     for name, value in trial.figures.items():
         if name.partition("@")[0] in measures:
-            grain = step_to_try(trial.subject.quantities[name])
+            grain = step_to_try(trial.reporter.quantities[name])
             yield from _losses_at(trial, name, value, value - grain)
             yield from _losses_at(trial, name, value, value + grain)
 
 
 def _losses_at(trial: Trial, name: str, value: Fraction, other: Fraction) -> Faults:
     """Yield a fault where the better of two values of the figure *name* earns less, if both give a sound report."""
-    subject = trial.subject
-    if not subject.quantities[name].range.contains(other):
+    reporter = trial.reporter
+    if not reporter.quantities[name].range.contains(other):
         return
     try:
-        lower = subject.trial({**trial.figures, name: min(value, other)})
-        higher = subject.trial({**trial.figures, name: max(value, other)})
+        lower = reporter.trial({**trial.figures, name: min(value, other)})
+        higher = reporter.trial({**trial.figures, name: max(value, other)})
     except CovenantError:
         return
     if not (lower.is_contradictory or higher.is_contradictory):
@@ -128,8 +127,8 @@ def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
 
     The two trials differ only in that figure. Which value is better follows from what the rules that use it claim.
     """
-    subject = lower.subject
-    claims_by_criterion = claims_by_figure(subject.reports).get(name, {})  # None is the total
+    reporter = lower.reporter
+    claims_by_criterion = claims_by_figure(reporter.reports).get(name, {})  # None is the total
     for criterion, claims in claims_by_criterion.items():
         # Where the figure may be a baseline or a workload, a loss is no flaw.
         better = claimed_direction(claims) if is_refutable(claims) else None
@@ -140,12 +139,12 @@ def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
             continue
         # The sign is 1 where more is better and -1 where less is, so a negative product is a loss.
         if SIGNS[better] * (with_higher.exact - with_lower.exact) < 0:
-            low = subject.as_written(lower.figures)[name]
-            high = subject.as_written(higher.figures)[name]
+            low = reporter.as_written(lower.figures)[name]
+            high = reporter.as_written(higher.figures)[name]
             way = "more" if better is Better.HIGHER else "less"
-            part = "the total" if criterion is None else f"criterion {criterion}"
+            label = "the total" if criterion is None else f"criterion {criterion}"
             yield (
-                f"{way} of `{name}` is better, but {part} has {_points_text(with_lower)} points "
+                f"{way} of `{name}` is better, but {label} has {_points_text(with_lower)} points "
                 f"for {low} and {_points_text(with_higher)} for {high}"
             )
 
@@ -156,24 +155,24 @@ def _points_of(trial: Trial, criterion: str | None) -> Interval:
 
 def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     """What a unit scores in the end lies within the range that it was shown while figures were missing."""
-    subject = trial.subject
-    covenant = subject.covenant
+    reporter = trial.reporter
+    covenant = reporter.covenant
     # A line that gives no points for a missing figure shows no range, so its figures are never withheld.
     forfeiting = (line for line in covenant.lines if line.when_missing is not Unknown.PENDING)
     required = {measure for line in forfeiting for measure in measures_read_by(line, covenant)}
     names = [name for name in trial.figures if name.partition("@")[0] not in required]
     if not names or not trial.card.is_classified:
         return
-    # Score the same report with some figures left out, and compare each part's range with its final points.
+    # Score the same report with some figures left out, and compare each node's range with its final points.
     withheld = data.draw(st.sets(any_of(names), min_size=1), label="not yet reported")
     reported = {name: trial.figures[name] for name in trial.figures.keys() - withheld}
-    early_card = subject.trial(reported).card
+    early_card = reporter.trial(reported).card
     ranges = {"the total": (early_card.total, trial.card.total)}
     for node in covenant.nodes:
         ranges[node] = (early_card.score(node).points, trial.card.score(node).points)
-    for part, (early, final) in ranges.items():
+    for label, (early, final) in ranges.items():
         if not final.within(early):
-            yield f"without {sorted(withheld)} {part} is shown as {early}, but it comes to {_points_text(final)}"
+            yield f"without {sorted(withheld)} {label} is shown as {early}, but it comes to {_points_text(final)}"
 
 
 def accounts_add_up(trial: Trial) -> Faults:
@@ -196,21 +195,21 @@ def accounts_add_up(trial: Trial) -> Faults:
 
 def routes_agree(trial: Trial) -> Faults:
     """The same reports score alike as rows of a CSV file and as a data frame, which has an evaluator of its own."""
-    subject = trial.subject
+    reporter = trial.reporter
     if not trial.figures:
         return
     # First route: write the reports as CSV, and read those rows back.
     text = reports_csv(trial.bloc)
     delimiter = text[len("unit")]  # the header begins with `unit`, and then the delimiter
     rows = list(csv.DictReader(StringIO(text), delimiter=delimiter))
-    from_rows = score_unit(with_frame(trial.bloc, rows), subject.unit, stage=subject.stage)
+    from_rows = score_unit(with_frame(trial.bloc, rows), reporter.unit, stage=reporter.stage)
     if _outcome(from_rows) != _outcome(trial.card):
         yield f"rows of a file give {_outcome(from_rows)}, and not {_outcome(trial.card)}"
 
     # Second route: the same rows as the columns of a data frame.
     columns = {column: [row[column] for row in rows] for column in rows[0]}
-    table = score(trial.bloc, columns, stage=subject.stage, all_registered=True).table
-    row = next(row for row in table.iter_rows(named=True) if row["unit"] == subject.unit)
+    table = score(trial.bloc, columns, stage=reporter.stage, all_registered=True).table
+    row = next(row for row in table.iter_rows(named=True) if row["unit"] == reporter.unit)
     low, high = (None if row[end] is None else Fraction(row[end]) for end in ("low", "high"))
     from_frame = f"{row['status']} {Interval(low, high)}"  # as `_outcome` words it
     if from_frame != _outcome(trial.card):

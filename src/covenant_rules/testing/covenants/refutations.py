@@ -1,7 +1,7 @@
 """The failure message for an invariant that the prover has refuted: its sentence, and figures to paste into a test.
 
 The prover's `Answer` has *witnesses*, the figures that show the fault: one set for a total beyond its limits, and two
-where a better value of `answer.figure` scores less. A *subject* is one unit, and a *trial* a whole report of it.
+where a better value of `answer.figure` scores less.
 """
 
 from __future__ import annotations
@@ -15,14 +15,14 @@ from covenant_rules.analysis.proofs.wording import answer_text
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
 from covenant_rules.testing.covenants import laws
-from covenant_rules.testing.covenants.trials import Subject, Trial
+from covenant_rules.testing.covenants.trials import Reporter, Trial
 from covenant_rules.text.diagnostics import CovenantError
 
 MOST_TRIES = 100  # at making a failing report smaller
 
 
 def refutation_message(
-    answer: Answer, bloc: Bloc, subjects: Sequence[Subject], allowed: Interval
+    answer: Answer, bloc: Bloc, reporters: Sequence[Reporter], allowed: Interval
 ) -> str:
     """Return the message for a refuted claim: the prover's sentence, and if possible a report that shows the fault.
 
@@ -30,12 +30,12 @@ def refutation_message(
     that the user can reproduce it. *allowed* is the range of totals that the user means to be possible.
     """
     sentence = answer_text(answer, bloc).en
-    for subject in subjects:
+    for reporter in reporters:
         # The answer is about other units.
-        if answer.units and subject.unit not in answer.units:
+        if answer.units and reporter.unit not in answer.units:
             continue
         try:
-            trials = [_trial_of_witness(subject, witness) for witness in answer.witnesses]
+            trials = [_trial_of_witness(reporter, witness) for witness in answer.witnesses]
         except CovenantError:
             continue  # this unit cannot report them, as those of another post
         if answer.figure is not None:  # a better value scores less
@@ -52,14 +52,14 @@ def refutation_message(
     return sentence
 
 
-def _trial_of_witness(subject: Subject, witness: Witness) -> Trial:
+def _trial_of_witness(reporter: Reporter, witness: Witness) -> Trial:
     """Return the trial of a witness's figures, with the prover's plain value for each that it leaves out."""
-    plain = subject.reports.space.default_values
+    plain = reporter.reports.space.default_values
     figures: dict[str, Fraction] = {}
-    for name, quantity in subject.quantities.items():
+    for name, quantity in reporter.quantities.items():
         is_in_witness = name in witness.figures
         figures[name] = quantity.accept(witness.figures[name]) if is_in_witness else plain[name]
-    return subject.trial(figures)
+    return reporter.trial(figures)
 
 
 def _simplify(trial: Trial, allowed: Interval) -> Trial:
@@ -68,9 +68,9 @@ def _simplify(trial: Trial, allowed: Interval) -> Trial:
     One figure at a time is replaced by a simpler value, and the change is kept if the fault remains. *allowed* is the
     range of totals that the user means to be possible.
     """
-    subject = trial.subject
+    reporter = trial.reporter
     changes = [
-        (name, value) for name in subject.quantities for value in subject.notable_values(name)
+        (name, value) for name in reporter.quantities for value in reporter.notable_values(name)
     ]
     tries = 0
     for name, value in changes:
@@ -80,7 +80,7 @@ def _simplify(trial: Trial, allowed: Interval) -> Trial:
         if tries > MOST_TRIES:
             break
         try:
-            simpler = subject.trial({**trial.figures, name: value})
+            simpler = reporter.trial({**trial.figures, name: value})
         except CovenantError:
             continue
         still_fails = any(laws.totals_within_limits(simpler, allowed))

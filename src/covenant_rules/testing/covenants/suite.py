@@ -1,8 +1,7 @@
 """`invariants`: the test function that a user's pytest collects for their own covenant.
 
-The *prover* is asked first. Each of its *answers* is proved, refuted or undecided, and without the optional solver no
-proof is relied on. What stays open is tried on *trials*: drawn reports of the *subjects*, one unit for each distinct
-registration. A *law* yields the faults of a trial. `__tracebackhide__` keeps our frames out of pytest's report.
+Each *answer* of the prover is proved, refuted or undecided, and without the optional solver no proof is relied on.
+`__tracebackhide__` keeps our frames out of pytest's report.
 """
 
 from __future__ import annotations
@@ -29,11 +28,11 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.covenants import laws
 from covenant_rules.testing.covenants.refutations import refutation_message
 from covenant_rules.testing.covenants.trials import (
-    Subject,
+    Reporter,
     Trial,
     extreme_trials,
+    reporters_of,
     require_targets,
-    subjects_of,
     trials,
 )
 from covenant_rules.text.diagnostics import install_extra_advice
@@ -103,26 +102,26 @@ class _Suite:
         self.prover = Prover(bloc, solver)
 
     @cached_property
-    def subjects(self) -> list[Subject]:
-        return subjects_of(self.prover, self.prover.parties)
+    def reporters(self) -> list[Reporter]:
+        return reporters_of(self.prover, self.prover.parties)
 
     def totals_within_limits(self) -> None:
         """Fail if a total can pass a limit, by proof or by trial; warn of what is undecided or out of reach."""
         __tracebackhide__ = True
         if self.allowed != Interval(None, None):  # the caller gave a limit
-            require_targets(self.subjects)
+            require_targets(self.reporters)
         # First the proof. A limit of the covenant's that the caller has raised fails nothing, and is only warned of.
         answers = self.prover.limits(self.allowed)
         overruled = [answer for answer in answers if self._is_overruled(answer)]
         binding = [answer for answer in answers if answer not in overruled]
-        self._fail_if_refuted(binding, self.subjects)
+        self._fail_if_refuted(binding, self.reporters)
 
         # Then real reports: always the best and the worst, and random ones where the proof is incomplete.
         law = partial(laws.totals_within_limits, allowed=self.allowed)
-        for trial in extreme_trials(self.subjects):
+        for trial in extreme_trials(self.reporters):
             _fail_on(law(trial), trial)
         if not self.has_solver or any(answer.verdict is Verdict.UNDECIDED for answer in binding):
-            self._try_drawn_reports(self.subjects, lambda trial, _: law(trial))
+            self._try_drawn_reports(self.reporters, lambda trial, _: law(trial))
         self._warn([*answers, *self.prover.reach()])
 
     def _is_overruled(self, answer: Answer) -> bool:
@@ -140,30 +139,32 @@ class _Suite:
         __tracebackhide__ = True
         answers = self.prover.improvements()
         # Without their links, units report the figures of other years themselves, so that those are varied too.
-        subjects = subjects_of(self.prover, self.prover.unlinked_parties)
+        reporters = reporters_of(self.prover, self.prover.unlinked_parties)
         # Where a direction was only guessed from samples, an undecided answer gives no warning, and a loss in what
         # may be a baseline or a workload fails nothing.
         unfounded = self.prover.withdrawn(answers)
         binding = [answer for answer in answers if answer not in unfounded]
-        self._fail_if_refuted(binding, subjects)
+        self._fail_if_refuted(binding, reporters)
         # Every figure that stays undecided is tried, also where its direction was guessed.
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided:
-            self._try_better_figures(undecided, subjects)
+            self._try_better_figures(undecided, reporters)
         elif not self.has_solver:
             # Simple formulas are decided without a solver. But the user is told that reports were tried, so they are.
-            self._try_better_figures(answers, subjects)
+            self._try_better_figures(answers, reporters)
         self._warn(binding)
         self._warn_of_unordered_tables()
 
-    def _try_better_figures(self, answers: Sequence[Answer], subjects: list[Subject]) -> None:
+    def _try_better_figures(self, answers: Sequence[Answer], reporters: list[Reporter]) -> None:
         """Vary the measures that *answers* are about: beside the best and the worst report, then in random ones."""
         __tracebackhide__ = True
         figures = (answer.figure for answer in answers if answer.figure)
         measures = {figure.partition("@")[0] for figure in figures}  # without their periods
-        for trial in extreme_trials(subjects):
+        for trial in extreme_trials(reporters):
             _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
-        self._try_drawn_reports(subjects, partial(laws.better_never_scores_less, measures=measures))
+        self._try_drawn_reports(
+            reporters, partial(laws.better_never_scores_less, measures=measures)
+        )
 
     def _warn_of_unordered_tables(self) -> None:
         """Warn of each table whose best points lie in the middle: neither end is better, so nothing was asked of it."""
@@ -173,17 +174,17 @@ class _Suite:
 
     def ranges_hold(self) -> None:
         __tracebackhide__ = True
-        self._try_drawn_reports(self.subjects, laws.ranges_hold)
+        self._try_drawn_reports(self.reporters, laws.ranges_hold)
 
     def accounts_add_up(self) -> None:
         __tracebackhide__ = True
-        self._try_drawn_reports(self.subjects, lambda trial, _: laws.accounts_add_up(trial))
+        self._try_drawn_reports(self.reporters, lambda trial, _: laws.accounts_add_up(trial))
 
     def routes_agree(self) -> None:
         __tracebackhide__ = True
-        self._try_drawn_reports(self.subjects, lambda trial, _: laws.routes_agree(trial))
+        self._try_drawn_reports(self.reporters, lambda trial, _: laws.routes_agree(trial))
 
-    def _fail_if_refuted(self, answers: Sequence[Answer], subjects: list[Subject]) -> None:
+    def _fail_if_refuted(self, answers: Sequence[Answer], reporters: list[Reporter]) -> None:
         """Fail with the sentence of each refuted answer; the first also gets a report that shows it."""
         __tracebackhide__ = True
         refuted = [
@@ -191,7 +192,7 @@ class _Suite:
         ]
         if refuted:
             bloc = self.prover.bloc
-            first = refutation_message(refuted[0], bloc, subjects, self.allowed)
+            first = refutation_message(refuted[0], bloc, reporters, self.allowed)
             others = (answer_text(answer, bloc).en for answer in refuted[1:])
             raise AssertionError("\n\n".join([first, *others]))
 
@@ -204,7 +205,7 @@ class _Suite:
             if self.has_solver or answer.verdict is Verdict.REFUTED:
                 warnings.warn(answer_text(answer, self.prover.bloc).en, stacklevel=3)
 
-    def _try_drawn_reports(self, subjects: list[Subject], law: Law) -> None:
+    def _try_drawn_reports(self, reporters: list[Reporter], law: Law) -> None:
         """Let Hypothesis search for a trial that breaks *law*, with the same draws on every run."""
 
         @settings(
@@ -215,7 +216,7 @@ class _Suite:
             report_multiple_bugs=False,
             suppress_health_check=list(HealthCheck),
         )
-        @given(trials(subjects), st.data())
+        @given(trials(reporters), st.data())
         def holds(trial: Trial, data: st.DataObject) -> None:
             __tracebackhide__ = True
             _fail_on(law(trial, data), trial)

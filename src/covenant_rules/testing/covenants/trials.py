@@ -63,7 +63,7 @@ def any_of(options: Sequence[T]) -> st.SearchStrategy[T]:
 
 
 @frozen(repr=False)
-class Subject:
+class Reporter:
     """One unit of a bloc. Where its rules look at the others, these keep their reports."""
 
     bloc: Bloc
@@ -158,21 +158,21 @@ class Subject:
 class Trial:
     """Some figures of one unit, and the bloc in which they are its report."""
 
-    subject: Subject
+    reporter: Reporter
     figures: Figures
     bloc: Bloc
 
     def __repr__(self) -> str:
         """Return the unit and what sets its figures apart, which is all that a failure has to print."""
-        defaults = self.subject.nearest_to_zero
+        defaults = self.reporter.nearest_to_zero
         changed = {name: value for name, value in self.figures.items() if value != defaults[name]}
-        parts = [f"unit {self.subject.unit!r} reports {self.subject.as_written(changed)}"]
+        fragments = [f"unit {self.reporter.unit!r} reports {self.reporter.as_written(changed)}"]
         absent = [name for name in defaults if name not in self.figures]
         if absent:
-            parts.append(f"leaves out {absent}")
+            fragments.append(f"leaves out {absent}")
         if len(changed) < len(self.figures):
-            parts.append("and has every other figure at 0, or as near to it as is allowed")
-        return ", ".join(parts)
+            fragments.append("and has every other figure at 0, or as near to it as is allowed")
+        return ", ".join(fragments)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:  # noqa: FBT001
         """Keep Hypothesis from printing every field, with the whole covenant."""
@@ -181,12 +181,12 @@ class Trial:
     @cached_property
     def card(self) -> Scorecard:
         """What the unit scores."""
-        return score_unit(self.bloc, self.subject.unit, stage=self.subject.stage)
+        return score_unit(self.bloc, self.reporter.unit, stage=self.reporter.stage)
 
     @property
     def is_contradictory(self) -> bool:
         """Whether the reader warns that the figures contradict each other, as of a part above its whole."""
-        space = self.subject.reports.space
+        space = self.reporter.reports.space
         reported = self.figures.keys()
         for condition in space.conditions_on(reported):
             has_all_figures = reported >= set(space.names_in(condition))
@@ -195,16 +195,16 @@ class Trial:
         return False
 
 
-def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
+def reporters_of(prover: Prover, parties: Sequence[Party]) -> list[Reporter]:
     """Return one unit of each of *parties*."""
-    subjects = []
+    reporters = []
     for party in parties:
         reports = prover.reports(party)
         # A rule may look at the other units: at an aggregate such as the bloc's mean, or at their marks as jurors.
         needs_others = party.units and (reports.aggregates or party.covenant.jurors)
         bloc = _among_others(party, prover.bloc) if needs_others else party.bloc
-        subjects.append(Subject(bloc, reports))
-    return subjects
+        reporters.append(Reporter(bloc, reports))
+    return reporters
 
 
 def _among_others(party: Party, bloc: Bloc) -> Bloc:
@@ -226,38 +226,38 @@ def _among_others(party: Party, bloc: Bloc) -> Bloc:
     return evolve(bloc, registrations=tuple(registrations), links=links, awards=None)
 
 
-def require_targets(subjects: list[Subject]) -> None:
+def require_targets(reporters: list[Reporter]) -> None:
     """Refuse units that all lack a target: no report of theirs has a total yet.
 
     Raises:
         SpecError: no unit registered all its targets.
     """
     lacking = []  # for each unit
-    for subject in subjects:
-        registered = subject.reports.party.registration.targets
-        roles = [role for line in subject.covenant.lines for role in line.roles]
+    for reporter in reporters:
+        registered = reporter.reports.party.registration.targets
+        roles = [role for line in reporter.covenant.lines for role in line.roles]
         targets = [key for role, key in roles if role is Role.TARGET]  # each a line and its setting
         lacking.append([".".join(key) for key in targets if key not in registered])
     if all(lacking):
         raise SpecError(diagnostic(NO_TARGETS, targets=", ".join(lacking[0])))
 
 
-def extreme_trials(subjects: list[Subject]) -> Iterator[Trial]:
+def extreme_trials(reporters: list[Reporter]) -> Iterator[Trial]:
     """Yield the worst and the best report of each unit."""
-    for subject in subjects:
-        yield from map(subject.accepted_trial, subject.extremes)
+    for reporter in reporters:
+        yield from map(reporter.accepted_trial, reporter.extremes)
 
 
 @st.composite
-def trials(draw: st.DrawFn, subjects: list[Subject]) -> Trial:
+def trials(draw: st.DrawFn, reporters: list[Reporter]) -> Trial:
     """Draw a unit and a whole report that the covenant accepts: one near its worst or its best, or any."""
-    subject = draw(any_of(subjects))
-    names = list(subject.quantities)
-    start = draw(st.sampled_from([*subject.extremes, {}]))
+    reporter = draw(any_of(reporters))
+    names = list(reporter.quantities)
+    start = draw(st.sampled_from([*reporter.extremes, {}]))
     if start:  # only a few figures of an extreme report are drawn anew
         names = draw(st.lists(any_of(names), max_size=MOST_CHANGES, unique=True))
-    changes = {name: draw(subject.values(name)) for name in names}
-    return subject.accepted_trial({**start, **changes})
+    changes = {name: draw(reporter.values(name)) for name in names}
+    return reporter.accepted_trial({**start, **changes})
 
 
 def _steps(quantity: Quantity) -> tuple[Fraction, int, int]:

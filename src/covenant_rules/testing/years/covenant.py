@@ -2,10 +2,6 @@
 
 A *node* is a content or a criterion. Each parent has a way to `combine` its children's points: their sum, mean or best.
 *combines_above* lists those of a node's ancestors, the covenant's first.
-
-`drawing.uses` is false if the year goes without that feature; "shorthand" covers the shorter and rarer spellings.
-`drawing.optional` gives some of its keys, each with one of its options.
-The order of these draws decides which year a seed gives.
 """
 
 from __future__ import annotations
@@ -284,9 +280,9 @@ def _add_a_third(criterion: Document, scoring: Document) -> None:
     lines = list(_lines_of(scoring))
     if any("round_to" in line or line.get("points", points) != points for line in lines):
         return
-    for part in (criterion, *lines):
-        if "points" in part:
-            part["points"] = points + Fraction(1, 3)
+    for document in (criterion, *lines):
+        if "points" in document:
+            document["points"] = points + Fraction(1, 3)
 
 
 def _lines_of(scoring: Document) -> Iterator[Document]:

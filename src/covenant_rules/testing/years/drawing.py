@@ -1,7 +1,4 @@
-"""What the parts of one bloc-year share while they are drawn.
-
-All choices come from a `Tape`, and their order decides which year a seed gives. A `Document` is a part of a YAML file.
-"""
+"""What the parts of one bloc-year share while they are drawn."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""Random facts of a year, as they stand under `facts:` in `awards.yaml`.
-
-`tape.below(n)` is a number from 0 to n - 1. `drawing.optional` gives some of its keys, each with one of its options.
-"""
+"""Random facts of a year, as they stand under `facts:` in `awards.yaml`."""
 
 from __future__ import annotations
 

@@ -2,8 +2,7 @@
 
 A *computed figure* is a measure that a rule works out from others. A *whole* is a measure of which another is a part,
 and which that may not exceed. A *deciding figure* earns no points, but breaks a tie or decides an award.
-The year's files are dicts, which are changed in place. A row of its reports names a figure as `m1`, or `m1@h1` for
-one period. `drawing.quantities` has the values that each reported measure may take.
+The year's documents are changed in place.
 """
 
 from __future__ import annotations

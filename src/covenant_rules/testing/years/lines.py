@@ -1,11 +1,7 @@
-"""Random lines of a criterion, as parts of `covenant.yaml`: a rule with evidence, settings, caps, gates and dates.
+"""Random lines of a criterion in `covenant.yaml`: a rule with evidence, settings, caps, gates and dates.
 
 A line's *effect* is its kind: `award` for a scoring line, `bonus`, `penalty` or `veto`. A *group* combines lines, and
-a *gate* is the key `only_if`, by which one line waits for another. A *filling* is how a unit has a slot scored.
-
-`drawing.uses` is false if the year goes without that feature; "shorthand" covers the shorter and rarer spellings.
-`drawing.optional` gives some of its keys, each with one of its options. Drawn measures, targets and penalties are
-noted in `drawing`, so that registrations and reports can be drawn for them.
+a *gate* is the key `only_if`, by which one line waits for another.
 """
 
 from __future__ import annotations

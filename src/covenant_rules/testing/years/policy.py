@@ -1,8 +1,4 @@
-"""A random `awards.yaml`, the *policy*: classes, awards, quotas, vetoes and ballots. Each of those is a *rule* here.
-
-`tape.of` picks one option, and `drawing.optional` gives some of its keys, each with one of its options.
-The order of these draws decides which year a seed gives.
-"""
+"""A random `awards.yaml`, the *policy*, whose *rules* are classes, awards, quotas, vetoes and ballots."""
 
 from __future__ import annotations
 

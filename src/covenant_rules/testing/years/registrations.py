@@ -1,8 +1,6 @@
 """A random `registrations.yaml`: units that join, leave and merge, and what each of them signs.
 
-A slot is a criterion with the key `registered`, and a unit's *filling* says how it is scored. A sector's *profile* is
-a ready list of fillings. `drawing.uses` is false if the year goes without that feature, and `drawing.optional` gives
-some of its keys, each with one of its options. `drawing.targets` has the settings that units must register, by line.
+A slot is a criterion with the key `registered`. A sector's *profile* is a ready list of fillings.
 """
 
 from __future__ import annotations

@@ -1,8 +1,4 @@
-"""Random reports: figures, task lists, and the special rows for what an appraisal or a meeting decided.
-
-The covenant and the units are dicts in the shape of their YAML. A row names a figure as `m1`, or `m1@h1` for one
-period; the period None is the whole year. `drawing.quantities` has the values of everything that units report.
-"""
+"""Random reports: figures, task lists, and the special rows for what an appraisal or a meeting decided."""
 
 from __future__ import annotations
 

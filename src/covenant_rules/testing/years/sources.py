@@ -2,9 +2,7 @@
 
 That may be a ratio, a weighted sum, a *jury* of several marks, an *aggregate* over the units of the bloc, or a built-in
 measure that the engine supplies. *wanted* is the `Quantity` that a rule asks for: its unit, and any limits.
-
-`drawing.uses` is false if the year goes without that feature; "juries" covers the rarer aggregates too.
-New measures are declared in `drawing.measures`, and the reported ones also in `drawing.quantities`.
+The feature "juries" covers the rarer aggregates too.
 """
 
 from __future__ import annotations

@@ -1,8 +1,4 @@
-"""The Hypothesis strategy for whole bloc-years: a covenant, its registrations, reports and awards.
-
-All choices come from a `Tape` of drawn bytes, so their order decides which year a seed gives.
-`drawing.uses` is false if the year goes without that feature.
-"""
+"""The Hypothesis strategy for whole bloc-years: a covenant, its registrations, reports and awards."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""A drawn bloc-year: plain values that can be loaded as they are, or written as a folder.
-
-A `Document` is a mapping in the shape of a YAML file or a part of one, and a `Row` is a line of a CSV file.
-"""
+"""A drawn bloc-year: plain values that can be loaded as they are, or written as a folder."""
 
 from __future__ import annotations
 
