@@ -1,7 +1,6 @@
 """The rules, measures and profiles of a record, compared with those of the installed plugins.
 
-A record mostly *embeds* the sectors that it used. It also names the version of each plugin, and the *fingerprint* of
-each rule, which is the hash of its formula. A rule is named with its sector and *edition*: `core.declining@1`.
+A record mostly *embeds* the sectors that it used. It also names each plugin's version and each rule's fingerprint.
 """
 
 from __future__ import annotations

@@ -28,7 +28,7 @@ WORDED_BY_US = (Computed, Filling, LinkedValue, Measure, Rule)
 def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
     """Say whether a value that a program *kept* equals the one *loaded* today, in all that can change a decision.
 
-    The two are compared part by part. A pickle of an earlier release may differ harmlessly: in texts that the library
+    The two are compared piece by piece. A pickle of an earlier release may differ harmlessly: in texts that the library
     or a plugin wrote, and in which side a rule calls better. Titles that an office wrote must be equal. *is_ours*
     says that the texts inside these values are of the first kind.
     """
@@ -79,7 +79,7 @@ def _has_own(kept: object, name: str) -> bool:
 
 
 def _unlabelled(root: Node) -> Node:
-    """Return a formula without the words by which an account names its steps."""
+    """Return a formula without the words by which an account names its operations."""
     bare: dict[Node, Node] = {}
     for node in arrange([root]):
         if not isinstance(node, Apply):

@@ -1,8 +1,7 @@
 """The rules of a record that its release *misread*: it made another formula of them than Python runs.
 
-A rule is a Python function. Its *reading* is the formula that the library makes of it, and its *fingerprint* is the
-hash of that, which a record holds. A *correction* is a named change by which a later release mended a fault.
-To verify an old record, each such rule gets back the *former* reading that has the recorded fingerprint.
+A rule is a Python function, and its *reading* is the formula that the library makes of it. To verify an old record,
+each such rule gets back the *former* reading that has the recorded fingerprint.
 """
 
 from __future__ import annotations

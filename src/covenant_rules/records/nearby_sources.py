@@ -1,7 +1,6 @@
 """Where the sources of a record may be found on this machine, so that `verify` compares them unasked.
 
-A *source* is another year from which the recorded one takes results. The year's *links* name each source with its path,
-and the record holds an *extract* of what was taken. A *home* is a folder that holds the recorded year itself.
+The links give the path of each source. A *home* is a folder that holds the recorded year itself.
 """
 
 from __future__ import annotations

@@ -1,11 +1,9 @@
 """The file format of decision records: canonical JSON, a hash for every part, a chain from one record to the next.
 
-A record is named *parts*, such as `covenant.yaml` and `results`. In its file each is *sealed*: its value stands beside
-its hash. The hash of the whole is that of these hashes. A record has exactly one layout as a file, with sorted keys and
-one value on each line, so that no byte can change unnoticed. *shown* is the name that messages give a file.
+In the file each part is *sealed*: its value stands beside its hash. The hash of the whole is that of these hashes.
+A record has exactly one layout, with sorted keys and one value on each line, so that no byte can change unnoticed.
 
-Nothing here knows of covenants or rules; `replay` makes records and recomputes them. A file may come from anybody,
-so its size and depth are limited.
+Nothing here knows of covenants or rules. A file may come from anybody, so its size and depth are limited.
 """
 
 from __future__ import annotations
@@ -490,7 +488,7 @@ def first_difference(
     """
     if recorded == recomputed:
         return None
-    # Each child is a step of the path, with what the two sides have there.
+    # Each child is a segment of the path, with what the two sides have there.
     if isinstance(recorded, dict) and isinstance(recomputed, dict):
         merged = {**recomputed, **recorded}
         keys = dict.fromkeys([*(key for key in _COMPARED_FIRST if key in merged), *merged])
@@ -503,8 +501,8 @@ def first_difference(
         ]
     else:
         return Difference(path, _shown(recorded), _shown(recomputed))
-    for step, old, new in children:
-        difference = first_difference(old, new, (*path, step))
+    for segment, old, new in children:
+        difference = first_difference(old, new, (*path, segment))
         if difference is not None:
             return difference
     return None

@@ -4,8 +4,7 @@ A record holds the text of every part that was read, so it is replayed offline b
 with the formulas, measures and profiles that it holds. Nothing is written on the way.
 
 A bloc's *texts* are the files that it was loaded from, by name. A program may have changed the bloc since, or kept it
-from an earlier release. The *semantics* is the version of the scoring; each later one has named *corrections*, which
-`undoing` switches off.
+from an earlier release.
 """
 
 from __future__ import annotations

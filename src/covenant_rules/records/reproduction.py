@@ -1,8 +1,6 @@
 """Reproducing the results of a record: as the program scores today, or else as its release did.
 
-The *semantics* is the version of the scoring. Each later one has named *corrections*, which `undoing` switches off.
-An *attempt* loads and scores the record's texts with some of them undone, and *matches* if it gives the recorded
-results. A rule's *fingerprint* is the hash of its formula.
+An *attempt* scores the record's texts with some corrections undone, and *matches* if it gives the recorded results.
 
 A difference counts as explained only if one whole earlier version of the scoring semantics gives exactly the recorded
 results. No mixture of versions is accepted, since no release ever computed so.

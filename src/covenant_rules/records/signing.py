@@ -1,7 +1,4 @@
-"""Signatures of decision records: Ed25519 over the hash of a record.
-
-They need the package `cryptography`, which the extra `sign` installs. *shown* is the name that messages give a key.
-"""
+"""Signatures of decision records: Ed25519 over a record's hash, by `cryptography` from the extra `sign`."""
 
 from __future__ import annotations
 

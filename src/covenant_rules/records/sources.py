@@ -1,8 +1,4 @@
-"""The part `sources` of a record: the hash and the extract of each year that the decision draws on.
-
-Such a year is a *source*, and the year's *links* give it a name. Its *extract* is the results that were taken from it.
-The *semantics* is the version of the scoring; each later one has named *corrections*, which `undoing` switches off.
-"""
+"""The part `sources` of a record: the hash and the extract of each year that the decision draws on."""
 
 from __future__ import annotations
 

@@ -1,8 +1,7 @@
 """The three verdicts on a record (intact, signed, recomputed) and what it decided, as lines for an auditor.
 
-A record is *intact* if its hashes fit. Its *reproduction* is the outcome of computing it again. That may have needed
-later *corrections* to be undone, and then also has today's results. A *source* is another year that it took results
-from. `say` and `word` look a sentence up in the catalogue.
+A record is *intact* if its hashes fit. Its *reproduction* is the outcome of computing it again. If that needed
+corrections to be undone, it also has today's results. `say` and `word` look a sentence up in the catalogue.
 """
 
 from __future__ import annotations
@@ -216,7 +215,7 @@ def _outcomes(results: Json, language: Language) -> dict[str, str]:
         if decision.get("state") != State.GIVEN:
             award = say("verify.undecided", language, award)
         outcomes[str(decision.get("unit"))].append(award)
-    return {unit: _one_line("; ".join(parts)) for unit, parts in outcomes.items()}
+    return {unit: _one_line("; ".join(fragments)) for unit, fragments in outcomes.items()}
 
 
 def _objects(holder: Json, key: str) -> list[Json]:
