@@ -1,11 +1,6 @@
 """The definitions of a sector: all that bears on results, besides its formulas.
 
 `verify` compares them with those of a record, and the conformance kit with those of the last release.
-A definition's name tells its kind:
-
-- `police.clearance@1` is an edition of a rule, and `police.offences` a measure.
-- `profile: police.NAME` is a profile.
-- `use: police.clearance` is a ready definition, and `indicator: police.clearance` its indicator.
 """
 
 from __future__ import annotations
@@ -166,9 +161,9 @@ def _parts_to_hash(parts: object) -> object:
     return _without_capped_key(with_scalars_as_text(parts))
 
 
-def _without_capped_key(part: object) -> object:
-    if isinstance(part, Mapping):
-        return {key: _without_capped_key(inner) for key, inner in part.items() if key != "capped"}
-    if isinstance(part, list):
-        return [_without_capped_key(inner) for inner in part]
-    return part
+def _without_capped_key(value: object) -> object:
+    if isinstance(value, Mapping):
+        return {key: _without_capped_key(inner) for key, inner in value.items() if key != "capped"}
+    if isinstance(value, list):
+        return [_without_capped_key(inner) for inner in value]
+    return value

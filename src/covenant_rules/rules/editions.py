@@ -46,10 +46,10 @@ def stable_rule_name(rule: Rule) -> str:
     return edition_name(rule)
 
 
-def with_rules_renamed(part: Any, names: Mapping[str, str], key: object = None) -> Any:
-    """Return *part* of a definition with its rules renamed by *names*; *key* is the key that it stands under."""
-    if isinstance(part, Mapping):
-        return {name: with_rules_renamed(inner, names, name) for name, inner in part.items()}
-    if isinstance(part, list | tuple):
-        return [with_rules_renamed(inner, names) for inner in part]
-    return names.get(part, part) if key in NAMING_A_RULE else part
+def with_rules_renamed(value: Any, names: Mapping[str, str], key: object = None) -> Any:
+    """Return a *value* in a definition with its rules renamed by *names*; *key* is the key that it stands under."""
+    if isinstance(value, Mapping):
+        return {name: with_rules_renamed(inner, names, name) for name, inner in value.items()}
+    if isinstance(value, list | tuple):
+        return [with_rules_renamed(inner, names) for inner in value]
+    return names.get(value, value) if key in NAMING_A_RULE else value

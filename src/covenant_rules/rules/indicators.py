@@ -7,8 +7,6 @@ lines are made here. Every indicator takes these settings:
 - `below`: what a missed target earns.
 - `each`: the bonus for every `per` of excess, up to `most`. `counted` says whether the excess is a difference or
   relative to the target, and `steps_of` whether part of a step counts.
-
-A line is a dict, as a file writes it. In it `"$target"` stands for the value of the setting `target`.
 """
 
 from __future__ import annotations

@@ -20,7 +20,7 @@ from covenant_rules.rules.registry import Registry
 
 _DISPLAY_KEYS = ("title", "source", "wording")
 # The keys under these are the author's own names, which may be `source` or `bonus`.
-_KEYS_OF_NAMED_PARTS = ("from", "measures")
+_KEYS_OF_NAMED_VALUES = ("from", "measures")
 
 
 @frozen
@@ -101,20 +101,20 @@ class _EssenceReader:
     registry: Registry
     rules: list[str] = field(factory=list)
 
-    def read(self, part: object) -> object:
-        if isinstance(part, list):
-            return [self.read(inner) for inner in part]
-        if isinstance(part, dict):
-            keys = sorted(part.keys() - _DISPLAY_KEYS)
-            return {key: self._read_value(key, part[key]) for key in keys}
-        return part
+    def read(self, value: object) -> object:
+        if isinstance(value, list):
+            return [self.read(inner) for inner in value]
+        if isinstance(value, dict):
+            keys = sorted(value.keys() - _DISPLAY_KEYS)
+            return {key: self._read_value(key, value[key]) for key in keys}
+        return value
 
     def _read_value(self, key: str, value: object) -> object:
         """Return the value under *key* in the form that is hashed, so that a harmless edit changes no hash."""
         if isinstance(value, dict) and key == "with":
             # Only the settings' names are sorted. In a table, the first row that fits counts.
             return dict(sorted(value.items()))
-        if isinstance(value, dict) and key in _KEYS_OF_NAMED_PARTS:
+        if isinstance(value, dict) and key in _KEYS_OF_NAMED_VALUES:
             # These keys are the author's own names, so one called `title` or `source` must not be left out.
             return {name: self.read(value[name]) for name in sorted(value)}
         may_name_rule = key in NAMING_A_RULE and isinstance(value, str) and "." in value

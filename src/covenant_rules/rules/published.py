@@ -1,8 +1,7 @@
 """Compares a sector with its `fingerprints.json`, to find definitions whose published meaning has changed.
 
 Loading and the conformance kit share this. The file holds the fingerprint of a rule's formula under the rule's name,
-and the meaning of any definition under `published NAME`. A ready criterion is named `use: ID`, and its indicator
-`indicator: ID`.
+and the meaning of any definition under `published NAME`.
 """
 
 from __future__ import annotations

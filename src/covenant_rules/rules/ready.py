@@ -1,11 +1,8 @@
 """What a sector ships ready for use: whole criteria, conditions, quotas and scorecards, each with its source.
 
-They are plain data in the shape of the files, with a *placeholder* such as `"$target"` where a setting belongs.
 The compiler writes them out where a covenant names them, so nothing after it has to know of them, and a record can
-hold them.
-
-A ready criterion is scored by its *own lines*, or by lines built from its indicator. All indicators take the same
-*common settings*, such as `target`, `below` (what a miss earns) and `each` (the bonus for an excess).
+hold them. A ready criterion is scored by its *own lines*, or by lines built from its indicator and the common settings,
+such as `below` (what a miss earns) and `each` (the bonus for an excess).
 """
 
 from __future__ import annotations
