@@ -1,12 +1,4 @@
-"""Shows a unit where each of its points comes from, as a *ledger* of signed entries that sum to its total.
-
-The points of a line, of a *node* (a content or criterion) and of the whole covenant each come about in *steps*:
-a first amount, then perhaps a cap, a waiver or rounding. An entry is what one step changes: a bonus of 8 with a cap
-of 5 gives the entries +8 and −3. An entry's *path*, `of`, is (content, criterion, line), as far as it has them.
-
-Points are an `Interval`, whose `exact` is None while a figure is missing. `late@h1` names `late` in the period h1.
-`card.filled` is the covenant with the unit's own rules in its slots.
-"""
+"""Shows a unit where each of its points comes from, as a ledger of signed entries that sum to its total."""
 
 from __future__ import annotations
 

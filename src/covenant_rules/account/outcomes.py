@@ -1,9 +1,5 @@
 """What the lines of a criterion measure for one unit, such as "96.3 % against a target of 90 %".
 
-An `Indicator` has the formulas: of a line's `result`, and of a `reference` to compare it with. Its `basis` says
-whether that is a target, a plan or the figure of the period before, and is None without one. An *outcome* is an
-indicator with one unit's values.
-
 A *share* is a part in per cent of a whole. `Op.RATIO` takes the part, the whole, and what a *share of nothing*
 counts as, where the whole is 0. A symbol's *role* is None for the unit's own figure, and `BLOC` for one of the bloc.
 """

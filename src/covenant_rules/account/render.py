@@ -1,4 +1,4 @@
-"""Print a unit's account, its *ledger*, as text, Markdown, HTML or plain data.
+"""Print a unit's ledger as text, Markdown, HTML or plain data.
 
 There are two layouts: a sentence for each criterion, or with *arithmetic* every entry and its steps.
 Both are first made into `AccountRow`s, whose two cells are a text and an amount.

@@ -1,10 +1,7 @@
 """The account of one unit as rows that add up as they are printed; every format shows these.
 
-The *ledger* has the exact entries. A *chapter* of it is a content or a criterion, with its own entries and
-its `account`, which has its id, title and points.
-A *step* is what changes a sum of parts, such as a cap, a mean (`combine`) or scaling up for exemptions (`rescale`).
-The scorecard's `filled` is the covenant with the unit's own rules in its slots, and points whose `exact` is None are
-a range. A ledger that an earlier release pickled has no `bloc`, and so no evidence.
+A *chapter* of the ledger is a node with its own entries and its `account`, which has its id, title and points.
+A ledger that an earlier release pickled has no `bloc`, and so no evidence.
 """
 
 from __future__ import annotations

@@ -2,10 +2,8 @@
 
 An example is "Late reports: 1; initiatives: 4; earns 17.5 points, a bonus of 5 (at most 5)."
 
-The points come from the ledger's *entries*. An entry's `of` is the path (content, criterion, line), without the line
-for a *step* of the criterion itself. Its `kind` is the line's effect, such as `bonus`, or the step: a cap, `combine`
-(a mean or the best of lines), `gate` (an unmet `only_if`) and so on. `Effect.AWARD` is that of a scoring line.
-`card.filled` is the unit's covenant, and points whose `exact` is None are a range.
+An entry's `kind` is the line's effect, such as `bonus`, or a step, such as a cap or `gate` (an unmet `only_if`).
+`Effect.AWARD` is that of a scoring line.
 """
 
 from __future__ import annotations

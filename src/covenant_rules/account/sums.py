@@ -1,7 +1,4 @@
-"""The *steps* that lead from the printed points of parts to their printed sum: means, scaling, caps and rounding.
-
-A step goes by its *kind*, such as `combine`, `rescale` or `ceiling`. Points whose `exact` is None are a range.
-"""
+"""The steps that lead from the printed points of parts to their printed sum: means, scaling, caps and rounding."""
 
 from __future__ import annotations
 
