@@ -1,6 +1,6 @@
 """The grammar of amounts as people write them: `1.500,5`, `12 vụ` (cases), `₫15,000`.
 
-An amount may have several *parts*, each of digits and a unit: `18 tỷ 500 triệu` (18 billion 500 million),
+An amount may be a sum of parts, each of digits and a unit: `18 tỷ 500 triệu` (18 billion 500 million),
 or `1 giờ 30 phút` (1 hour 30 minutes).
 """
 
@@ -157,7 +157,7 @@ def _sum_of_falling_parts(parts: list[_Part], sizes: list[int]) -> Fraction | No
 def _number_of_part(digits: str, unit_size: int) -> Fraction | None:
     """Return the number that *digits* write, or None if they have no reading or two."""
     readings = set(numbers_by_decimal_mark(digits).values())
-    if len(readings) > 1 and unit_size == 1:  # nobody parts a đồng in thousandths
+    if len(readings) > 1 and unit_size == 1:  # nobody splits a đồng in thousandths
         return max(readings)
     return readings.pop() if len(readings) == 1 else None
 

@@ -156,7 +156,7 @@ class Survey:
             if isinstance(value, FunctionType) and _is_authors(value):
                 # This also adds the values that the code names to `waiting`.
                 findings += _scan_code(value.__code__, value.__globals__, _cells(value), waiting)
-            waiting += filter(_may_hold_code, _parts(value))
+            waiting += filter(_may_hold_code, _members(value))
         # What each container holds now, so that `changed` can tell whether a call has altered it.
         snapshots = ((value, _contents(value)) for value in (*seen.values(), *copies))
         problems = [finding for finding in findings if isinstance(finding, Diagnostic)]
@@ -209,7 +209,7 @@ def _may_hold_code(value: object) -> bool:
     return not isinstance(value, Number | str | ModuleType)
 
 
-def _parts(value: object) -> Sequence[object]:
+def _members(value: object) -> Sequence[object]:
     """Return the values that *value* holds, among which the search for a rule's helper functions goes on.
 
     They are a function's defaults and attributes, the function inside a method or a `partial`, the items of a

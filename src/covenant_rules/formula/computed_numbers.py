@@ -86,8 +86,8 @@ def _simple_fraction(top: int, bottom: int) -> Fraction | None:
             # added it is never below, so rounding down gives the numerator.
             numerator = (top * denominator + remainder) // bottom
             return Fraction(numerator, denominator)
-        steps = earlier_remainder // remainder
-        next_denominator = earlier_denominator + steps * denominator
+        quotient = earlier_remainder // remainder
+        next_denominator = earlier_denominator + quotient * denominator
         next_remainder = earlier_remainder % remainder
         earlier_denominator = denominator
         earlier_remainder = remainder

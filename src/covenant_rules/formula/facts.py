@@ -174,9 +174,9 @@ class Facts:
                 return self._assume(inner, holds=not holds)
             case Apply(Op.LABEL, (inner,)):
                 return self._assume(inner, holds=holds)
-            # An `and` that holds, or an `or` that fails, says the same of each of its parts.
-            case Apply(Op.ALL | Op.ANY as op, parts) if holds == (op is Op.ALL):
-                return all(self._assume(part, holds=holds) for part in parts)
+            # An `and` that holds, or an `or` that fails, says the same of each of its operands.
+            case Apply(Op.ALL | Op.ANY as op, operands) if holds == (op is Op.ALL):
+                return all(self._assume(operand, holds=holds) for operand in operands)
             case Apply(Op.AT_LEAST | Op.MORE as op, (left, right)):
                 difference = self._quotient(left).minus(self._quotient(right)).top
                 if holds:

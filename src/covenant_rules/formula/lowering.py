@@ -1,12 +1,11 @@
-"""Lowering: turns formulas over fractions into a program of steps over whole numbers.
+"""Lowering: turns formulas over fractions into the operations over whole numbers of `program.py`.
 
 The program runs on a *column* of values for each symbol, which holds their numerators over one denominator.
-A *step* is one operation, and is known by its number. So an `int` here is mostly a step, not a value, and a
-condition is a step that gives 1 or 0. A fraction is a `Ratio`: a fixed `factor`, times the step `top`, over the
-product of the steps `divisors`.
+An `int` here is mostly the number of an operation, not a value, and a condition is an operation that gives 1 or 0.
+A fraction is a `Ratio`: a fixed `factor`, times the operation `top`, over the product of the `divisors`.
 
-Every step has bounds that follow from those of the columns and from the range of the formula, so that whatever runs
-the program can choose its arithmetic by proof.
+Every operation has bounds that follow from those of the columns and from the range of the formula, so that whatever
+runs the program can choose its arithmetic by proof.
 """
 
 from __future__ import annotations
@@ -51,7 +50,7 @@ class Shape:
 
 
 class Ratio(NamedTuple):
-    """A number: a constant *factor* above zero times the step *top*, over the product of steps above zero."""
+    """A number: a constant *factor* above zero times the operation *top*, over the product of operations above zero."""
 
     factor: Fraction
     top: int
@@ -114,34 +113,34 @@ def _ceiling(value: Fraction, *, over: Fraction, times: int = 1) -> int:
     return -(-times * value.numerator * over.denominator // (value.denominator * over.numerator))
 
 
-def _without(steps: Sequence[int], others: Sequence[int]) -> tuple[int, ...]:
-    """Return *steps* less one of each of *others*."""
-    rest = list(steps)
-    for step in others:
-        if step in rest:
-            rest.remove(step)
+def _without(operations: Sequence[int], others: Sequence[int]) -> tuple[int, ...]:
+    """Return *operations* less one of each of *others*."""
+    rest = list(operations)
+    for operation in others:
+        if operation in rest:
+            rest.remove(operation)
     return tuple(rest)
 
 
 class _Lowering:
-    """Adds the steps for each operator to the builder `steps`, whose `value` of a step is None unless it is constant.
+    """Adds each operator's operations to the `builder`, whose `value` of an operation is None unless it is constant.
 
     Attributes:
         columns: for each symbol the shape of its column, or its value in all rows.
-        inputs: the step that reads the numerators of each column.
+        inputs: the operation that reads the numerators of each column.
         required: the conditions without which a row has no result.
-        needs_fractions: whether the formulas hold a function that no step can compute.
+        needs_fractions: whether the formulas hold a function that no operation can compute.
     """
 
     def __init__(self, columns: Mapping[str, Shape | Fraction]) -> None:
         self.columns = columns
-        self.steps = Builder()
+        self.builder = Builder()
         self.required: list[int] = []
         self.needs_fractions = False
         self.zero = self.constant(Fraction(0))
         self.one = self.constant(Fraction(1))
         self.inputs = {
-            name: self.steps.input(name, *shape.numerator_bounds)
+            name: self.builder.input(name, *shape.numerator_bounds)
             for name, shape in columns.items()
             if isinstance(shape, Shape)
         }
@@ -157,9 +156,9 @@ class _Lowering:
         }
         # A column with only one possible value has become a constant, and is no input.
         varying = {
-            name: step for name, step in self.inputs.items() if self.steps.value(step) is None
+            name: top for name, top in self.inputs.items() if self.builder.value(top) is None
         }
-        return self.steps.program(
+        return self.builder.program(
             results, varying, tuple(self.required), needs_fractions=self.needs_fractions
         )
 
@@ -170,15 +169,15 @@ class _Lowering:
         if not value.divisors and limit.low is not None and limit.high is not None:
             low = _ceiling(limit.low, over=value.factor)
             high = _floor(limit.high, over=value.factor)
-            self.steps.narrow(value.top, low, high)
+            self.builder.narrow(value.top, low, high)
 
     def constant(self, value: Fraction) -> Ratio:
         """Return *value* as a `Ratio`. Its factor must be above zero, so the top holds the sign: 1, −1 or 0."""
         if value.numerator > 0:
-            return Ratio(value, self.steps.constant(1))
+            return Ratio(value, self.builder.constant(1))
         if value.numerator < 0:
-            return Ratio(-value, self.steps.constant(-1))
-        return Ratio(_ONE, self.steps.constant(0))
+            return Ratio(-value, self.builder.constant(-1))
+        return Ratio(_ONE, self.builder.constant(0))
 
     def column(self, name: str) -> Ratio:
         """Return the number of the symbol *name*: its column over its scale, and over any column of denominators."""
@@ -189,23 +188,23 @@ class _Lowering:
         divisors = (self.inputs[denominators],) if denominators in self.inputs else ()
         return Ratio(Fraction(1, shape.scale), self.inputs[name], divisors)
 
-    def times(self, step: int, factor: int) -> int:
-        """Return the step that multiplies *step* by the plain number *factor*."""
+    def times(self, operation: int, factor: int) -> int:
+        """Return the operation that multiplies *operation* by the plain number *factor*."""
         if factor == 1:
-            return step
-        return self.steps.apply(Code.MULTIPLY, step, self.steps.constant(factor))
+            return operation
+        return self.builder.apply(Code.MULTIPLY, operation, self.builder.constant(factor))
 
-    def product(self, steps: Sequence[int]) -> int:
-        return reduce(partial(self.steps.apply, Code.MULTIPLY), steps, self.one.top)
+    def product(self, operations: Sequence[int]) -> int:
+        return reduce(partial(self.builder.apply, Code.MULTIPLY), operations, self.one.top)
 
     def common_denominator(self, *values: Ratio) -> tuple[list[int], Callable[[int], Ratio]]:
         """Bring *values* to one factor and the same divisors, so that their tops can be added or compared.
 
-        Return their new `top` steps, and a function that makes a `Ratio` of any step on that scale. For `x / 2` and
-        `y / 3`, the common factor is 1/6, and the tops are `3 × x` and `2 × y`.
+        Return their new `top` operations, and a function that makes a `Ratio` of any operation on that scale.
+        For `x / 2` and `y / 3`, the common factor is 1/6, and the tops are `3 × x` and `2 × y`.
         """
         # A constant zero fits any scale, so it has no say.
-        not_zero = [value for value in values if self.steps.value(value.top) != 0] or [self.one]
+        not_zero = [value for value in values if self.builder.value(value.top) != 0] or [self.one]
         # The greatest factor of which each value's own is a whole multiple.
         numerator = gcd(*[value.factor.numerator for value in not_zero])
         denominator = lcm(*[value.factor.denominator for value in not_zero])
@@ -222,18 +221,18 @@ class _Lowering:
                 tops.append(self.times(value.top, multiple))
             else:  # the small factors first, so that only one product has many digits
                 lacking = self.times(self.product(_without(divisors, value.divisors)), multiple)
-                tops.append(self.steps.apply(Code.MULTIPLY, value.top, lacking))
+                tops.append(self.builder.apply(Code.MULTIPLY, value.top, lacking))
         return tops, lambda top: Ratio(Fraction(numerator, denominator), top, divisors)
 
     def combine(self, code: Code, *values: Ratio) -> Ratio:
         """Return the sum, difference, minimum or maximum of *values*, computed over a common denominator."""
         tops, ratio_with_top = self.common_denominator(*values)
-        return ratio_with_top(reduce(partial(self.steps.apply, code), tops))
+        return ratio_with_top(reduce(partial(self.builder.apply, code), tops))
 
     def combine_many(self, code: Code, values: Sequence[Ratio]) -> Ratio:
         """Return the sum or an extreme of many numbers: those with the same divisors first, then two by two.
 
-        Only the last few steps then need the common denominator of all, which has many digits.
+        Only the last few operations then need the common denominator of all, which has many digits.
         """
         by_divisors: dict[tuple[int, ...], list[Ratio]] = {}
         for value in values:
@@ -245,31 +244,31 @@ class _Lowering:
         return parts[0] if parts else self.zero
 
     def _denominator_bits(self, value: Ratio) -> int:
-        bounds = (self.steps.bounds[step] for step in value.divisors)
+        bounds = (self.builder.bounds[operation] for operation in value.divisors)
         return sum(high.bit_length() for _, high in bounds) + value.factor.denominator.bit_length()
 
     def multiply(self, a: Ratio, b: Ratio) -> Ratio:
-        top = self.steps.apply(Code.MULTIPLY, a.top, b.top)
+        top = self.builder.apply(Code.MULTIPLY, a.top, b.top)
         return Ratio(a.factor * b.factor, top, tuple(sorted(a.divisors + b.divisors)))
 
     def inverse(self, value: Ratio) -> Ratio:
         """Return 1 / *value*, by swapping its top and its divisors; where it is zero, anything."""
-        zero_step = self.zero.top
-        one_step = self.one.top
+        zero_top = self.zero.top
+        one_top = self.one.top
         top = self.product(value.divisors)
-        lowest, _ = self.steps.bounds[value.top]
+        lowest, _ = self.builder.bounds[value.top]
         if lowest < 0:
             # A divisor must be positive, so it is the absolute value, and the sign goes to the top.
-            opposite = self.steps.apply(Code.SUBTRACT, zero_step, value.top)
-            absolute = self.steps.apply(Code.MAXIMUM, value.top, opposite)
+            opposite = self.builder.apply(Code.SUBTRACT, zero_top, value.top)
+            absolute = self.builder.apply(Code.MAXIMUM, value.top, opposite)
             is_not_negative = self.at_least(value, self.zero)
-            sign_step = self.select(is_not_negative, self.one, self.constant(-_ONE)).top
-            top = self.steps.apply(Code.MULTIPLY, sign_step, top)
+            sign_top = self.select(is_not_negative, self.one, self.constant(-_ONE)).top
+            top = self.builder.apply(Code.MULTIPLY, sign_top, top)
         else:
             absolute = value.top
-        divisor = self.steps.apply(Code.MAXIMUM, absolute, one_step)  # never zero
-        # A constant divisor goes into the fixed factor, where it costs no step.
-        constant = self.steps.value(divisor)
+        divisor = self.builder.apply(Code.MAXIMUM, absolute, one_top)  # never zero
+        # A constant divisor goes into the fixed factor, where it costs no operation.
+        constant = self.builder.value(divisor)
         if constant is not None:
             return Ratio(1 / (value.factor * constant), top)
         return Ratio(1 / value.factor, top, (divisor,))
@@ -278,7 +277,7 @@ class _Lowering:
         """Return the greatest whole number that is at most *value*."""
         top = self.times(value.top, value.factor.numerator)
         bottom = self.times(self.product(value.divisors), value.factor.denominator)
-        return Ratio(_ONE, self.steps.apply(Code.DIVIDE, top, bottom))
+        return Ratio(_ONE, self.builder.apply(Code.DIVIDE, top, bottom))
 
     def rounded(self, value: Ratio, limit: Interval, decimals: int, mode: RoundingMode) -> Ratio:
         """Return *value* rounded to *decimals*; the result is known to lie within *limit*.
@@ -307,7 +306,7 @@ class _Lowering:
                 addend = self.constant(offset)
                 absolute = self.combine(Code.MAXIMUM, shifted, opposite)
                 size = self.floor(self.combine(Code.ADD, absolute, addend))
-                # The result's limits bound its absolute value too, which keeps later steps small.
+                # The result's limits bound its absolute value too, which keeps later operations small.
                 limit_of_either_sign = hull((limit, -limit))
                 shifted_limit = limit_of_either_sign * Interval.point(shift.factor)
                 self.narrow(size, shifted_limit)
@@ -334,10 +333,10 @@ class _Lowering:
         unit = Fraction(1, 10**decimals)
         low = -UNBOUNDED_LIMIT if limit.low is None else int(limit.low / unit)
         high = UNBOUNDED_LIMIT if limit.high is None else int(limit.high / unit)
-        unique_name = f"#{len(self.steps.bounds)}"
-        return Ratio(unit, self.steps.input(unique_name, low, high))
+        unique_name = f"#{len(self.builder.bounds)}"
+        return Ratio(unit, self.builder.input(unique_name, low, high))
 
-    # Conditions: steps that are 1 or 0
+    # Conditions: operations that are 1 or 0
 
     def at_least(self, a: Ratio, b: Ratio) -> int:
         """Return the condition `a >= b`.
@@ -346,39 +345,39 @@ class _Lowering:
         So `top / 10 >= 2.55` becomes `top >= 26`. That works if neither side has divisors, or if the constant is zero,
         since divisors are positive and change no sign.
         """
-        a_constant = self.steps.value(a.top)
-        b_constant = self.steps.value(b.top)
+        a_constant = self.builder.value(a.top)
+        b_constant = self.builder.value(b.top)
         has_divisors = bool(a.divisors or b.divisors)
         if b_constant is not None and (b_constant == 0 or not has_divisors):
             least = _ceiling(b.factor, times=b_constant, over=a.factor)
-            return self.steps.apply(Code.AT_LEAST, a.top, self.steps.constant(least))
+            return self.builder.apply(Code.AT_LEAST, a.top, self.builder.constant(least))
         if a_constant is not None and (a_constant == 0 or not has_divisors):
             most = _floor(a.factor, times=a_constant, over=b.factor)
-            return self.steps.apply(Code.AT_LEAST, self.steps.constant(most), b.top)
+            return self.builder.apply(Code.AT_LEAST, self.builder.constant(most), b.top)
         tops, _ = self.common_denominator(a, b)
-        return self.steps.apply(Code.AT_LEAST, *tops)
+        return self.builder.apply(Code.AT_LEAST, *tops)
 
     def equal(self, a: Ratio, b: Ratio) -> int:
         return self.both(self.at_least(a, b), self.at_least(b, a))
 
     def both(self, a: int, b: int) -> int:
-        return self.steps.apply(Code.MULTIPLY, a, b)
+        return self.builder.apply(Code.MULTIPLY, a, b)
 
     def negated(self, condition: int) -> int:
-        return self.steps.negated(condition)
+        return self.builder.negated(condition)
 
     def holds(self, value: Ratio) -> int:
         """Return a number as a condition: it holds where it is not zero."""
-        low, high = self.steps.bounds[value.top]
+        low, high = self.builder.bounds[value.top]
         return value.top if low >= 0 and high <= 1 else self.negated(self.equal(value, self.zero))
 
     def select(self, condition: int, then: Ratio, otherwise: Ratio) -> Ratio:
         """Return `then if condition else otherwise`. Over a common denominator, only the top has to be selected."""
-        constant = self.steps.value(condition)
+        constant = self.builder.value(condition)
         if constant is not None:
             return then if constant else otherwise
         tops, ratio_with_top = self.common_denominator(then, otherwise)
-        return ratio_with_top(self.steps.apply(Code.SELECT, condition, *tops))
+        return ratio_with_top(self.builder.apply(Code.SELECT, condition, *tops))
 
     def inside(self, band: Band, value: Ratio) -> int:
         """Return the condition that *value* is in the band: not beyond either limit."""
@@ -397,12 +396,12 @@ class _Lowering:
     def table(self, values: Sequence[Ratio], table: Table) -> Ratio:
         """Return the points of the first row of *table* that holds. That some row holds becomes `required`."""
         points = self.constant(table.otherwise or Fraction(0))
-        covered = self.steps.constant(int(table.otherwise is not None))
+        covered = self.builder.constant(int(table.otherwise is not None))
         for row in reversed(table.rows):  # an earlier row then overrides the later ones
             holds = reduce(self.both, map(self.inside, row.bands, values), self.one.top)
-            covered = self.steps.apply(Code.MAXIMUM, covered, holds)
+            covered = self.builder.apply(Code.MAXIMUM, covered, holds)
             points = self.select(holds, self.constant(row.points), points)
-        if self.steps.value(covered) != 1:
+        if self.builder.value(covered) != 1:
             self.required.append(covered)
         return points
 
@@ -459,4 +458,4 @@ class _Lowering:
             case Op.ALL:
                 return reduce(self.both, map(self.holds, args))
         # ANY is the greatest of its conditions.
-        return reduce(partial(self.steps.apply, Code.MAXIMUM), map(self.holds, args))
+        return reduce(partial(self.builder.apply, Code.MAXIMUM), map(self.holds, args))

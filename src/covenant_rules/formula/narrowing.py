@@ -139,10 +139,10 @@ def _bounds(condition: Node, *, holds: bool) -> Iterator[_Bound]:
     match condition:
         case Apply(Op.NOT, (inner,)):
             yield from _bounds(inner, holds=not holds)
-        # An `and` that holds, or an `or` that fails, says the same of each of its parts.
-        case Apply(Op.ALL | Op.ANY as op, parts) if holds == (op is Op.ALL):
-            for part in parts:
-                yield from _bounds(part, holds=holds)
+        # An `and` that holds, or an `or` that fails, says the same of each of its operands.
+        case Apply(Op.ALL | Op.ANY as op, operands) if holds == (op is Op.ALL):
+            for operand in operands:
+                yield from _bounds(operand, holds=holds)
         case Apply(Op.AT_LEAST | Op.MORE, (left, right)):
             greater, smaller = (left, right) if holds else (right, left)
             yield _Bound(greater, Op.MAXIMUM, smaller)

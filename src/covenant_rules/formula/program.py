@@ -1,7 +1,7 @@
-"""A program: formulas as steps of whole numbers, each with bounds that are proved of its values.
+"""A program: formulas as operations on whole numbers, each with bounds that are proved of its values.
 
-A step is known by its number, so the arguments and results here are numbers of steps, not values.
-Equal steps are one step, and a step with only one possible value is a constant. Conditions are 1 or 0.
+An operation is known by its number, so the arguments and results here are numbers of operations, not values.
+Equal operations are one operation, and an operation with only one possible value is a constant. Conditions are 1 or 0.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ class UnsupportedFormulaError(Exception):
 
 
 class Code(IntEnum):
-    """What a step computes from its arguments."""
+    """What an operation computes from its arguments."""
 
     INPUT = auto()  # [name of the column]
     CONSTANT = auto()  # [value]
@@ -40,7 +40,7 @@ _EXTREMES = frozenset({Code.MINIMUM, Code.MAXIMUM})
 
 
 class Step(NamedTuple):
-    """One step; *args* are the numbers of earlier steps, *data* the name of a column or a constant."""
+    """One operation; *args* are the numbers of earlier operations, *data* the name of a column or a constant."""
 
     code: Code
     args: tuple[int, ...] = ()
@@ -49,12 +49,12 @@ class Step(NamedTuple):
 
 @frozen(eq=False)
 class Program:
-    """Steps by their numbers, in working order.
+    """Operations by their numbers, in working order.
 
     Attributes:
-        bounds: those of every step.
-        results: for each result the steps of its numerator and of its denominator.
-        inputs: the steps of all columns; the bounds rely on those that no result needs too.
+        bounds: those of every operation.
+        results: for each result the operations of its numerator and of its denominator.
+        inputs: the operations of all columns; the bounds rely on those that no result needs too.
         required: conditions without which a row has no result here.
         needs_fractions: whether the formulas hold a root or a logarithm, which integers cannot compute.
     """
@@ -68,7 +68,7 @@ class Program:
 
 
 def bounds_of(code: Code, ends: Sequence[Bounds]) -> Bounds:
-    """Return the bounds of a step from those of its arguments."""
+    """Return the bounds of an operation from those of its arguments."""
     # Only SELECT has three arguments, and its first, the condition, does not count.
     low, high = ends[-2]
     other_low, other_high = ends[-1]
@@ -93,46 +93,46 @@ def bounds_of(code: Code, ends: Sequence[Bounds]) -> Bounds:
 
 
 class Builder:
-    """Collects the steps of a program; every method returns the number of a step."""
+    """Collects the operations of a program; every method returns the number of an operation."""
 
     def __init__(self) -> None:
         self.bounds: dict[int, Bounds] = {}
-        self._steps: list[Step] = []
+        self._operations: list[Step] = []
         self._numbers: dict[Step, int] = {}
         self._constants: dict[int, int] = {}
 
-    def _step(self, step: Step, low: int, high: int) -> int:
-        number = self._numbers.setdefault(step, len(self._steps))
-        if number == len(self._steps):
-            self._steps.append(step)
+    def _operation(self, operation: Step, low: int, high: int) -> int:
+        number = self._numbers.setdefault(operation, len(self._operations))
+        if number == len(self._operations):
+            self._operations.append(operation)
             self.bounds[number] = low, high
         return number
 
     def input(self, name: str, low: int, high: int) -> int:
-        """Return the step that takes a column."""
+        """Return the operation that takes a column."""
         if low == high:
             return self.constant(low)
-        return self._step(Step(Code.INPUT, data=name), low, high)
+        return self._operation(Step(Code.INPUT, data=name), low, high)
 
     def constant(self, value: int) -> int:
-        """Return the step of a constant."""
+        """Return the operation of a constant."""
         if value not in self._constants:
-            self._constants[value] = self._step(Step(Code.CONSTANT, data=value), value, value)
+            self._constants[value] = self._operation(Step(Code.CONSTANT, data=value), value, value)
         return self._constants[value]
 
     def value(self, number: int) -> int | None:
-        """Return the value of a step that has only one."""
+        """Return the value of an operation that has only one."""
         low, high = self.bounds[number]
         return low if low == high else None
 
     def narrow(self, number: int, low: int, high: int) -> None:
-        """Note narrower bounds of a step, proved in another way."""
+        """Note narrower bounds of an operation, proved in another way."""
         least, most = self.bounds[number]
         if max(least, low) <= min(most, high):  # else the proofs are of a row that cannot be
             self.bounds[number] = max(least, low), min(most, high)
 
     def apply(self, code: Code, *args: int) -> int:
-        """Return the step that computes *code*, or an argument or a constant that is proved to be the same."""
+        """Return the operation that computes *code*, or an argument or a constant that is proved to be the same."""
         if code in _COMMUTATIVE and self.value(args[0]) is not None:
             args = args[::-1]  # a constant stands second
         if code in _NEUTRAL and self.value(args[1]) == _NEUTRAL[code]:
@@ -145,7 +145,7 @@ class Builder:
         low, high = bounds_of(code, ends)
         if low == high:
             return self.constant(low)
-        return self._step(self._shortened(Step(code, args)), low, high)
+        return self._operation(self._shortened(Step(code, args)), low, high)
 
     def _known_selection(self, condition: int, then: int, otherwise: int) -> int | None:
         """Return the argument that `then if condition else otherwise` always equals, or None."""
@@ -155,7 +155,7 @@ class Builder:
         return condition if is_one_or_zero else None
 
     def _known_extreme(self, code: Code, first: int, second: int) -> int | None:
-        """Return which of two steps is always their minimum or maximum; None if their bounds overlap."""
+        """Return which of two operations is always their minimum or maximum; None if their bounds overlap."""
         first_low, first_high = self.bounds[first]
         second_low, second_high = self.bounds[second]
         if first_high <= second_low:
@@ -164,22 +164,22 @@ class Builder:
             return second if code is Code.MINIMUM else first
         return None
 
-    def _shortened(self, step: Step) -> Step:
-        """Return `x × 6` for `(x × 2) × 3`, so that the inner step may not be needed; else *step* itself."""
-        inner = self._steps[step.args[0]]
-        if step.code is Code.MULTIPLY and inner.code is Code.MULTIPLY:
+    def _shortened(self, operation: Step) -> Step:
+        """Return `x × 6` for `(x × 2) × 3`, so that the inner operation may not be needed; else *operation* itself."""
+        inner = self._operations[operation.args[0]]
+        if operation.code is Code.MULTIPLY and inner.code is Code.MULTIPLY:
             first = self.value(inner.args[1])
-            second = self.value(step.args[1])
+            second = self.value(operation.args[1])
             if first is not None and second is not None:
                 return Step(Code.MULTIPLY, (inner.args[0], self.constant(first * second)))
-        return step
+        return operation
 
     def negated(self, condition: int) -> int:
-        """Return the step that is 1 where *condition* is 0, and the reverse."""
-        step = self._steps[condition]
-        if step.code is Code.AT_LEAST and self.value(condition) is None:
-            # Among whole numbers, `not x >= 5` is `4 >= x`, which is one step instead of two.
-            left, right = step.args
+        """Return the operation that is 1 where *condition* is 0, and the reverse."""
+        operation = self._operations[condition]
+        if operation.code is Code.AT_LEAST and self.value(condition) is None:
+            # Among whole numbers, `not x >= 5` is `4 >= x`, which is one operation instead of two.
+            left, right = operation.args
             if (limit := self.value(right)) is not None:
                 return self.apply(Code.AT_LEAST, self.constant(limit - 1), left)
             if (limit := self.value(left)) is not None:
@@ -194,14 +194,16 @@ class Builder:
         *,
         needs_fractions: bool,
     ) -> Program:
-        """Return the program of *results*, without the steps that none of them needs.
+        """Return the program of *results*, without the operations that none of them needs.
 
-        The *required* steps stay too: they are conditions without which a row has no result.
+        The *required* operations stay too: they are conditions without which a row has no result.
         """
         needed = {*required, *(number for pair in results.values() for number in pair)}
-        steps = dict(enumerate(self._steps))
-        for number in reversed(steps):  # arguments were built before what uses them
+        operations = dict(enumerate(self._operations))
+        for number in reversed(operations):  # arguments were built before what uses them
             if number in needed:
-                needed.update(steps[number].args)
-        steps = {number: step for number, step in steps.items() if number in needed}
-        return Program(steps, self.bounds, results, inputs, required, needs_fractions)
+                needed.update(operations[number].args)
+        operations = {
+            number: operation for number, operation in operations.items() if number in needed
+        }
+        return Program(operations, self.bounds, results, inputs, required, needs_fractions)

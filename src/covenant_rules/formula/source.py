@@ -146,8 +146,8 @@ def _is_none_test(node: ast.Compare) -> bool:
 
 
 def _always_raises(body: list[ast.stmt]) -> bool:
-    parts = (part for statement in body for part in ast.walk(statement))
-    may_leave = any(isinstance(part, ast.Return | ast.Break | ast.Continue) for part in parts)
+    nodes = (inner for statement in body for inner in ast.walk(statement))
+    may_leave = any(isinstance(inner, ast.Return | ast.Break | ast.Continue) for inner in nodes)
     return isinstance(body[-1], ast.Raise) and not may_leave
 
 
@@ -198,7 +198,7 @@ class _AsWritten(ast.NodeTransformer):
             return node
         item: ast.expr = node
         # A slice cannot be an argument, and is the key of no table.
-        if not any(isinstance(part, ast.Slice) for part in ast.walk(node.slice)):
+        if not any(isinstance(inner, ast.Slice) for inner in ast.walk(node.slice)):
             item = _helper_call("item", node.value, node.slice, located_at=node)
         return _helper_call("member", item, located_at=node)
 
@@ -220,7 +220,7 @@ class _AsWritten(ast.NodeTransformer):
         container = node.comparators[-1]  # of a chain, only the last operand is examined
         is_named = isinstance(container, ast.Name | ast.Attribute)
         is_literal = isinstance(container, ast.Set) and not any(
-            isinstance(part, ast.Name) for part in ast.walk(container)
+            isinstance(inner, ast.Name) for inner in ast.walk(container)
         )
         in_helper = "is_in_named_or_literal" if is_named or is_literal else "is_in"
         self.generic_visit(node)

@@ -2,9 +2,9 @@
 
 The functions here yield its lines of source. That holds only numbers and names made of them: no text of a covenant
 enters it. Input 3 comes as a *cell* `c3`, a program's raw value, or as a *pair* `n3, d3`, its numerator (top) and
-denominator (bottom). The steps are `v…`, and the results `r…`. The function returns None for an invalid input.
+denominator (bottom). The operations are `v…`, and the results `r…`. The function returns None for an invalid input.
 
-An input is first brought to its *shape*. If its quantity has a *grain*, a step between values such as 0.1, the top
+An input is first brought to its *shape*. If the `grain` of its quantity is a step such as 0.1, the top
 is scaled to the grain's denominator. Otherwise it keeps its own bottom.
 """
 
@@ -66,7 +66,7 @@ def compile_formulas(
     `cells`, and the others its `pairs`.
 
     Raises:
-        UnsupportedFormulaError: steps over whole numbers cannot compute them.
+        UnsupportedFormulaError: operations over whole numbers cannot compute them.
 
     >>> from covenant_rules.formula import tree
     >>> rate = Symbol("rate", Quantity("percent", low=0, high=100, decimals=1))
@@ -104,7 +104,7 @@ def _function_source(program: Program, inputs: Sequence[Symbol], cell_count: int
             lines += _input_lines(f"n{number}", f"d{number}", symbol.quantity)
         names[symbol.name] = f"n{number}"
         names[symbol.name + DENOMINATOR_SUFFIX] = f"d{number}"
-    lines += _step_lines(program, names)
+    lines += _operation_lines(program, names)
     return "\n ".join(["def function(pairs, cells=()):", *lines])
 
 
@@ -221,22 +221,22 @@ def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
     yield f"if not ({' and '.join(conditions)}): return None"
 
 
-def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
-    """Yield the lines that compute the steps and return the results; *inputs* has the variable of each column.
+def _operation_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
+    """Yield the lines that compute the operations and return the results; *inputs* has the variable of each column.
 
-    A step that is used once is written inside its user, so that a branch not taken costs nothing.
+    An operation that is used once is written inside its user, so that a branch not taken costs nothing.
     """
-    patterns = {number: _pattern(step, program) for number, step in program.steps.items()}
+    patterns = {number: _pattern(operation, program) for number, operation in program.steps.items()}
     uses = _count_uses(program, patterns)
     texts = {}
-    for number, step in program.steps.items():
+    for number, operation in program.steps.items():
         low, high = program.bounds[number]
         if low == high:  # a constant
             texts[number] = hex(low)
-        elif step.code is Code.INPUT:
-            texts[number] = inputs[str(step.data)]
+        elif operation.code is Code.INPUT:
+            texts[number] = inputs[str(operation.data)]
         else:
-            texts[number] = patterns[number].format(*[texts[arg] for arg in step.args])
+            texts[number] = patterns[number].format(*[texts[arg] for arg in operation.args])
             # It gets a variable if it would be computed twice, or nest too deeply for Python.
             if uses[number] > 1 or len(texts[number]) > MAX_EXPRESSION:
                 yield f"v{number} = {texts[number]}"
@@ -245,18 +245,18 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
 
 
 def _count_uses(program: Program, patterns: Mapping[int, str]) -> Counter[int]:
-    """Return how often the text of each step would be written, so that a repeated one can get a variable.
+    """Return how often the text of each operation would be written, so that a repeated one can get a variable.
 
-    *patterns* has the format string of each step. That of a minimum, `({0} if {0} < {1} else {1})`, has more fields
-    than arguments, and its arguments count twice.
+    *patterns* has the format string of each operation. That of a minimum, `({0} if {0} < {1} else {1})`, has more
+    fields than arguments, and its arguments count twice.
     """
     uses = Counter(number for pair in program.results.values() for number in pair)
     uses.update(program.required)
-    for number, step in program.steps.items():
-        uses.update(step.args)
-        repeats_arguments = patterns[number].count("{") > len(step.args)
+    for number, operation in program.steps.items():
+        uses.update(operation.args)
+        repeats_arguments = patterns[number].count("{") > len(operation.args)
         if repeats_arguments:
-            uses.update(step.args)
+            uses.update(operation.args)
     return uses
 
 
@@ -273,11 +273,13 @@ def _result_lines(program: Program, texts: Mapping[int, str]) -> Iterator[str]:
     yield f"return [{', '.join(results)}]"
 
 
-def _pattern(step: Step, program: Program) -> str:
-    """Return the pattern of a step, with a field for each use of an argument."""
-    if step.code in _OF_CONDITIONS and all(program.bounds[arg] == (0, 1) for arg in step.args):
-        return _OF_CONDITIONS[step.code]
-    return _EXPRESSIONS.get(step.code, "")
+def _pattern(operation: Step, program: Program) -> str:
+    """Return the pattern of an operation, with a field for each use of an argument."""
+    if operation.code in _OF_CONDITIONS and all(
+        program.bounds[arg] == (0, 1) for arg in operation.args
+    ):
+        return _OF_CONDITIONS[operation.code]
+    return _EXPRESSIONS.get(operation.code, "")
 
 
 def _reduced(top: int, bottom: int) -> Pair:

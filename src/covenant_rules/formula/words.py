@@ -1,6 +1,6 @@
 """Writes a formula, or one evaluation of it, as arithmetic that a person can follow.
 
-A plugin author writes none of it. An evaluation is a list of *steps*, each a node with its value and its operands.
+A plugin author writes none of it. An evaluation is a list of *terms*, each a node with its value and its operands.
 They are listed from the inside out, and the last one is the result. A date is computed as a number of days, and a
 level as its rank, but both are shown in words.
 """
@@ -59,32 +59,32 @@ def describe_formula(
             case Symbol(name):
                 texts[node] = name_of(name).in_(language)
             case Apply(op, args, data):
-                parts = [
+                fragments = [
                     _bracketed(texts[arg], arg, op, position) for position, arg in enumerate(args)
                 ]
-                texts[node] = _phrase(op, parts, data, language)
+                texts[node] = _phrase(op, fragments, data, language)
     return texts[root]
 
 
 def steps_of(root: Node, values: Mapping[str, Fraction], language: Language) -> tuple[Working, ...]:
-    """Return how *root* is computed from *values*, step by step; the last step is its value."""
+    """Return how *root* is computed from *values*, one operation at a time; the last gives its value."""
     workings: list[Working] = []
-    step = None
-    for step in _evaluate(arrange([root]), values):
-        if isinstance(step.node, Symbol):
-            text = f"{step.node.name} = {step.value_text(language)}"
-            workings.append(Working(text, step.value, given=True))
-        elif isinstance(step.node, Apply) and not _changes_nothing(step):
-            workings.append(Working(_step_text(step, language), step.value))
-    # `step` is now that of the root.
-    if step is not None and (not workings or workings[-1].value != step.value):
+    term = None
+    for term in _evaluate(arrange([root]), values):
+        if isinstance(term.node, Symbol):
+            text = f"{term.node.name} = {term.value_text(language)}"
+            workings.append(Working(text, term.value, given=True))
+        elif isinstance(term.node, Apply) and not _changes_nothing(term):
+            workings.append(Working(_step_text(term, language), term.value))
+    # `term` is now that of the root.
+    if term is not None and (not workings or workings[-1].value != term.value):
         # Nothing was computed: the result is a number of the covenant, or one that was looked up.
-        workings.append(Working(step.value_text(language), step.value, given=True))
+        workings.append(Working(term.value_text(language), term.value, given=True))
     return tuple(workings)
 
 
 class Summary(Text):
-    """The name of a step whose inner workings would tell a reader nothing, such as the sorting of marks."""
+    """The name of an operation whose inner workings would tell a reader nothing, such as the sorting of marks."""
 
     __slots__ = ()
 
@@ -99,26 +99,26 @@ def _inside_summaries(order: Sequence[Node]) -> set[Node]:
 def arithmetic_steps(order: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Text, ...]:
     """Return what is computed on the way to the last node of *order*, which `arrange` returned."""
     hidden = _inside_summaries(order)
-    steps = list(_evaluate(order, values))
+    terms = list(_evaluate(order, values))
     return tuple(
-        Text.each(partial(_step_text, step))
-        for step in _on_the_path(steps)
-        if step.operands and step.node not in hidden and not _changes_nothing(step)
+        Text.each(partial(_step_text, term))
+        for term in _on_the_path(terms)
+        if term.operands and term.node not in hidden and not _changes_nothing(term)
     )
 
 
-def _on_the_path(steps: Sequence[_Step]) -> list[_Step]:
-    """Return the steps that the last one rests on; a branch that is not taken explains nothing."""
-    needed = {step.node for step in steps[-1:]}
-    for step in reversed(steps):
-        if step.node in needed and isinstance(step.node, Apply):
-            args = step.node.args
-            if step.node.op is Op.WHEN:
+def _on_the_path(terms: Sequence[_Term]) -> list[_Term]:
+    """Return the terms that the last one rests on; a branch that is not taken explains nothing."""
+    needed = {term.node for term in terms[-1:]}
+    for term in reversed(terms):
+        if term.node in needed and isinstance(term.node, Apply):
+            args = term.node.args
+            if term.node.op is Op.WHEN:
                 condition, then, otherwise = args
-                holds = step.operands[0].value
+                holds = term.operands[0].value
                 args = (condition, then if holds else otherwise)
             needed.update(args)
-    return [step for step in steps if step.node in needed]
+    return [term for term in terms if term.node in needed]
 
 
 def readable_value(value: Fraction, quantity: Quantity, language: Language) -> str:
@@ -128,42 +128,42 @@ def readable_value(value: Fraction, quantity: Quantity, language: Language) -> s
     return spoken_text(value, language)
 
 
-class _Step(NamedTuple):
+class _Term(NamedTuple):
     """A node with its value, the quantity by which people read it, and what it was computed from."""
 
     node: Node
     value: Fraction
     quantity: Quantity
-    operands: Sequence[_Step] = ()
+    operands: Sequence[_Term] = ()
 
     def value_text(self, language: Language) -> str:
         """Return the value as people read it."""
         return readable_value(self.value, self.quantity, language)
 
 
-def _evaluate(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator[_Step]:
-    """Yield the step of every node in *order*, where arguments come before their operators."""
-    steps: dict[Node, _Step] = {}
+def _evaluate(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator[_Term]:
+    """Yield the term of every node in *order*, where arguments come before their operators."""
+    terms: dict[Node, _Term] = {}
     for node in order:
         match node:
             case Constant(value, quantity):
-                step = _Step(node, value, quantity)
+                term = _Term(node, value, quantity)
             case Symbol(name, quantity):
-                step = steps[node] = _Step(node, values[name], quantity)
+                term = terms[node] = _Term(node, values[name], quantity)
             case Apply(op, args, data):
                 # Constants are not looked up: those of one value are equal, though one may be a level.
                 operands = [
-                    _Step(arg, arg.value, arg.quantity) if isinstance(arg, Constant) else steps[arg]
+                    _Term(arg, arg.value, arg.quantity) if isinstance(arg, Constant) else terms[arg]
                     for arg in args
                 ]
                 value = compute(op, [operand.value for operand in operands], data)
                 figure = figure_label_of(node)  # a computed figure declares its quantity
                 quantity = _result_quantity(op, operands) if figure is None else figure.quantity
-                step = steps[node] = _Step(node, value, quantity, operands)
-        yield step
+                term = terms[node] = _Term(node, value, quantity, operands)
+        yield term
 
 
-def _result_quantity(op: Op, operands: Sequence[_Step]) -> Quantity:
+def _result_quantity(op: Op, operands: Sequence[_Term]) -> Quantity:
     """Return the date or level as which the result of *op* is shown, or `ANY` for a plain number.
 
     A choice among dates is a date, and so is a date plus or minus some days. The difference of two is a number.
@@ -184,15 +184,15 @@ def _result_quantity(op: Op, operands: Sequence[_Step]) -> Quantity:
     return ANY
 
 
-def _dates_and_levels(steps: Sequence[_Step]) -> list[Quantity]:
-    return [step.quantity for step in steps if step.quantity.unit in (Unit.DATE, Unit.LEVEL)]
+def _dates_and_levels(terms: Sequence[_Term]) -> list[Quantity]:
+    return [term.quantity for term in terms if term.quantity.unit in (Unit.DATE, Unit.LEVEL)]
 
 
-def _is_negated_day(step: _Step) -> bool:
-    """Say whether *step* is −1 times a date, which is how a weighted sum subtracts one date from another."""
-    if not isinstance(step.node, Apply) or step.node.op is not Op.MULTIPLY:
+def _is_negated_day(term: _Term) -> bool:
+    """Say whether *term* is −1 times a date, which is how a weighted sum subtracts one date from another."""
+    if not isinstance(term.node, Apply) or term.node.op is not Op.MULTIPLY:
         return False
-    factor, day = step.operands
+    factor, day = term.operands
     return factor.value == -1 and day.quantity.unit is Unit.DATE
 
 
@@ -200,10 +200,10 @@ def _truth(value: Fraction, language: Language) -> str:
     return say("ledger.holds" if value else "ledger.holds_not", language)
 
 
-def _changes_nothing(step: _Step) -> bool:
-    """Say whether a step is not worth telling: times one or zero, plus nothing, a limit that is not reached."""
-    values = [operand.value for operand in step.operands]
-    match step.node:
+def _changes_nothing(term: _Term) -> bool:
+    """Say whether a term is not worth telling: times one or zero, plus nothing, a limit that is not reached."""
+    values = [operand.value for operand in term.operands]
+    match term.node:
         case Apply(Op.MULTIPLY):
             return not {-1, 0, 1}.isdisjoint(values)
         case Apply(Op.DIVIDE):
@@ -211,33 +211,33 @@ def _changes_nothing(step: _Step) -> bool:
         case Apply(Op.ADD | Op.SUBTRACT):
             return 0 in values[1:]
         case Apply(Op.MINIMUM | Op.MAXIMUM):
-            return step.value == values[0]
+            return term.value == values[0]
     return False
 
 
-def _operand_text(step: _Step, language: Language) -> str:
+def _operand_text(term: _Term, language: Language) -> str:
     """Return an operand in words: a condition as true or false, else as its quantity is read."""
-    if isinstance(step.node, Apply) and step.node.op in CONDITIONS:
-        return _truth(step.value, language)
-    if _is_negated_day(step):
+    if isinstance(term.node, Apply) and term.node.op in CONDITIONS:
+        return _truth(term.value, language)
+    if _is_negated_day(term):
         # A sum subtracts a date by adding −1 times it. That is shown as the date after a minus, not as a day number.
-        _, day = step.operands
+        _, day = term.operands
         return f"-{day.value_text(language)}"
-    # Only the result of a step is marked as rounded.
-    return step.value_text(language).removeprefix("≈ ")
+    # Only the result of a term is marked as rounded.
+    return term.value_text(language).removeprefix("≈ ")
 
 
-def _step_text(step: _Step, language: Language) -> str:
+def _step_text(term: _Term, language: Language) -> str:
     """Return one operation on numbers with its result, such as `3 / 2 = 1.5`.
 
     A choice tells only which branch was taken, a label only its name and value, and a table which row applied. A
     condition ends in whether it holds.
     """
-    node = step.node
+    node = term.node
     assert isinstance(node, Apply)
-    operands = _operands_as_shown(node.op, step.operands)
-    parts = [_operand_text(operand, language) for operand in operands]
-    result = step.value_text(language)
+    operands = _operands_as_shown(node.op, term.operands)
+    fragments = [_operand_text(operand, language) for operand in operands]
+    result = term.value_text(language)
     if node.op is Op.WHEN:
         branch = "then" if operands[0].value else "otherwise"
         return say(f"ledger.chosen_{branch}", language, result)
@@ -246,29 +246,30 @@ def _step_text(step: _Step, language: Language) -> str:
     if node.op is Op.TABLE and isinstance(node.data, Table):
         row = node.data.find([operand.value for operand in operands])
         if row is None:
-            return say("ledger.in_none", language, ", ".join(parts), result)
+            return say("ledger.in_none", language, ", ".join(fragments), result)
         columns = [operand.quantity for operand in operands]
         bands = ", ".join(map(band_text, row.bands, repeat(language), columns))
-        return say("ledger.in_band", language, ", ".join(parts), bands, result)
+        return say("ledger.in_band", language, ", ".join(fragments), bands, result)
     if node.op is Op.RATIO and operands[1].value != 0:
-        text = f"{parts[0]} / {parts[1]}"  # its value for a divisor of 0 is not worth telling
+        # its value for a divisor of 0 is not worth telling
+        text = f"{fragments[0]} / {fragments[1]}"
     else:
-        text = _phrase(node.op, parts, node.data, language)
+        text = _phrase(node.op, fragments, node.data, language)
     if node.op in CONDITIONS:
-        return f"{text}: {_truth(step.value, language)}"
+        return f"{text}: {_truth(term.value, language)}"
     # A rounded result brings its own sign, as in `2 / 3 ≈ 0.67`.
     relation = result if result.startswith("≈") else f"= {result}"
     return f"{text} {relation}"
 
 
-def _operands_as_shown(op: Op, operands: Sequence[_Step]) -> Sequence[_Step]:
+def _operands_as_shown(op: Op, operands: Sequence[_Term]) -> Sequence[_Term]:
     """Return *operands* so that a number compared with a date shows as a date, and a subtracted date stands last."""
     if op in COMPARING:
         in_words = _dates_and_levels(operands)
         quantity = in_words[-1] if in_words else ANY
         return [
-            step if step.quantity.unit in UNITS_IN_WORDS else step._replace(quantity=quantity)
-            for step in operands
+            term if term.quantity.unit in UNITS_IN_WORDS else term._replace(quantity=quantity)
+            for term in operands
         ]
     if op is Op.ADD:
         return sorted(operands, key=_is_negated_day)
@@ -313,36 +314,36 @@ _SIGNS: Mapping[Op, str] = FrozenDict(
 )
 
 
-def _phrase(op: Op, parts: Sequence[str], data: Hashable, language: Language) -> str:
-    """Return *op* of *parts* by its sign, or by its words in the catalogue."""
+def _phrase(op: Op, fragments: Sequence[str], data: Hashable, language: Language) -> str:
+    """Return *op* of *fragments* by its sign, or by its words in the catalogue."""
     if op in _SIGNS:
-        text = f" {_SIGNS[op]} ".join(parts)
+        text = f" {_SIGNS[op]} ".join(fragments)
         # In a sum, `a + -3` becomes `a − 3`, and `a + -1 × b` becomes `a − b`.
         return re.sub(r" \+ -(?:1 × |(?=\d))", " − ", text) if op is Op.ADD else text
     match op, data:
         case Op.LABEL, name:
             label = name.in_(language) if isinstance(name, Text) else name
-            return f"{label}: {parts[0]}"
+            return f"{label}: {fragments[0]}"
         case Op.ROUND, (decimals, mode):
             return say(
-                "ledger.op_round", language, say(f"ledger.{mode}", language), decimals, *parts
+                "ledger.op_round", language, say(f"ledger.{mode}", language), decimals, *fragments
             )
         case Op.ROOT, (degree, _):
-            return say("ledger.op_root", language, degree, *parts)
+            return say("ledger.op_root", language, degree, *fragments)
         case Op.TABLE, Table(rows=rows):
             shown = "; ".join(
                 f"{', '.join(band_text(band, language) for band in row.bands)}:"
                 f" {number_text(row.points, language)}"
                 for row in rows
             )
-            return say("ledger.op_table", language, ", ".join(parts), f"[{shown}]")
+            return say("ledger.op_table", language, ", ".join(fragments), f"[{shown}]")
         case Op.TABLE, name:  # a setting, whose table a covenant has yet to give
-            return say("ledger.op_table_named", language, ", ".join(parts), name)
+            return say("ledger.op_table_named", language, ", ".join(fragments), name)
         case ((Op.ALL | Op.ANY), _):
-            return f" {say(f'ledger.op_{op}', language)} ".join(parts)
+            return f" {say(f'ledger.op_{op}', language)} ".join(fragments)
         case ((Op.MINIMUM | Op.MAXIMUM | Op.NOT), _):
-            return f"{say(f'ledger.op_{op}', language)}({'; '.join(parts)})"
-    return say(f"ledger.op_{op}", language, *parts)
+            return f"{say(f'ledger.op_{op}', language)}({'; '.join(fragments)})"
+    return say(f"ledger.op_{op}", language, *fragments)
 
 
 def canonical_text(root: Node) -> str:
@@ -359,8 +360,8 @@ def canonical_text(root: Node) -> str:
                 lines.append(f"= {value}")
             case Symbol(name, quantity):
                 limits = (quantity.low, quantity.high, quantity.decimals, quantity.step)
-                parts = (quantity.unit, *limits, *map(repr, quantity.names))
-                lines.append(f"? {name} {' '.join(map(str, parts))}")
+                fields = (quantity.unit, *limits, *map(repr, quantity.names))
+                lines.append(f"? {name} {' '.join(map(str, fields))}")
             case Apply(op, args, data):
                 data_text = "" if data is None else f" [{_data_text(data)}]"
                 lines.append(f"{op}{data_text} {' '.join(str(numbers[arg]) for arg in args)}")
