@@ -70,9 +70,9 @@ def rule_in_words(
     under_heading = [] if is_content else criteria_of(covenant, criterion)
     if under_heading:
         paragraphs = []
-        for part in under_heading:
-            words = rule_in_words(bloc, part.id, unit=unit, language=language)
-            paragraphs.append(f"{part.title.in_(language)}\n{words}")
+        for member in under_heading:
+            words = rule_in_words(bloc, member.id, unit=unit, language=language)
+            paragraphs.append(f"{member.title.in_(language)}\n{words}")
         return "\n\n".join(paragraphs)
 
     decisions = {rule.id: rule for rule in bloc.awards.decisions} if bloc.awards else {}

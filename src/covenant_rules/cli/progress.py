@@ -38,8 +38,8 @@ class _Bars:
         self.quiet_until = monotonic() + QUIET_SECONDS
         self.display: Progress | None = None
 
-    def follow(self, items: Iterable[T], step: str, total: int | None) -> Iterator[T]:
-        """Yield *items*; once they take long, show a bar with the title of *step* until the loop ends."""
+    def follow(self, items: Iterable[T], activity: str, total: int | None) -> Iterator[T]:
+        """Yield *items*; once they take long, show a bar with the title of *activity* until the loop ends."""
         # Nothing is drawn in a command's first second, and then only a few times a second, to keep the loop fast.
         next_refresh = max(self.quiet_until, monotonic() + REFRESH_SECONDS)
         task = None
@@ -48,7 +48,7 @@ class _Bars:
                 if monotonic() >= next_refresh:
                     display = self._open()
                     if task is None:
-                        title = say(f"progress.{step}", self.language)
+                        title = say(f"progress.{activity}", self.language)
                         task = display.add_task(title, total=total, completed=done)
                     display.update(task, completed=done, refresh=True)
                     next_refresh = monotonic() + REFRESH_SECONDS
