@@ -1,7 +1,7 @@
 """The text that the reader of a cell sees, whatever the format of the file.
 
 Each reader only says how the runs of a text look. What that means is decided here: struck and hidden text is
-left out, and raised digits stay raised, so that the mark of a note never joins the number before it.
+left out, and raised digits stay raised, so that the sign of a footnote never joins the number before it.
 """
 
 from __future__ import annotations

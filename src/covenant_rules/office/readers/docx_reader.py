@@ -1,9 +1,4 @@
-"""The tables of a Word document as grids of the text that a reader sees.
-
-Word's elements are `tbl`, `tr` and `tc` for a table, its rows and their cells, and `p` for a paragraph. A name that
-ends in `Pr` holds the settings of its parent. `docx_text` reads what a cell or a paragraph says, as *runs*: pieces
-of text in one font.
-"""
+"""The tables of a Word document as grids of the text that a reader sees."""
 
 from __future__ import annotations
 

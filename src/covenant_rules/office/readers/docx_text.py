@@ -1,10 +1,6 @@
 """The text that a reader sees in a cell or a paragraph of a Word document.
 
-Deleted and moved-away text is dropped, and automatic numbers are written out. The result is *runs*: pieces of text
-with their `Look`, which says whether they are *left out* (struck or hidden), raised or lowered.
-
-Word's elements are `p` for a paragraph, `r` for a run and `t` for its text, and `tbl`, `tr` and `tc` for a table,
-its rows and their cells. A name that ends in `Pr` holds the settings of its parent, among which `vanish` hides it.
+Deleted and moved-away text is dropped, and automatic numbers are written out.
 """
 
 from __future__ import annotations
@@ -102,9 +98,9 @@ class TextReader:
         return [run for child in element for run in self._inline(child, context)]
 
     def _fraction_text(self, fraction: Element, context: _Context) -> str:
-        """Return a fraction on one line, with brackets around a part that is more than one word or whole number."""
-        parts = children(fraction, "num", "den")
-        terms = (seen_text(self._inside(part, context)) for part in parts)
+        """Return a fraction on one line, with brackets around an operand that is more than one word or whole number."""
+        operands = children(fraction, "num", "den")
+        terms = (seen_text(self._inside(operand, context)) for operand in operands)
         return "/".join(term if term.isalnum() else f"({term})" for term in terms)
 
     def _inline(self, element: Element, context: _Context) -> list[Run]:
@@ -181,15 +177,15 @@ def _stripped(runs: list[Run]) -> list[Run]:
     return stripped
 
 
-def _joined(parts: list[list[Run]], separator: str) -> list[Run]:
-    """Return *parts* as one text, with a separator between those of which something is seen."""
+def _joined(fragments: list[list[Run]], separator: str) -> list[Run]:
+    """Return *fragments* as one text, with a separator between those of which something is seen."""
     runs: list[Run] = []
     is_begun = False
-    for part in parts:
-        is_seen = bool(seen_text(part).strip())
+    for fragment in fragments:
+        is_seen = bool(seen_text(fragment).strip())
         if is_seen and is_begun:
             runs.append(Run(separator))
-        runs += part
+        runs += fragment
         is_begun |= is_seen
     return runs
 

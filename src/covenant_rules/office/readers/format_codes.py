@@ -1,6 +1,6 @@
 """Excel's number format codes, such as `#,##0.0,," tỷ";[Red]-0;"-"`, parsed into how they display a value.
 
-Semicolons part a code into *sections*: for positive numbers, negative numbers, zero and text. In a section, `0`, `#`
+Semicolons divide a code into *sections*: for positive numbers, negative numbers, zero and text. In a section, `0`, `#`
 and `?` stand for digits and `@` for the text, and each comma after the digits divides by 1000. A *token* is one such
 sign, a quoted or escaped text, or a bracket. `codes` are the tokens in small letters.
 """
@@ -45,7 +45,7 @@ _NO_TEXT = ("_", "*", "[")  # padding, filling, and what brackets say of colour 
 
 @frozen
 class _Section:
-    """One part of a code. A *condition*, such as `(">=", 1000)`, says for which numbers it is."""
+    """One section of a code. A *condition*, such as `(">=", 1000)`, says for which numbers it is."""
 
     display: NumberDisplay
     condition: tuple[str, float] | None = None
@@ -122,17 +122,18 @@ def parse_format(code: str) -> NumberFormat:
     >>> display.divisor, display.places, display.after
     (1000000, 1, ' triệu')
     """
-    parts: list[list[str]] = [[]]
+    sections: list[list[str]] = [[]]
     for token in _TOKEN.findall(code[:_MAX_CODE_LENGTH] or "General"):
         if token == ";":  # noqa: S105  (no password)
-            parts.append([])
+            sections.append([])
         else:
-            parts[-1].append(token)
-    if len(parts) <= _NUMBER_SECTIONS and "@" not in parts[-1]:  # all sections are for numbers
-        return NumberFormat(tuple(map(_section, parts)))
+            sections[-1].append(token)
+    # All sections are for numbers.
+    if len(sections) <= _NUMBER_SECTIONS and "@" not in sections[-1]:
+        return NumberFormat(tuple(map(_section, sections)))
     # The section for text is the fourth, or a last one with `@`. It is cut where the cell's text goes, which a null
     # character marks for a moment: `"("@")"` gives the pieces `(` and `)`.
-    *numbers, text = parts[: _NUMBER_SECTIONS + 1]
+    *numbers, text = sections[: _NUMBER_SECTIONS + 1]
     pieces = "".join(
         "\0" if token.lower() in ("@", "general") else _literal(token) for token in text
     )
@@ -212,7 +213,7 @@ def _with_digits(display: NumberDisplay, codes: Sequence[str]) -> NumberDisplay:
             pattern += code
         elif _literal(code):
             pattern += "'"
-    # Such text is harmless where it parts thousands, as in #"."##0.
+    # Such text is harmless where it separates thousands, as in #"."##0.
     ungrouped = re.sub(r"'(?=[0#?]{3}(?![0#?]))", "", pattern)
     digits = ungrouped.rstrip(",.")
     whole, point, decimals = digits.partition(".")

@@ -1,8 +1,7 @@
 """The value of one cell of an OpenDocument spreadsheet, which stores its displayed text beside it.
 
 So the format of a number is not parsed, but inferred: 1500000 displayed as `1,5 triệu` (1.5 million) has a divisor
-of a million, one decimal place, and a word after it. That is its `NumberDisplay`. A *run* is a piece of text in one
-font, and is *left out* if it is struck or hidden. A `BadCell` is an error in place of a value.
+of a million, one decimal place, and a word after it. That is its `NumberDisplay`.
 """
 
 from __future__ import annotations
@@ -54,7 +53,7 @@ _DIGITS = re.compile(r"[.,]?[0-9]+(?:[.,'\s][0-9]+)*")
 _ROUNDED = re.compile(r"[0-9]E[+-]?[0-9]|^#+$")
 # “PT01H30M00S” is an hour and a half.
 _DURATION = re.compile(r"(-?)P(?:([0-9]+)D)?T?(?:([0-9]+)H)?(?:([0-9]+)M)?(?:([0-9.]+)S)?")
-_SECONDS = (86_400, 3_600, 60, 1)  # of the parts of a duration
+_SECONDS = (86_400, 3_600, 60, 1)  # of the fields of a duration
 
 
 def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Styles) -> object:
@@ -159,7 +158,7 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
 
 
 def _possible_numbers(digits: str) -> Iterator[tuple[int, Decimal]]:
-    """Yield the decimal places and the number, first if the last separator parts thousands, then if it is a point.
+    """Yield the decimal places and the number, first if the last separator groups thousands, then if it is a point.
 
     >>> list(_possible_numbers("1.500"))
     [(0, Decimal('1500')), (3, Decimal('1.500'))]
@@ -177,6 +176,6 @@ def _duration(stored: str, text: str, style: DataStyle) -> BadCell:
     match = _DURATION.fullmatch(stored[:LONGEST_NUMBER])
     if match is None:
         return BadCell(TIME_OF_DAY, text)
-    sign, *parts = match.groups("0")
-    seconds = sum(Fraction(part) * length for part, length in zip(parts, _SECONDS, strict=True))
+    sign, *fields = match.groups("0")
+    seconds = sum(Fraction(field) * length for field, length in zip(fields, _SECONDS, strict=True))
     return read_duration(round(Fraction(-seconds if sign else seconds), 3), style.clock)

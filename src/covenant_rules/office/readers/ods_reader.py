@@ -1,8 +1,7 @@
 """Read an OpenDocument spreadsheet into grids.
 
 The file writes equal rows, columns or cells once, with a count of their *repeats*. So a small file can stand for a
-huge table, and each repeat is counted against the limits before it is expanded. A `Remarked` is a value with a
-warning that the cell may show something else than it stores.
+huge table, and each repeat is counted against the limits before it is expanded.
 """
 
 from __future__ import annotations

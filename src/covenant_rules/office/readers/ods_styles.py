@@ -1,8 +1,7 @@
 """The styles of an OpenDocument spreadsheet, as far as they change what a cell says.
 
 A style has a *family*, such as `table-cell` or `text`, and inherits the settings of its parent. A *data style* is a
-number format. A `map` in either applies another style under some condition. A `Look` says whether text is *left out*
-(struck or hidden), raised or lowered.
+number format. A `map` in either applies another style under some condition.
 """
 
 from __future__ import annotations
@@ -137,12 +136,12 @@ def _applied_styles(element: Element) -> tuple[str, ...]:
 
 
 def _data_style(element: Element) -> DataStyle:
-    parts = {name_of(child) for child in element}
+    tags = {name_of(child) for child in element}
     return DataStyle(
         divisors=frozenset(_divisors(element)),
         is_coloured=any("color" in attributes_of(child) for child in element),
-        only_rounds=bool(parts & {"fraction", "scientific-number"}),
-        clock=_clock(element, parts),
+        only_rounds=bool(tags & {"fraction", "scientific-number"}),
+        clock=_clock(element, tags),
         alternatives=_applied_styles(element),
     )
 
@@ -153,12 +152,12 @@ def _divisors(element: Element) -> Iterator[int]:
             yield max(1, int(float(attributes_of(child).get("display-factor", 1))))
 
 
-def _clock(element: Element, parts: set[str]) -> Clock:
-    """Return which time a number format with these *parts* displays. One that shows no duration counts as a date."""
-    if name_of(element) != "time-style" or "am-pm" in parts:
+def _clock(element: Element, tags: set[str]) -> Clock:
+    """Return which time a number format with these *tags* displays. One that shows no duration counts as a date."""
+    if name_of(element) != "time-style" or "am-pm" in tags:
         return Clock.DATE
     if attributes_of(element).get("truncate-on-overflow") == "false":  # the hours may pass 24
         return Clock.ELAPSED
-    if "seconds" not in parts:
+    if "seconds" not in tags:
         return Clock.HOURS_MINUTES
-    return Clock.HOURS_MINUTES_SECONDS if "hours" in parts else Clock.MINUTES_SECONDS
+    return Clock.HOURS_MINUTES_SECONDS if "hours" in tags else Clock.MINUTES_SECONDS

@@ -1,9 +1,4 @@
-"""The text of each cell of a PDF's table, and what it shows that is not read.
-
-A `Ruling` is the rectangles of a table's cells, and its *boxes* are smaller tables inside them. Positions grow to
-the right and downwards. A `Remarked` is a warning about words that were left out or may be struck, such as a *stamp*
-laid over the table.
-"""
+"""The text of each cell of a PDF's table, and what it shows that is not read."""
 
 from __future__ import annotations
 
@@ -45,8 +40,8 @@ def rows_of(ruling: Ruling, letters: Sequence[Letter]) -> list[list[Cell]]:
         if (top, bottom) not in strips:
             strips[top, bottom] = [(x, letter) for (x, y), letter in middles if top <= y < bottom]
         inside = [letter for x, letter in strips[top, bottom] if left <= x < right]
-        boxes = [box for box in ruling.boxes if bounds.encloses(box.bounds)]
-        text = _text_with_boxes(bounds, inside, boxes)
+        insets = [inset for inset in ruling.insets if bounds.encloses(inset.bounds)]
+        text = _text_with_insets(bounds, inside, insets)
         first_row = row_borders.index(top)
         height = row_borders.index(bottom) - first_row
         rows[first_row].append(Cell(left, right, text, height, list(_remarks(inside))))
@@ -79,21 +74,21 @@ def _remarks(letters: Sequence[Letter]) -> Iterator[Remarked]:
             yield Remarked(code=code, stored=stored, value=None)
 
 
-def _text_with_boxes(cell: Bounds, letters: Sequence[Letter], boxes: Sequence[Ruling]) -> str:
+def _text_with_insets(cell: Bounds, letters: Sequence[Letter], insets: Sequence[Ruling]) -> str:
     """Return the text of a cell, with a line for each row of a table inside it, as in a Word file."""
     paragraphs = []
     rest = letters
-    for box in sorted(boxes, key=lambda box: box.bounds.top):
-        bounds = box.bounds
+    for inset in sorted(insets, key=lambda inset: inset.bounds.top):
+        bounds = inset.bounds
         above = [letter for letter in rest if letter.bounds.middle_y < bounds.top]
         paragraphs.append(_text(cell, above))
-        paragraphs += [": ".join(texts_of(row)) for row in rows_of(box, letters)]
+        paragraphs += [": ".join(texts_of(row)) for row in rows_of(inset, letters)]
         # Go on with the letters that are neither above this inner table nor in it.
         rest = [
             letter
             for letter in rest
             if letter.bounds.middle_y >= bounds.top
-            and not any(inner.holds(letter.bounds.middle) for inner in box.cells)
+            and not any(inner.holds(letter.bounds.middle) for inner in inset.cells)
         ]
     paragraphs.append(_text(cell, rest))
     return "\n".join(filter(None, paragraphs))

@@ -1,9 +1,7 @@
 """The letters of a page as a reader takes them: struck ones are gone, and stamps are no part of a table.
 
-A PDF does not say that text is struck: a *strike* is just a thin shape drawn through it. A *stamp* is words laid
-over a table, such as a watermark. A letter's `direction` counts right angles, so 0 is ordinary text, and its
-`upright` bounds are those on a page turned to read it. Its *baseline* is the line on which it is written. Positions
-grow to the right and downwards.
+A letter's `direction` counts right angles, so 0 is ordinary text, and its `upright` bounds are those on a page turned
+to read it. Its *baseline* is the line on which it is written.
 """
 
 from __future__ import annotations
@@ -25,7 +23,7 @@ from covenant_rules.office.readers.pdf_geometry import (
 )
 
 THICKEST_RULE = 3  # points; a thicker rectangle is the shading of a cell
-# All of these are parts of the size of the letters.
+# All of these are fractions of the size of the letters.
 LOWEST_STRIKE = 0.12  # above the line of writing; an underline lies below that line
 HIGHEST_STRIKE = 0.55
 USUAL_DESCENT = 0.2

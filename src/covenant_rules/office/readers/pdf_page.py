@@ -1,8 +1,6 @@
 """One page of a PDF as it is displayed: the cells of its ruled tables, and its letters.
 
-pdfplumber finds tables by the lines and rectangles of a page, so shapes that are no borders are hidden from it
-first. A `Ruling` is the cells of one table, and a *box* is a smaller table inside a cell. A *strike* is a line
-through letters, and is *exact* if it ends where they do.
+pdfplumber finds tables by the lines and rectangles of a page, so shapes that are no borders are hidden from it first.
 """
 
 from __future__ import annotations
@@ -32,7 +30,7 @@ class Ruling:
     """The cells of one table, and the smaller tables that stand inside them."""
 
     cells: tuple[Bounds, ...]
-    boxes: tuple[Ruling, ...] = ()
+    insets: tuple[Ruling, ...] = ()
 
     @property
     def bounds(self) -> Bounds:
@@ -106,29 +104,29 @@ def _strays(letters: Sequence[Letter], tables: Sequence[Ruling]) -> Iterator[Let
 
 def _outermost(rulings: Sequence[Ruling]) -> Iterator[Ruling]:
     """Yield the tables that stand in no cell of another, each with those that stand in its own."""
-    boxes = {outer: tuple(inner for inner in rulings if _holds(outer, inner)) for outer in rulings}
-    inside = {inner for its_boxes in boxes.values() for inner in its_boxes}
+    insets = {outer: tuple(inner for inner in rulings if _holds(outer, inner)) for outer in rulings}
+    inside = {inner for its_insets in insets.values() for inner in its_insets}
     for ruling in rulings:
         if ruling not in inside:
-            cells, touching = _without_boxes(ruling.cells)
-            yield Ruling(cells, (*boxes[ruling], *touching))
+            cells, touching = _without_insets(ruling.cells)
+            yield Ruling(cells, (*insets[ruling], *touching))
 
 
-def _without_boxes(cells: Sequence[Bounds]) -> tuple[tuple[Bounds, ...], list[Ruling]]:
-    """Return a table's own cells, and the smaller tables (boxes) that stand inside them.
+def _without_insets(cells: Sequence[Bounds]) -> tuple[tuple[Bounds, ...], list[Ruling]]:
+    """Return a table's own cells, and the smaller tables that stand inside them.
 
-    Where such a box touches the outer table's borders, pdfplumber lists its cells among the outer ones. They are told
+    Where an inset touches the outer table's borders, pdfplumber lists its cells among the outer ones. They are told
     apart by lying wholly inside another cell.
     """
     tops = {cell.top for cell in cells}
-    # Only a cell within whose height another begins can hold a box.
+    # Only a cell within whose height another begins can hold an inset.
     tall = [cell for cell in cells if any(cell.top < top < cell.bottom for top in tops)]
     enclosed = (
         tuple(cell for cell in cells if cell != outer and outer.encloses(cell)) for outer in tall
     )
-    boxes = [Ruling(inner_cells) for inner_cells in enclosed if inner_cells]
-    boxed = {cell for box in boxes for cell in box.cells}
-    return tuple(cell for cell in cells if cell not in boxed), boxes
+    insets = [Ruling(inner_cells) for inner_cells in enclosed if inner_cells]
+    inset_cells = {cell for inset in insets for cell in inset.cells}
+    return tuple(cell for cell in cells if cell not in inset_cells), insets
 
 
 def _holds(outer: Ruling, inner: Ruling) -> bool:

@@ -1,8 +1,4 @@
-"""One table of a PDF, joined from the pages over which it runs.
-
-Its *edges* are the positions, in points from the left, at which its columns begin and end. A `Remarked` is a warning
-about words that were left out or may be struck.
-"""
+"""One table of a PDF, joined from the pages over which it runs."""
 
 from __future__ import annotations
 

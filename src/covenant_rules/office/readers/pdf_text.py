@@ -1,7 +1,7 @@
 """The characters of a PDF as lines and paragraphs, and whether they spell anything.
 
-A PDF only places letters, so spaces, lines and paragraphs are inferred from their positions. Those are in points,
-and grow to the right and downwards. A struck letter has no text, but still takes its room.
+A PDF only places letters, so spaces, lines and paragraphs are inferred from their positions.
+A struck letter has no text, but still takes its room.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ from attrs import frozen
 from covenant_rules.office.readers.pdf_letters import Letter
 from covenant_rules.text.language import fold_for_search
 
-SPACE = 0.15  # of the size of the letters: a wider gap parts two words
-SMALL = 0.8  # smaller digits are the marks of footnotes
+SPACE = 0.15  # of the size of the letters: a wider gap separates two words
+SMALL = 0.8  # smaller digits are the signs of footnotes
 PADDING = 12  # points, on both sides of a cell together
 _RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 # What the fonts TCVN3 and VNI, or a lost table of letters, put in the place of Vietnamese letters: “§iÓm” for `Điểm`

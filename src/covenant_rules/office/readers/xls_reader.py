@@ -1,8 +1,7 @@
 """Read a workbook of Excel 97-2003 into grids.
 
 xlrd keeps number formats, without which a cell that shows 95% would be read as 0.95. It counts rows and columns from
-0, and grids from 1. A *run* is a piece of text in one font, and its `Look` says whether it is struck, raised or
-lowered. A `Remarked` is a value with a warning that the cell shows something else than it stores.
+0, and grids from 1.
 """
 
 from __future__ import annotations
@@ -106,7 +105,7 @@ class _Workbook:
             yield self._grid(worksheet, Sheet(number, worksheet.name))
 
     def _grid(self, worksheet: Any, sheet: Sheet) -> Grid:
-        """Return the rows of a worksheet that show anything, with its merged and hidden parts."""
+        """Return the rows of a worksheet that show anything, with its merged and hidden cells."""
         # A worksheet that is too large is refused before any of its cells is read.
         stored_cells = sum(map(worksheet.row_len, range(worksheet.nrows)))
         self._count_cells(stored_cells, sheet, row=1, column=1)

@@ -3,9 +3,6 @@
 In the XML, a cell has its reference `r` such as `B7`, the number `s` of its style, and its *kind* `t`: `n` number,
 `b` yes or no, `e` error, `d` date, `s` the index of a shared string, `str` the text of a formula, or `inlineStr`.
 Its children are the value `v` and the formula `f`.
-
-A *run* is a piece of text in one font, and its `Look` says whether it is struck, raised or lowered. A `Remarked` is
-a value with a warning that the cell may show something else than it stores.
 """
 
 from __future__ import annotations
@@ -130,7 +127,7 @@ class _Workbook:
         return sheets
 
     def _grid(self, part: str, sheet: Sheet, *, hidden: bool) -> Grid:
-        """Return the filled rows of a worksheet, with its merged and hidden parts; refuse one that is too large."""
+        """Return the filled rows of a worksheet, with its merged and hidden cells; refuse one that is too large."""
         file = self.package.whole.file
         rows: dict[int, tuple[object, ...]] = {}
         merged: list[Area] = []
