@@ -298,8 +298,8 @@ def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
 
 def _blocs(year: Year) -> list[Year]:
     return [
-        evolve(year, standings=part, bloc=name, whole=year)
-        for name, part in standings_by_bloc(year.standings).items()
+        evolve(year, standings=bloc_standings, bloc=name, whole=year)
+        for name, bloc_standings in standings_by_bloc(year.standings).items()
     ]
 
 

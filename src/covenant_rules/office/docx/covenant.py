@@ -1,8 +1,4 @@
-"""The covenant to sign (giao ước): its scoring table, its terms, and the targets of each unit.
-
-A criterion is *common* if each unit registers only one number for it, so that one rule serves all units.
-A table has a width in millimetres and a letter of alignment for each column; the width 0 takes what is left.
-"""
+"""The covenant to sign (giao ước): its scoring table, its terms, and the targets of each unit."""
 
 from __future__ import annotations
 

@@ -1,9 +1,9 @@
 """The general terms of the covenant to sign: what decides totals and ranks, beside the rule of each line.
 
-Each subject, such as sums or exemptions, is one paragraph. A sentence is printed only where the covenant
+Each topic, such as sums or exemptions, is one paragraph. A sentence is printed only where the covenant
 has something that it applies to. `say` gives the sentence of a key in `terms.toml`.
 
-A *treatment* is what the covenant does about a figure that is missing or rejected, or a part that does not apply.
+A *treatment* is what the covenant does about a figure that is missing or rejected, or a node that does not apply.
 A *place* is the number or title by which the paper refers to a content, a criterion or a line.
 """
 
@@ -49,20 +49,20 @@ PERCENT = Quantity(Unit.PERCENT)
 def general_terms(year: Year) -> list[str]:
     """Return the paragraphs on sums, dates, missing figures, exemptions, registrations and ranks."""
     terms = _GeneralTerms(year, year.standings.covenant)
-    subjects = (
+    topics = (
         terms.sums(),
         terms.dates(),
         terms.gaps(),
         terms.figures(),
         terms.exemptions(),
         terms.scaling(),
-        terms.exempt_parts(),
+        terms.exempt_nodes(),
         terms.targets(),
         terms.members(),
         terms.ranks(),
         terms.definitions(),
     )
-    paragraphs = (". ".join(sentences) for sentences in subjects)
+    paragraphs = (". ".join(sentences) for sentences in topics)
     return [paragraph for paragraph in paragraphs if paragraph]
 
 
@@ -86,7 +86,7 @@ def day_text(day: date, language: Language) -> str:
 
 @frozen(eq=False)
 class _GeneralTerms:
-    """The sentences of each subject."""
+    """The sentences of each topic."""
 
     year: Year
     covenant: Covenant
@@ -119,7 +119,7 @@ class _GeneralTerms:
 
     @cached_property
     def treatments(self) -> set[NotApplicable | None]:
-        """The ways in which some part is treated where it does not apply."""
+        """The ways in which some node is treated where it does not apply."""
         return {node.not_applicable for node in self.covenant.nodes.values()} - {None}
 
     @cached_property
@@ -127,7 +127,7 @@ class _GeneralTerms:
         """The simple conditions of classes and awards: on a number such as the rank, or on a yes or no."""
         policy = self.year.standings.bloc.awards
         conditions = conditions_of(policy) if policy else ()
-        return [part for part in conditions if isinstance(part, Measured | Marked)]
+        return [condition for condition in conditions if isinstance(condition, Measured | Marked)]
 
     def say(self, key: str, *values: object) -> str:
         return say(f"terms.{key}", self.year.language, *values)
@@ -159,7 +159,7 @@ class _GeneralTerms:
         """Yield that only the stated caps limit points, in which order they apply, and what each takes first."""
         # "Points stop at 0 or at the standard only where a limit says so"
         yield self.say("no_other_limits")
-        if any(len(of_node) > 1 for of_node in self.caps):  # some part has several caps
+        if any(len(of_node) > 1 for of_node in self.caps):  # some node has several caps
             yield self.say("order_of_caps")
         names = {name for of_node in self.caps for name in of_node}
         if "net_high" in names or "net_low" in names:
@@ -204,10 +204,10 @@ class _GeneralTerms:
         They say how such a figure is computed, how months of work are counted, and which violations count.
         """
         yield from self._figures_outside_table()
-        subjects = {condition.what for condition in self.conditions}
-        if "months" in subjects:  # how months of work are counted
+        tested_facts = {condition.what for condition in self.conditions}
+        if "months" in tested_facts:  # how months of work are counted
             yield self.say("months")
-        if "violation" in subjects:  # only those on record count
+        if "violation" in tested_facts:  # only those on record count
             yield self.say("violations", self.year.kind)
 
     def _figures_outside_table(self) -> Iterator[str]:
@@ -244,7 +244,7 @@ class _GeneralTerms:
         if spans:
             yield self.say("periods_dated", "; ".join(spans))
         if covenant.periods and (covenant.ranking.tie_breakers or self.year.standings.bloc.awards):
-            # Ties and conditions may read a part's points or the bonus, so say that these are means too.
+            # Ties and conditions may read a node's points or the bonus, so say that these are means too.
             yield self.say("means_of_periods")
         for stage, corrected in covenant.corrects.items():
             yield self.say("corrects", stage_name(stage), stage_name(corrected))
@@ -362,12 +362,12 @@ class _GeneralTerms:
             yield self.say("bloc_mean")
 
     def exemptions(self) -> Iterator[str]:
-        """Yield what it means that a part does not apply to a unit, if the covenant provides for that."""
+        """Yield what it means that a node does not apply to a unit, if the covenant provides for that."""
         covenant = self.covenant
         if not self.treatments:
             return
         if self.year.effects - {Effect.AWARD}:
-            yield self.say("exempt")  # such a part has no bonus, penalty or veto
+            yield self.say("exempt")  # such a node has no bonus, penalty or veto
         if any(line.effect is Effect.AWARD and line.valid != ALWAYS for line in self.year.lines):
             yield self.say("out_of_force")  # a scoring line's dates can exempt a unit too
         if NotApplicable.DROP in self.treatments:
@@ -388,21 +388,21 @@ class _GeneralTerms:
         standard = self._rescaled_standard()
         if not standard:
             return
-        if NotApplicable.DROP in self.treatments:  # parts that are left out are not made up for
+        if NotApplicable.DROP in self.treatments:  # nodes that are left out are not made up for
             standard = self.say("less_dropped", standard)
         yield self.say("rescaled", standard)
         rounding = self.covenant.rounding
         if len(self.treatments) > 1 or not rounds_total(rounding) or rounding.and_total:
             yield self.say("rescaled_in_order")
 
-    def exempt_parts(self) -> Iterator[str]:
+    def exempt_nodes(self) -> Iterator[str]:
         """Yield how conditions and tie-breakers judge a content or criterion from which a unit is exempt.
 
         An award may ask for 25 points in a content of which only half applies to some unit. The signers must
-        know how that unit is judged, but only if some condition or tie-breaker does read the points of a part.
+        know how that unit is judged, but only if some condition or tie-breaker does read the points of a node.
         """
         if self.treatments <= {NotApplicable.FULL, NotApplicable.ZERO}:
-            return  # nothing is left out or scaled, so each part keeps its standard
+            return  # nothing is left out or scaled, so each node keeps its standard
         policy = self.year.standings.bloc.awards
         # The stated conditions, and what each class requires by its own terms.
         conditions = (
@@ -413,7 +413,7 @@ class _GeneralTerms:
         on_numbers = [condition for condition in conditions if isinstance(condition, Measured)]
         # A floor asks that even the weakest content or criterion has some share of its points.
         has_floors = any(condition.what == "weakest" for condition in on_numbers)
-        asks_for_parts = any(
+        asks_for_nodes = any(
             condition.what == "percent" or condition.node in self.covenant.nodes
             for condition in on_numbers
         )
@@ -421,9 +421,9 @@ class _GeneralTerms:
         ties_by_points = any(
             breaker.source is None for breaker in self.covenant.ranking.tie_breakers
         )
-        if has_floors or asks_for_parts or ties_by_points:
+        if has_floors or asks_for_nodes or ties_by_points:
             yield self.say("exempt_compared")  # it counts by its percentage
-        if asks_for_parts or ties_by_points:
+        if asks_for_nodes or ties_by_points:
             yield self.say("exempt_stands_in")  # if nothing of it applies, by that of its content
         if has_floors:
             yield self.say("exempt_floors")  # "One of which nothing applies fails no floor"

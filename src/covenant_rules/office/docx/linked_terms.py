@@ -88,7 +88,7 @@ class _LinkedTerms:
     def _result(self, link: shapes.Link) -> Text:
         """Return the title of the result that *link* takes from its source, such as a rank or a criterion's points.
 
-        `link.take` is the kind of result. `link.of` has the ids of the classes, awards, measure or part that it names.
+        `link.take` is the kind of result. `link.of` has the ids of the classes, awards, measure or node that it names.
         """
         extract = self.links.extracts.get(link.from_[0])
         if extract is not None:  # another year, whose extract has the title

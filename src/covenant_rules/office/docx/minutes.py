@@ -1,7 +1,4 @@
-"""The minutes (biên bản) of the meeting that scores a bloc; what only the meeting knows is left blank.
-
-A table has a width in millimetres and a letter of alignment for each column; the width 0 takes what is left.
-"""
+"""The minutes (biên bản) of the meeting that scores a bloc; what only the meeting knows is left blank."""
 
 from __future__ import annotations
 

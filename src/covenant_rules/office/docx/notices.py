@@ -20,7 +20,6 @@ class Notices:
     """Collects warnings while papers are written, so that each is given once for all of them."""
 
     def __init__(self) -> None:
-        """Begin with none."""
         self._means: list[Text] = []
         self._warnings: list[Diagnostic] = []
 

@@ -1,8 +1,7 @@
 """The proposal (tờ trình) for awards, with the achievements of each unit that is proposed.
 
-A `Year` is one bloc or movement as papers see it. The *issuer* is the one that signs: the bloc itself,
-or the council above several. A *movement* is a themed covenant beside the year's own. A *province* ranks
-the units of several blocs again, by results that it takes from them. A *nominee* is a unit or person that is proposed.
+The *issuer* is the year that signs: the bloc itself, or the council. A *province* ranks the units of several blocs
+again, by results that it takes from them. A *nominee* is a unit or person that is proposed.
 """
 
 from __future__ import annotations

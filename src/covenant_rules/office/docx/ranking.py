@@ -1,8 +1,4 @@
-"""The ranking on paper: tables that fit the page, their notes, and a chart.
-
-A *series* is a column of points: a content, the total, or a *step* between them, such as a cap or rounding.
-Widths are in millimetres, and a column of width 0 takes what is left.
-"""
+"""The ranking on paper: tables that fit the page, their notes, and a chart."""
 
 from __future__ import annotations
 
@@ -51,8 +47,8 @@ def ranking_values(year: Year) -> dict[str, object]:
     """Return `rankings`, each a caption and a table, and the `notes` under them."""
     rankings = []
     for name, standings in standings_by_bloc(year.standings).items():
-        for number, part in enumerate(_tables(year, standings)):
-            rankings.append({"caption": year.say("continued") if number else name, "table": part})
+        for number, markup in enumerate(_tables(year, standings)):
+            rankings.append({"caption": year.say("continued") if number else name, "table": markup})
     points = ranking_table(year.standings)
     remarks = [*_column_notes(year, points), *_rescaled_contents(year)]
     remarks += [
@@ -69,11 +65,11 @@ def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
     for series in contents:
         standard = format_points(series.standard or Fraction(0), language)
         yield year.say("content_note", series.head, series.title, standard)
-    steps = [series for series in points.series if series.step]
-    if steps:  # "The total is the sum of the columns from “…” to “…”"
-        yield year.say("adds_up", contents[0].head, steps[-1].title)
-    for series in steps:
-        # Rounding and scaling have notes of their own; all other steps share one.
+    operations = [series for series in points.series if series.step]
+    if operations:  # "The total is the sum of the columns from “…” to “…”"
+        yield year.say("adds_up", contents[0].head, operations[-1].title)
+    for series in operations:
+        # Rounding and scaling have notes of their own; all other operations share one.
         kind = series.step if series.step in (ROUNDING, RESCALE) else "step"
         yield year.say(f"column_{kind}", series.title)
     # Bonus and penalty are shown for information, and must not be added again.

@@ -1,7 +1,7 @@
 """The annex of a report: the figures of all units, in a table for each criterion and for each unit's own targets.
 
 An *outcome* is what one line of a criterion measures for one unit: a `result`, the `figures` that it is made of,
-and perhaps a `reference` such as a target. Widths are in millimetres, and a column of width 0 takes what is left.
+and perhaps a `reference` such as a target.
 """
 
 from __future__ import annotations
@@ -155,8 +155,8 @@ def _with_changes_from_last_year(
         cells[column].append(overview.last_year.change_text(change, language))
         earlier_figures.add(change.indicator.reference)
     return {
-        (node, head): ", ".join(filter(None, parts))
-        for (node, head), parts in cells.items()
+        (node, head): ", ".join(filter(None, fragments))
+        for (node, head), fragments in cells.items()
         if node not in earlier_figures
     }
 
@@ -174,7 +174,7 @@ def _widths(columns: Sequence[Sequence[str]]) -> list[int]:
     """Return widths in which no number is broken, wider for longer texts; none if they do not fit."""
     least = []
     for cells in columns:
-        longest = max(len(part) for cell in cells for part in cell.split(" "))
+        longest = max(len(fragment) for cell in cells for fragment in cell.split(" "))
         least.append(max(2 * longest + 3, MIN_FIGURE_WIDTH))  # 2 mm a letter, and the margins
     spare = FIGURES_WIDTH - sum(least)
     if spare < 0:

@@ -1,8 +1,6 @@
 """How each criterion is scored, as the covenant to sign says it in its table.
 
-A criterion's *method* puts its rules into words, and its *subject* is the title of the figure that it measures.
-A criterion is *registered* if each unit registers a target for it or fills it as a slot. It is *common* if that is
-only one number, so that a single rule can speak of "the target" for all units.
+A criterion is *registered* if each unit registers a target for it or fills it as a slot.
 A long rule that several rows share is printed in the first, and the others say "Scored like item 1.1."
 """
 
@@ -67,8 +65,8 @@ def scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
             quotation = "\n".join(quotations.of(criterion))
         if quotation and text:  # a line between them says that the rule is how the words apply
             text = f"{say('rule_review.applied', language)}\n{text}"
-        parts = [quotation, text, _sources(year, criterion), quotations.documents(criterion)]
-        texts[criterion.id] = "\n".join(filter(None, parts))
+        paragraphs = [quotation, text, _sources(year, criterion), quotations.documents(criterion)]
+        texts[criterion.id] = "\n".join(filter(None, paragraphs))
     return texts
 
 
@@ -77,7 +75,7 @@ def terms_text(
 ) -> str:
     """Return the special terms of a criterion, a content or the covenant, which the table prints beside its rule.
 
-    They are its caps, how its parts combine if not as a plain sum, its weight, and what an exemption does.
+    They are its caps, how its children combine if not as a plain sum, its weight, and what an exemption does.
     A rule that rows of different sizes share passes a *standard*, to word the cap on bonuses
     in terms of the standard points instead of as a number.
     """
@@ -92,13 +90,13 @@ def terms_text(
             size = standard.name(cap, Effect.BONUS, language) or size
         terms.append(f"{say(f'caps.{name}', language)}: {size}")
     if not isinstance(node, Criterion):
-        parts = node.contents if isinstance(node, Covenant) else node.criteria
-        sum_of_parts = sum((part.points for part in parts), Fraction(0))
+        children = node.contents if isinstance(node, Covenant) else node.criteria
+        children_sum = sum((child.points for child in children), Fraction(0))
         if node.combine is not Combine.SUM:
             terms.append(say(f"sentences.step_{node.combine}", language))
-        elif isinstance(node, Content) and sum_of_parts != node.points:
+        elif isinstance(node, Content) and children_sum != node.points:
             # A reader who adds up the criteria would suspect a misprint, so their sum is stated.
-            added = format_points(sum_of_parts, language)
+            added = format_points(children_sum, language)
             terms.append(say("papers.standards_sum", language, added))
     if not isinstance(node, Covenant):
         if node.weight != 1:
@@ -149,7 +147,7 @@ def _exemption_text(year: Year, node: Content | Criterion) -> str:
     treatment = node.not_applicable
     if isinstance(node, Criterion):
         return year.say("if_exempt", year.say(f"exempt_{treatment}"))
-    if treatment is NotApplicable.RESCALE:  # the parts beside a content are the whole covenant
+    if treatment is NotApplicable.RESCALE:  # the nodes beside a content are the whole covenant
         treatment = NotApplicable.RESCALE_SHEET
     return year.say("if_content_exempt", year.say(f"exempt_{treatment}"))
 

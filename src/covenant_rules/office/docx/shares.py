@@ -1,7 +1,7 @@
 """The share of non-leaders among the people who are proposed for awards, in one or several blocs.
 
 A policy may set a *goal*: that enough of these people hold no leading post. A share's `part` counts those,
-and its `whole` all who are proposed. A *movement* is a themed covenant beside the year's own.
+and its `whole` all who are proposed.
 """
 
 from __future__ import annotations

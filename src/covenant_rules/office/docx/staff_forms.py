@@ -1,8 +1,8 @@
 """Forms 01 and 02 of Decree 335/2025, Appendix II: a civil servant's months, and their year.
 
-Here a *unit* is one civil servant. The covenant's first content holds the decree's *common* criteria,
-and the others hold the *results* of the person's tasks. A tab in a field prints a dotted line to fill in by hand.
-The tables of points are made for this one person, so each *series*, or column, has a single cell.
+Here a unit is one civil servant. The covenant's first content holds what the decree calls common criteria, and the
+others hold the results of the person's tasks. A tab in a field prints a dotted line to fill in by hand.
+The tables of points are made for this one person, so each series has a single cell.
 """
 
 from __future__ import annotations
@@ -145,14 +145,14 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
     has_self_score = unit in evidence_of(bloc, SELF).reports
     zero = Interval.of(0, 0)
     contents = []
-    steps = []  # what caps or rounding add to the sum of the contents
+    operations = []  # what caps or rounding add to the sum of the contents
     total = None
     for series in ranking_table(scored).series:
         points = series.cells[0].points
         if series.kind == RowKind.CONTENT:
             contents.append(points or zero)
         elif series.kind == RowKind.STEP:
-            steps.append(f"{series.title.in_(year.language)}: {_points_text(year, points)}")
+            operations.append(f"{series.title.in_(year.language)}: {_points_text(year, points)}")
         elif series.kind == RowKind.TOTAL:
             total = points
     common, *results = contents
@@ -165,7 +165,7 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
         "common": _points_text(year, common if total else None) or "\t",
         "results": _points_text(year, sum(results, zero) if total else None) or "\t",
         "total": _points_text(year, total) or "\t",
-        "steps": "; ".join(steps),
+        "steps": "; ".join(operations),
     }
 
 

@@ -1,7 +1,6 @@
 """The province's summary (tổng hợp): the results, leaders and awards of several blocs, whose totals are not compared.
 
-Each bloc is a `Year`, and so is the *council* that issues the paper. A *movement* is a themed covenant beside
-the year's own, and gets a section of its own. A bloc is a *review* if its half-year ranks nobody.
+The council is a `Year` too. A movement gets a section of its own.
 The text is kept to about `MAX_WORDS`, and the results that do not fit go to the tables of an annex.
 """
 
@@ -85,7 +84,7 @@ def _bloc_fields(
     *,
     has_movements: bool,
 ) -> dict[str, object]:
-    """Return the template's fields on the blocs, their leaders and the awards, and the numbers of the printed parts.
+    """Return the template's fields on the blocs, their leaders and the awards, and the numbers of the printed sections.
 
     A half-year that ranks nobody has no leaders, and lists its blocs only for their awards.
     """
@@ -96,7 +95,7 @@ def _bloc_fields(
     return {
         "ranked": is_ranked,
         "half_year": bool(blocs) and all(is_half_year_of_bloc(bloc.standings) for bloc in blocs),
-        "parts": _part_numbers(
+        "parts": _section_numbers(
             results=bool(blocs),
             leaders=is_ranked,
             awards=is_ranked or has_awards,
@@ -139,10 +138,10 @@ def _move_tables_to_annex(values: dict[str, object], sections: Sequence[dict[str
         values[kind] = Markup("<w:p/>").join(xml for xml in tables if isinstance(xml, Markup))
 
 
-def _part_numbers(**is_printed: bool) -> dict[str, str]:
-    """Return the number of each part of the summary, or "" for one that is left out."""
+def _section_numbers(**is_printed: bool) -> dict[str, str]:
+    """Return the number of each section of the summary, or "" for one that is left out."""
     numerals = iter(NUMERALS)
-    return {part: next(numerals) if printed else "" for part, printed in is_printed.items()}
+    return {section: next(numerals) if printed else "" for section, printed in is_printed.items()}
 
 
 def _word_count(value: object) -> int:

@@ -1,7 +1,7 @@
 """The results in a province's summary: those of all units of its blocs, in the text or in the annex.
 
 A *result* is one target or one sum, worded both as a sentence and as a row of a table.
-A *seat* is a unit in one bloc, since a unit may sit in several. The *council* is the body that issues the paper.
+A *seat* is a unit in one bloc, since a unit may sit in several.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """Tables, the bar chart and the room for signatures, as Word XML; their looks come from the template's styles.
 
-Widths are in millimetres, and become *twips*, Word's twentieths of a point. An alignment is `l`, `c` or `r`.
-To *keep* a paragraph or a row is to hold it on one page with the next.
+*Twips* are Word's twentieths of a point. To *keep* a paragraph or a row is to hold it on one page with the next.
 """
 
 from __future__ import annotations
@@ -59,19 +58,19 @@ def table(
     widths = [width or TEXT_WIDTH - sum(widths) for width in widths]
     # Word repeats rows with these properties at the top of each page.
     repeated = "<w:cantSplit/><w:tblHeader/>"
-    parts = []
+    xml_rows = []
     if caption:
         title = [_paragraph(caption, "l", bold=True, italic=True, keep=True)]
-        parts.append(_row(title, [sum(widths)], repeated, spans=[len(widths)]))
+        xml_rows.append(_row(title, [sum(widths)], repeated, spans=[len(widths)]))
     head = [_paragraph(text, "c", bold=True, keep=True) for text in heads]
-    parts.append(_row(head, widths, repeated))
+    xml_rows.append(_row(head, widths, repeated))
     is_short = together and len(rows) <= MAX_KEPT_TOGETHER
     for number, row in enumerate(rows, 1):
         is_last = number == len(rows)
         is_last_but_one = number == len(rows) - 1
         keep = signed if is_last else (is_short or row.heading or is_last_but_one)
-        parts.append(_body_row(row, widths, alignments, keep=keep))
-    return _table(parts, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
+        xml_rows.append(_body_row(row, widths, alignments, keep=keep))
+    return _table(xml_rows, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
 
 
 def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -> str:
@@ -187,12 +186,12 @@ def _row(
 ) -> str:
     """Return the XML of a row from that of its *cells*; *spans* says how many columns each of them covers."""
     merges = [f'<w:gridSpan w:val="{span}"/>' if span > 1 else "" for span in spans]
-    parts = (
+    xml_cells = (
         f'<w:tc><w:tcPr><w:tcW w:w="{_twips(width)}" w:type="dxa"/>{merge}'
         f'<w:vAlign w:val="{vertical}"/></w:tcPr>{cell}</w:tc>'
         for cell, width, merge in zip(cells, widths, merges or [""] * len(cells), strict=True)
     )
-    return f"<w:tr><w:trPr>{properties}</w:trPr>{''.join(parts)}</w:tr>"
+    return f"<w:tr><w:trPr>{properties}</w:trPr>{''.join(xml_cells)}</w:tr>"
 
 
 def _table(rows: Sequence[str], widths: Sequence[int], borders: str = "") -> Markup:

@@ -1,9 +1,7 @@
 """The tables of registered targets in the appendix of the covenant to sign.
 
-A criterion is *common* if each unit registers only one number for it. These criteria share tables with a column
-for each unit. Each unit also has a table of its own for its other targets and its slots, with their rules.
-A criterion's *method* puts its rules into words, and its *subject* is the title of the figure that it measures.
-Widths are in millimetres, a letter takes about two, and a column of width 0 takes what is left.
+Common criteria share tables with a column for each unit. Each unit also has a table of its own for its other targets
+and its slots, with their rules. A letter takes about two millimetres.
 """
 
 from __future__ import annotations
@@ -69,7 +67,7 @@ def target_tables(year: Year, common: Mapping[str, Criterion]) -> Iterator[dict[
 
 def _unit_column_width(texts: Sequence[str]) -> int:
     """Return the width of every unit's column: what the longest word or number in *texts* needs, within limits."""
-    longest_word = max(len(part) for text in texts for part in text.split())
+    longest_word = max(len(fragment) for text in texts for fragment in text.split())
     needed = 2 * longest_word + 3  # about 2 mm for each character, and room for the margins
     return min(max(needed, MIN_UNIT_WIDTH), UNITS_WIDTH)
 
@@ -211,5 +209,5 @@ def _own_terms(year: Year, criterion: Criterion) -> str:
 
 def _target_width(rows: list[Row]) -> int:
     """Return a width for the targets, in the third column, in which a sum of money stays on one line."""
-    longest_word = max(len(part) for row in rows for part in row.cells[2].split())
+    longest_word = max(len(fragment) for row in rows for fragment in row.cells[2].split())
     return min(max(2 * longest_word + 4, 20), 46)

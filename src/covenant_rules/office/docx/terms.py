@@ -1,6 +1,6 @@
 """The terms of the covenant to sign on vetoes, classes, awards and ballots.
 
-These come from the year's *policy*, which is `awards.yaml`. `PolicyTerms` words each of its parts.
+These come from the year's *policy*, which is `awards.yaml`. `PolicyTerms` words each of its sections.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ def agreed_terms(year: Year) -> Iterator[str]:
     elif Effect.VETO in year.effects:
         # Without a policy, only the veto lines need a term: a vetoed unit gets no award.
         yield upper_first(
-            say("terms.vetoed", year.language, who=word(f"terms.subject_{_subject(year)}"))
+            say("terms.vetoed", year.language, who=word(f"terms.subject_{_kind_of_unit(year)}"))
         )
 
 
@@ -50,12 +50,12 @@ def _overlap(first: Band, second: Band) -> bool:
     return any(first.holds(number) and second.holds(number) for number in numbers)
 
 
-def _subject(year: Year) -> str:
+def _kind_of_unit(year: Year) -> str:
     return "civil_servant" if year.body is Body.STAFF else "unit"
 
 
 def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
-    """Yield the sentences of one paragraph for each part of the policy, so that the signers agree to all of it.
+    """Yield the sentences of one paragraph for each section of the policy, so that the signers agree to all of it.
 
     First comes what holds for all awards, then what bars a unit, then the classes and awards in the order in which
     they are decided. The named conditions, ballots, deadlines and groups that these refer to come last.
@@ -66,7 +66,7 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
         policy,
         TitledWording(covenant, {}, titles, {}),  # the terms need no names of units or violations
         year.language,
-        subject=_subject(year),
+        subject=_kind_of_unit(year),
         bloc_noun=year.kind if year.bloc else "",
         has_bonus=Effect.BONUS in year.effects,
     )

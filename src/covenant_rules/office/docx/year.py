@@ -1,8 +1,6 @@
 """One bloc's year as its Word papers see it, and the values that all their templates share.
 
-A *decision* is a class, an award or an election. A *movement* is a themed covenant beside the year's own.
-A *review* is a half-year with too few figures to rank the units, whose papers only tell their progress.
-Those who could expect an award but do not get it are *passed over*.
+A *decision* is a class, an award or an election. Those who could expect an award but do not get it are *passed over*.
 """
 
 from __future__ import annotations
