@@ -1,7 +1,6 @@
 """Question the rows of a table that are added up, although they look like the bands of one scale.
 
 They are only questioned: children aged 3 to 5 and those aged 6 to 10 may well earn points side by side.
-An `Item` is a row; `points` is what it prints, and `parts_sum` the sum of its children.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ def question_added_bands(root: Item) -> Iterator[Question]:
     Such rows differ only in a range, as `Giảm từ 3% đến 5%` and `Giảm từ 6% đến 10%` (down by 3 to 5 %, by 6 to 10 %).
     """
     for heading in root.walk():
-        if any(item.points == item.parts_sum for item in (*heading.ancestry(), root)):
+        if any(item.points == item.sum_below for item in (*heading.ancestry(), root)):
             continue  # a printed sum at or above the heading shows that its rows add up
         if heading.points is not None:
             continue  # its rows were held against its own points already

@@ -1,9 +1,6 @@
-"""What the points in an outline say about its rows: whether a heading's rows are parts that add up, or levels.
+"""What the points in an outline say about a heading's rows: whether they are components that add up, or levels.
 
-An `Item` is a row with its `children`. Its `worth` is its standard points or, where it prints none, their `parts_sum`.
-*Levels* exclude each other, as `Tốt` (good) 5 and `Khá` (fair) 3 do under a row of 5 points; together they are a
-*choice*. A *group* is a content or heading, whose rows are criteria. A *method* item holds words on how its row is
-scored. A row's points are *proved* if the rows under it agree with them.
+Levels exclude each other, as `Tốt` (good) 5 and `Khá` (fair) 3 do under a row of 5 points. They form a *choice*.
 """
 
 from __future__ import annotations
@@ -79,10 +76,10 @@ def _is_level(option: Item) -> bool:
 
 def is_proved(item: Item) -> bool:
     """Say whether the rows directly under *item* agree with its points: they add up to them, or are its levels."""
-    parts = item.scored_children
-    if not parts or item.worth == item.parts_sum:
+    components = item.scored_children
+    if not components or item.worth == item.sum_below:
         return True
-    return bool(choice_runs(parts, item.worth)) or _has_lower_levels(item)
+    return bool(choice_runs(components, item.worth)) or _has_lower_levels(item)
 
 
 def _has_lower_levels(item: Item) -> bool:
@@ -91,7 +88,7 @@ def _has_lower_levels(item: Item) -> bool:
     points = [item.worth, *(level.worth for level in levels)]
     falls_to_zero = all(higher > lower for higher, lower in pairwise(points)) and points[-1] == 0
     are_plain = not any(level.is_numbered or level.scored_children for level in levels)
-    return falls_to_zero and are_plain and item.worth != item.parts_sum
+    return falls_to_zero and are_plain and item.worth != item.sum_below
 
 
 def is_group(item: Item) -> bool:
@@ -103,16 +100,16 @@ def is_group(item: Item) -> bool:
     rows = [child for child in item.children if not child.is_method]
     if not item.worth:
         return _is_group_without_points(item, rows, is_top=is_top)
-    parts = [child for child in item.scored_children if child.worth]
-    if not parts or any(part.is_method for part in parts):
+    components = [child for child in item.scored_children if child.worth]
+    if not components or any(row.is_method for row in components):
         return False  # its points are not divided, or only by the words on how it is scored
-    if len(item.scored_children) == 1 and not parts[0].scored_children:
+    if len(item.scored_children) == 1 and not components[0].scored_children:
         # A single row with points may only describe its heading, so it needs a number.
-        return parts[0].is_numbered and (is_top or len(rows) == 1)
+        return components[0].is_numbered and (is_top or len(rows) == 1)
     if choice_runs(item.scored_children, item.worth) or _has_lower_levels(item):
         return False  # its rows are levels, such as good 5, fair 3, poor 0
     # Rows that do not add up are still criteria, under a wrong sum, if they are numbered or stand in a top section.
-    return is_top or item.worth == item.parts_sum or any(part.is_numbered for part in parts)
+    return is_top or item.worth == item.sum_below or any(row.is_numbered for row in components)
 
 
 def _is_group_without_points(item: Item, rows: Sequence[Item], *, is_top: bool) -> bool:
@@ -138,7 +135,7 @@ def settle_choices(item: Item) -> None:
     """Find the headings under *item* that print no points and whose rows are levels; give them their best level's.
 
     Any other such heading is worth the sum of its rows. So rows of 5, 3 and 1 may make it worth 9, or 5 as levels.
-    We take the reading with which the points of *item* add up. If none does, the words of the rows decide.
+    We take the interpretation with which the points of *item* add up. If none does, the words of the rows decide.
     """
     for child in item.children:
         settle_choices(child)
@@ -149,7 +146,7 @@ def settle_choices(item: Item) -> None:
 
     def sum_with_levels(headings: list[Item]) -> Fraction:
         """Return the sum under *item* if each of *headings* counts only its best row."""
-        return item.parts_sum - sum(heading.worth - _best_points(heading) for heading in headings)
+        return item.sum_below - sum(heading.worth - _best_points(heading) for heading in headings)
 
     # Which headings have levels: those whose words say so, none, or all that may.
     attempts: list[list[Item]] = [worded_as_levels, [], may_have_levels]
@@ -163,7 +160,7 @@ def _best_points(item: Item) -> Fraction:
 
 
 def _is_monotonic(item: Item) -> bool:
-    """Say whether *item* has several rows, none with parts of its own, whose points strictly rise or fall."""
+    """Say whether *item* has several rows, none with components of its own, whose points strictly rise or fall."""
     options = item.scored_children
     points = [option.worth for option in options]
     is_ordered = sorted(set(points)) in (points, points[::-1])

@@ -1,13 +1,7 @@
 """Turn the words and cells of one criterion in an office's table into scoring lines.
 
-A rule is applied only if all of its words were understood. Otherwise it is *left* to a person, who *enters* the points,
-and *notes* tell that person what to look at. A rule that could be made, but leaves some words unused, is a *guess*:
-it is only proposed.
-
-An `Item` is a row, and its `worth` is its standard points. In a section of bonuses or penalties it has a `sign`
-instead, and the points that it prints are its `limit`. Its words are parsed into *statements*, such as a `Clause`
-(a condition with its points), a `Cap`, or `Unread` words. The clauses called `printed` come from the cells for bonuses
-and penalties, not from words. A `Writer` holds the result: lines, measures and notes.
+A rule is applied only if all of its words were understood. Otherwise it is *left* to a person. The clauses called
+`printed` come from the cells for bonuses and penalties, not from words.
 """
 
 from __future__ import annotations
@@ -172,7 +166,7 @@ class CriterionReader:
         self.notes.append(Note(Origin(item.row), key, values))
 
     def _note_doubtful_points(self) -> None:
-        """Note cells of points that are no plain number, texts that were cut, and parts that do not add up."""
+        """Note cells of points that are no plain number, texts that were cut, and components that do not add up."""
         item = self.item
         for row in item.walk():
             if row.unread_points and not row.worth:  # such as `2 điểm/lần` (2 points each time)
@@ -186,12 +180,12 @@ class CriterionReader:
         if is_stacked and not (item.parent and item.parent.points):
             self._note(item, "stacked", item.worth)
         if item.worth and not is_proved(item):
-            self._note(item, "parts", item.worth, item.parts_sum)
+            self._note(item, "parts", item.worth, item.sum_below)
 
     def _statements(self, standard: Fraction) -> list[Statement]:
         """Return what the words of the rows state, or only that a person must judge if no rule can be made safely.
 
-        That is so where a text was too long to keep whole, or where levels or parts have ranges for points, as `1-3`.
+        That is so where a text was too long to keep whole, or levels or components have ranges of points, as `1-3`.
         """
         item = self.item
         if any(row.is_cut for row in item.walk()):
@@ -217,13 +211,13 @@ class CriterionReader:
         # What the words say of meeting and missing a target. That would leave out any amounts in cells, so a
         # criterion with those is not taken for a target.
         target_terms = None if printed else terms_of(item, statements)
-        notes_before = len(self.notes)  # so that those of a discarded reading can be dropped
+        notes_before = len(self.notes)  # so that those of a discarded attempt can be dropped
         writer = self._compose(statements, printed)
         unused_plan_words = self._unused_plan(writer)
 
         # Many targets share this rule. It is proposed, for a person to complete with a unit and a direction.
         if not printed and self._is_shared_target(target_terms, writer):
-            self._discard_reading(notes_before)
+            self._discard_attempt(notes_before)
             self.is_left = True
             self._propose_target(target_terms)
             return self.entered()
@@ -249,7 +243,7 @@ class CriterionReader:
         self.notes += amounts.notes
         statements = [*self._statements(item.worth), *amounts.caps]
         statements = self._without_other_caps(statements, printed)
-        statements = self._without_lone_part(statements, printed)
+        statements = self._without_lone_component(statements, printed)
         if item.sign:  # under `Điểm trừ` (penalty points), a bare `2 điểm` (2 points) is a penalty
             statements = [_with_default_sign(statement, item.sign) for statement in statements]
         return self._with_own_cells(statements, printed)
@@ -272,7 +266,7 @@ class CriterionReader:
         # rows. But a proposal cannot hold bands, such as “80 to 90 %: 3 points”, so those that were read stay.
         return self.is_left or (is_stated_for_many and "core.banded" not in rules)
 
-    def _discard_reading(self, notes_before: int) -> None:
+    def _discard_attempt(self, notes_before: int) -> None:
         """Forget the guess and the notes that came of composing the words; the first *notes_before* notes stay."""
         del self.notes[notes_before:]
         self.proposed = None
@@ -286,20 +280,20 @@ class CriterionReader:
     def _from_terms(self, terms: TargetTerms, notes_before: int) -> Writer | None:
         """Make the criterion anew from what its words say of a target, after the grammar has misread them.
 
-        The notes after the first *notes_before* belong to that failed reading, and are dropped. The result is None,
-        and that reading stands, if the *terms* offer nothing better.
+        The notes after the first *notes_before* belong to that failed attempt, and are dropped. The result is None,
+        and that attempt stands, if the *terms* offer nothing better.
         """
         # The words score only the per cent of the plan, as in `đạt 100% kế hoạch` (reaches 100 % of the plan).
         # One question asks for that.
         if terms.is_percent_of_plan and not terms.others:
-            self._discard_reading(notes_before)
+            self._discard_attempt(notes_before)
             self.is_left = False
             writer = self._new_writer()
             write_percent_of_plan(writer, terms, Origin(self.item.row))
             return writer
         # Each unit has a target of its own, which the table does not hold. So a person enters the points for now.
         if terms.is_assigned:
-            self._discard_reading(notes_before)
+            self._discard_attempt(notes_before)
             self.is_left = True
             return self.entered()
         return None
@@ -387,7 +381,7 @@ class CriterionReader:
         elif item.is_per_case:  # the header says that its points are for each case
             self._note(item, "rate", item.worth)
 
-    def _without_lone_part(
+    def _without_lone_component(
         self, statements: list[Statement], printed: Sequence[Clause]
     ) -> list[Statement]:
         """Return *statements* without a single row under the criterion that merely repeats all of its points.
@@ -408,7 +402,7 @@ class CriterionReader:
     ) -> list[Statement]:
         """Return *statements* without the caps that limit something other than this criterion.
 
-        A cap that names another part of the table is only noted. A row that scores nothing, such as `Tổng điểm trừ
+        A cap that names another section of the table is only noted. A row that scores nothing, such as `Tổng điểm trừ
         không quá 5 điểm` (the penalties total at most 5 points), caps its section, so that goes to `outer_caps`.
         """
         item = self.item
@@ -420,8 +414,8 @@ class CriterionReader:
         for statement in statements:
             if not isinstance(statement, Cap):
                 kept.append(statement)
-            elif statement.section and Label(statement.section).parts != capped.label.parts:
-                # `Tổng điểm trừ của mục 2 …` (the penalties of part 2) in the row 3
+            elif statement.section and Label(statement.section).segments != capped.label.segments:
+                # `Tổng điểm trừ của mục 2 …` (the penalties of section 2) in the row 3
                 self.notes.append(Note(statement.origin, "elsewhere", (statement.section,)))
             elif not scores_something:
                 self.outer_caps.append(statement)
@@ -463,7 +457,7 @@ class CriterionReader:
     def _leave_to_person(self, reason: Note, statements: Sequence[Statement]) -> None:
         """Note why the rule is not applied, and each other clause that was not read."""
         self.is_left = True
-        # That the parts do not add up may be noted already.
+        # That the components do not add up may be noted already.
         is_repeated = reason.key == "sum_in_words" and any(
             note.key == "parts" for note in self.notes
         )

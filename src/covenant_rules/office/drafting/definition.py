@@ -1,12 +1,7 @@
 """Turn the outline of a scoring table into the contents, criteria and measures of a covenant.
 
-An `Item` is a row. Its `worth` is its standard points or, where it prints none, the `parts_sum` of its children.
-A *group* is a row whose children are criteria, and a *method* item holds words on how its row is scored. In a section
-of bonuses or penalties a row has a *sign*, and the points that it prints are its *limit*.
-
-No words are lost: what is not applied raises a *question*, and is kept in a criterion's *wording*. A *body* is a part
-of the covenant as plain values, and a `Noted` is one with *notes*, the comments above it in the YAML.
-A `Writer` holds the lines and measures of one criterion; the rule `core.graded` means that a person enters the points.
+No words are lost: what is not applied raises a question, and is kept in a criterion's `wording`. A `Noted` is a body
+with the comments above it in the YAML. The rule `core.graded` means that a person enters the points.
 """
 
 from __future__ import annotations
@@ -78,7 +73,7 @@ class DefinitionBuilder:
         loads: says whether a criterion loads with its measures; one that does not is left to a person.
         rules: by row, what became of the rule of its criterion.
         ceilings: the sections that were held to their points, although their rows give more.
-        marks: by row, the ids of the criteria that its questions mark.
+        to_confirm: by row, the ids of the criteria that a person must confirm because of its questions.
         last_criterion: the body of the latest criterion, which stores the remarks after it.
         waiting_words: the rules of headings, which the next criterion stores.
         limits: the caps on the bonuses and penalties of the whole covenant.
@@ -96,7 +91,7 @@ class DefinitionBuilder:
     loads: Callable[[Body, Body], bool] | None = None
     rules: dict[str, RuleState] = field(factory=dict)
     ceilings: list[Item] = field(factory=list)
-    marks: dict[str, list[str]] = field(factory=dict)
+    to_confirm: dict[str, list[str]] = field(factory=dict)
     last_criterion: dict[str, object] | None = None
     drafted: list[Drafted] = field(factory=list)
     waiting_words: list[str] = field(factory=list)
@@ -139,7 +134,7 @@ class DefinitionBuilder:
     @property
     def asks_anything(self) -> bool:
         """Whether some criterion scores a figure."""
-        return bool(self.measures) or bool(self.root.parts_sum)
+        return bool(self.measures) or bool(self.root.sum_below)
 
     def further_content(self, passages: Sequence[Passage]) -> list[Noted]:
         """Return a content with an open criterion for each passage that no row of the outline holds."""
@@ -180,7 +175,7 @@ class DefinitionBuilder:
         self.questions.append(Question(item, passage.reason))
         return Noted(body, [f"{say('drafting.open', 'vi')}: {passage.reason.vi}."])
 
-    def mark_criteria(self, column_questions: Sequence[tuple[str, Text]]) -> None:
+    def flag_criteria(self, column_questions: Sequence[tuple[str, Text]]) -> None:
         """Give each criterion its `review`, which lists the questions that a person must settle for it.
 
         *column_questions* adds those about cells in columns that were not read, each with the name of its row.
@@ -192,7 +187,7 @@ class DefinitionBuilder:
             for row, reason in column_questions
             if row in items
         ]
-        self.marks = add_reviews(self.drafted, [*self.questions, *questions])
+        self.to_confirm = add_reviews(self.drafted, [*self.questions, *questions])
 
     def _plain_content(self, items: Sequence[Item], title: str) -> list[Noted]:
         """Make up a content for top rows that are criteria themselves, since every criterion needs one.
@@ -225,8 +220,8 @@ class DefinitionBuilder:
 
         # Ask about whatever in the heading's own row cannot be applied.
         limits = self._printed_limits(item)
-        if item.worth != item.parts_sum:
-            self._ask(question_about(item, "sum", item.worth, item.parts_sum))
+        if item.worth != item.sum_below:
+            self._ask(question_about(item, "sum", item.worth, item.sum_below))
         if _has_words_for_points(item):
             self._ask(question_about(item, "unread", item.unread_points, governs=item))
         self._account_for_heading(item)
@@ -247,7 +242,7 @@ class DefinitionBuilder:
 
         # A section may print 20 points over criteria that add up to 25. If the table's total counts it as 20, that
         # is a ceiling on what they can give.
-        if is_content and self.root.worth == self.root.parts_sum and leaves_sum(item) > item.worth:
+        if is_content and self.root.worth == self.root.sum_below and leaves_sum(item) > item.worth:
             limits["ceiling"] = item.worth
             self.ceilings.append(item)
         body = {"id": group_id, "title": item.title, "points": item.worth, "limits": limits}

@@ -1,8 +1,7 @@
 """The documents that a table asks units to hand in, from its column `Tài liệu kiểm chứng` or `Minh chứng` (evidence).
 
-The *candidate* is the scoring table, with its rows by name, such as `15`. An `Item` is a node of its outline, and a
-`Drafted` is a criterion that was made of one. In a table that a unit has filled in, that column may hold the unit's own
-evidence instead.
+In a table that a unit has filled in, that column may hold the unit's own evidence instead. A `Drafted` is a criterion
+with the item that it was made of.
 """
 
 from __future__ import annotations

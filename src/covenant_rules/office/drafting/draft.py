@@ -1,9 +1,4 @@
-"""Import the scoring table of an office as a draft covenant, and check the result against what the table prints.
-
-The *candidate* is the table, or the run of tables, that was chosen in the file. Its *outline* is the tree of its rows.
-The *builder* turns that into contents and criteria. A *question* says what a row leaves open, and an *outside rule*
-is a paragraph about points above or below the table. Rows are called `15` or, among several tables, `2:15`.
-"""
+"""Import the scoring table of an office as a draft covenant, and check the result against what the table prints."""
 
 from __future__ import annotations
 
@@ -356,7 +351,7 @@ def _build_contents(
     table_scores_something = builder.asks_anything
     contents += builder.further_content(list(_passages(candidate, builder, outside)))
     add_documents(candidate, builder.drafted)
-    builder.mark_criteria(list(_questions_about_columns(candidate)))
+    builder.flag_criteria(list(_questions_about_columns(candidate)))
     if builder.line_count > MAX_LINES:
         raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MAX_LINES))
     if not (contents and table_scores_something):
@@ -435,8 +430,8 @@ def _row_accounts(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[
         role = roles.get(name, Role.NOTE)
         questions = tuple(reasons.get(name, ()))
         rule = builder.rules.get(name)
-        marks = tuple(builder.marks.get(name, ()))
-        yield RowAccount(name, role, row.title, row.points, location, questions, rule, marks)
+        to_confirm = tuple(builder.to_confirm.get(name, ()))
+        yield RowAccount(name, role, row.title, row.points, location, questions, rule, to_confirm)
 
 
 def _warnings(

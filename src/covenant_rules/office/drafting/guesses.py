@@ -1,9 +1,4 @@
-"""Checks on the rule that was read from a criterion's words. It is only a *guess* if it leaves some of them unused.
-
-An `Item` is a row of the table. A `Writer` holds the lines that were made of its words. Those words were parsed into
-*statements*; a `Clause` is a condition with its points, and its *sign* says whether it is a bonus or a penalty.
-A `Note` tells a person what to look at. Where a guess is not applied, a person *enters* the points.
-"""
+"""Checks on whether the rule that was read from a criterion's words is only a guess."""
 
 from __future__ import annotations
 

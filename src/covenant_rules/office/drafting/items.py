@@ -1,7 +1,6 @@
-"""The rows of a scoring table as the nodes of an outline, and the questions that they leave open.
+"""The rows of a scoring table as the items of an outline, and the questions that they leave open.
 
-An *outline* is the tree of a table's sections, criteria, and the levels or rules under those. Its nodes are mutable,
-since the outline is worked out in several steps. A row's *label* is the number or bullet before its text.
+Items are mutable, since the outline is worked out in several passes.
 """
 
 from __future__ import annotations
@@ -75,20 +74,20 @@ class Item:
     @property
     def position(self) -> list[int]:
         """What orders the rows as the file does: `[2, 15]` for the row `2:15`."""
-        return [int(step) for step in self.row.split(":") if step]
+        return [int(number) for number in self.row.split(":") if number]
 
     @property
     def is_numbered(self) -> bool:
         """Whether it has a number such as `2.1`, `II` or `a)`; a bullet is none."""
-        return bool(self.label.parts)
+        return bool(self.label.segments)
 
     @property
     def worth(self) -> Fraction:
         """Its standard points; where it prints none, the sum of those under it."""
-        return self.parts_sum if self.points is None else self.points
+        return self.sum_below if self.points is None else self.points
 
     @property
-    def parts_sum(self) -> Fraction:
+    def sum_below(self) -> Fraction:
         """The sum of the standard points of its children."""
         return sum((child.worth for child in self.children), Fraction())
 

@@ -4,9 +4,9 @@ This is a first outline, which `regrouping` later checks against the printed sum
 The *open rows* are the last placed row and those above it, innermost first; the next row goes under one of them, or
 under the root. A parent of None means the root.
 
-An `Item` is a row, and its `label` is its number or bullet: `2.1` *extends* `2`, and `3` *follows* `2`. A *section* is
-a top row without a number. A *wide* row begins in the column of numbers, as a merged cell does. A *running* number
-counts criteria through the whole table, across its headings. `sign_of` finds “bonuses” or “penalties” in a title.
+The label `2.1` *extends* `2`, and `3` *follows* `2`. A top row without a number `is_section`. A *wide* row begins in
+the column of numbers, as a merged cell does. A *running* number counts criteria through the whole table, across its
+headings. `sign_of` finds “bonuses” or “penalties” in a title.
 """
 
 from __future__ import annotations
@@ -152,10 +152,10 @@ class _Placer:
         if top.is_section and top.children and top.children[0].label.style == following.label.style:
             # That is an unnumbered section too, with rows numbered in the same style. A new one begins if the numbers
             # start again at 1, or if this row has points and the rows so far have used up those of the section.
-            is_full = top.points == top.parts_sum
+            is_full = top.points == top.sum_below
             return following.label.is_first or (bool(item.points) and is_full)
         # Otherwise only a title such as `Điểm thưởng` (bonus points) does, above a list that starts at 1.
-        return bool(sign_of(item.title)) and following.label.parts == ("1",)
+        return bool(sign_of(item.title)) and following.label.segments == ("1",)
 
     def _is_bare_heading(self, item: Item, following: Item) -> bool:
         """Say whether a row with neither number nor points is the title of a section, as `Công tác Đảng` (party work).
@@ -201,7 +201,7 @@ class _Placer:
         # It may continue one of the last top rows, which a few stray rows may have followed.
         if any(label.follows(row.label) for row in self.root.children[-3:]):
             return True
-        # The number of a major part goes there too, unless it stands directly under the title of another.
+        # The number of a major section goes there too, unless it stands directly under the title of another.
         is_major = bool(label.word) or label.style in ("I", "A")  # `Phần 2` (part 2), `II`, `B`
         is_under_major_title = self.last.is_section or self.last.label.style in ("I", "A")
         return is_major and not is_under_major_title
@@ -249,7 +249,7 @@ def _is_part_of_running(item: Item, open_rows: Sequence[Item]) -> bool:
 
 def _sibling(label: Label, open_rows: Sequence[Item]) -> Item | None:
     """Return the row that is numbered in the same style; for `3.1` without a row 3, the row 2."""
-    prefix = Label(".".join(label.parts[:-1]))
+    prefix = Label(".".join(label.segments[:-1]))
     alike = (
         row for row in open_rows if (label.style, label.word) == (row.label.style, row.label.word)
     )

@@ -1,7 +1,4 @@
-"""Find the rules in the Vietnamese paragraphs above or below a table. One that reaches no row becomes a criterion.
-
-A *rule of targets* says what meeting or missing a plan earns, and is meant for many rows at once.
-"""
+"""Find the rules in the Vietnamese paragraphs above or below a table. One that reaches no row becomes a criterion."""
 
 from __future__ import annotations
 

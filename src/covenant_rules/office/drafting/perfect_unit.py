@@ -1,7 +1,4 @@
-"""Load a drafted covenant and score a perfect unit, to see that it loads and which total it gives.
-
-A *body* is the covenant, or a part of it, as plain values.
-"""
+"""Load a drafted covenant and score a perfect unit, to see that it loads and which total it gives."""
 
 from __future__ import annotations
 

@@ -1,9 +1,8 @@
 """What `import` adds to the grammar for words about a plan or target, such as a question for its per cent.
 
 The grammar also reads the rules that are typed in stored workbooks, so it must not learn this.
-A `Writer` holds the lines and measures of one criterion; a measure's title is its *question*. A line is its own only
-*member*, unless it is a group such as `best_of`. A target's *terms* are what the words say of meeting it, of a miss
-(`below`) and of a bonus.
+A line is its own only *member*, unless it combines several, as `best_of` does. A target's *terms* are what the words
+say of meeting it, of a miss (`below`) and of a bonus. A measure's title is its question to units.
 """
 
 from __future__ import annotations

@@ -1,9 +1,6 @@
 """Turn the bonuses and penalties that rows print in cells into clauses; a row's words must agree with its cell.
 
-An `Item` is a row, and its `worth` is its standard points. A `Clause` is a condition with its points. Its *sign* says
-whether it is a bonus or a penalty, its *rate* that it is for each case, and `is_entered` that a person enters up to
-that many points. A `Cap` limits several clauses, and `Unread` holds words about points that were not understood.
-A `Note` tells a person what to look at.
+A clause `is_entered` if a person enters up to that many points.
 """
 
 from __future__ import annotations

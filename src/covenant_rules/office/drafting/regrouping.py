@@ -3,7 +3,6 @@
 Rows of 10, 6, 4, 5, 3, 2 points under a total of 15 are two headings: 10 = 6 + 4, and 5 = 3 + 2.
 The rows keep their order. A *tree* is a row with the following rows that the search puts under it, and a *forest*
 is a run of trees that are siblings. Of several outlines that add up, the one with the highest *score* wins.
-An `Item` is a row, and its `worth` is its standard points. Its points are *proved* if its children agree with them.
 A label's *style* is its kind of number, such as `1.1` or `I`.
 """
 
@@ -23,19 +22,17 @@ from covenant_rules.office.drafting.arithmetic import (
 from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.outline import MAX_DEPTH
 
-MAX_STEPS = 200_000  # of the search, for one table; beyond them the numbering stands as it is
-_SCORE_PER_PART = 2
-_SCORE_OF_ONLY_PART = -1  # one part that equals its heading proves nothing, and may be its sibling
+MAX_ITERATIONS = 200_000  # of the search, for one table; beyond them the numbering stands as it is
+_SCORE_PER_SUBTREE = 2
+_SCORE_OF_ONLY_SUBTREE = -1  # one row that equals its heading proves nothing, and may be a sibling
 _SCORE_OF_NEXT_NUMBER = 4
 _SCORE_OF_UNLIKE_SIBLING = -4
 
 
 @frozen
 class _Tree:
-    """A row with the rows that the search puts under it."""
-
     item: Item
-    parts: tuple[_Tree, ...] = ()
+    subtrees: tuple[_Tree, ...] = ()
     score: int = 0
     depth: int = 0
 
@@ -49,9 +46,9 @@ class _Forest:
 
 @define
 class Regrouper:
-    """Repairs outlines. It counts the *steps* of all its searches, and keeps the first row of each *regrouped* run."""
+    """Repairs outlines. It counts the *iterations* of all searches, and keeps the first row of each *regrouped* run."""
 
-    steps: int = 0
+    iterations: int = 0
     regrouped: list[Item] = field(factory=list)
 
     def repair(self, item: Item) -> bool:
@@ -81,9 +78,9 @@ class Regrouper:
     def _search(self, rows: Sequence[Item], total: Fraction | None) -> _Forest | None:
         """Return the best forest of all *rows* that adds up to *total*, or None."""
         trees = self._possible_trees(rows)
-        if total is None:  # without a total, every section has to prove itself by several parts
+        if total is None:  # without a total, every section has to prove itself by several subtrees
             trees = [
-                {end: tree for end, tree in by_end.items() if len(tree.parts) > 1}
+                {end: tree for end, tree in by_end.items() if len(tree.subtrees) > 1}
                 for by_end in trees
             ]
         for end, forest in self._forests(trees, 0, total):
@@ -97,25 +94,25 @@ class Regrouper:
 
         `trees[start][end]` is the best tree with `rows[start]` over the rest of `rows[start:end]`. For rows of 10, 6
         and 4 points, `trees[0]` is `{1: the 10 alone, 3: the 10 over 6 and 4}`. The table is filled from the last row
-        upwards, since the parts of a tree are trees of later rows.
+        upwards, since the subtrees of a tree are trees of later rows.
         """
         movable = set(rows)
         trees: list[dict[int, _Tree]] = [{} for _ in rows]
         for start in reversed(range(len(rows))):
             row = rows[start]
             trees[start][start + 1] = _Tree(row)  # any row can stand alone
-            # A row that keeps parts of its own, such as `2.1` under `2`, takes no further ones.
-            has_fixed_parts = not movable.issuperset(row.scored_children)
-            if start + 1 == len(rows) or has_fixed_parts or not _may_head(row, rows[start + 1]):
+            # A row that keeps components of its own, such as `2.1` under `2`, takes no further ones.
+            is_complete = not movable.issuperset(row.scored_children)
+            if start + 1 == len(rows) or is_complete or not _may_head(row, rows[start + 1]):
                 continue
 
             # The following rows may be its levels, as 5, 3, 0 under a 5.
             if levels := _levels_after(rows, start):
                 end = start + 1 + len(levels)
                 trees[start][end] = _Tree(row, levels, score=len(levels), depth=1)
-            # Or they may be parts that add up to its points.
-            for end, parts in self._forests(trees, start + 1, row.worth):
-                if tree := _tree_over(row, parts):
+            # Or they may be components that add up to its points.
+            for end, subtrees in self._forests(trees, start + 1, row.worth):
+                if tree := _tree_over(row, subtrees):
                     trees[start][end] = tree
         return trees
 
@@ -130,7 +127,7 @@ class Regrouper:
         # Dynamic programming: forests that end at the same row with the same sum can go on in the same ways, so only
         # the best is kept. It stands under the position of the next row, and then under the sum reached.
         pending = {start: {Fraction(): _Forest()}}
-        while pending and self.steps < MAX_STEPS:
+        while pending and self.iterations < MAX_ITERATIONS:
             position = min(pending)
             for reached, forest in pending.pop(position).items():
                 if forest.trees and total in (None, reached):
@@ -138,7 +135,7 @@ class Regrouper:
                 if position == len(trees):  # no rows are left to add
                     continue
                 for end, tree in trees[position].items():  # each tree that could come next
-                    self.steps += 1
+                    self.iterations += 1
                     # Without a total, the sum does not matter and stays 0.
                     new_sum = reached if total is None else reached + tree.item.worth
                     if new_sum <= (total or 0) and _fits_style(forest, tree):
@@ -148,7 +145,7 @@ class Regrouper:
 def _sum_holds(item: Item) -> bool:
     """Say whether *item* agrees with its rows; those of a criterion may be levels, but sections must add up."""
     is_root = item.parent is None
-    return item.worth == item.parts_sum if is_root else is_proved(item)
+    return item.worth == item.sum_below if is_root else is_proved(item)
 
 
 def _may_hide_sections(item: Item) -> bool:
@@ -158,17 +155,17 @@ def _may_hide_sections(item: Item) -> bool:
     return is_root and item.points is None and is_flat
 
 
-def _tree_over(heading: Item, parts: _Forest) -> _Tree | None:
-    """Return the tree of *heading* over *parts* that add up to its points; None if it cannot head them."""
-    depth = 1 + max(tree.depth for tree in parts.trees)
+def _tree_over(heading: Item, subtrees: _Forest) -> _Tree | None:
+    """Return the tree of *heading* over *subtrees* that add up to its points; None if it cannot head them."""
+    depth = 1 + max(tree.depth for tree in subtrees.trees)
     # A row with a mere `-` is no heading of numbered rows.
-    is_bullet_over_numbers = heading.label.bullet and not heading.is_numbered and parts.style
+    is_bullet_over_numbers = heading.label.bullet and not heading.is_numbered and subtrees.style
     if depth >= MAX_DEPTH or is_bullet_over_numbers:
         return None
-    # The more parts add up, the less likely that is by chance.
-    count = len(parts.trees)
-    score = _SCORE_PER_PART * count if count > 1 else _SCORE_OF_ONLY_PART
-    return _Tree(heading, parts.trees, parts.score + score, depth)
+    # The more subtrees add up, the less likely that is by chance.
+    count = len(subtrees.trees)
+    score = _SCORE_PER_SUBTREE * count if count > 1 else _SCORE_OF_ONLY_SUBTREE
+    return _Tree(heading, subtrees.trees, subtrees.score + score, depth)
 
 
 def _fits_style(forest: _Forest, tree: _Tree) -> bool:
@@ -189,14 +186,14 @@ def _offer_extension(
 
 def _only_hides_rows(forest: _Forest) -> bool:
     """Say whether a sum was reached merely by putting rows under their equals in one list."""
-    nested = [tree for tree in forest.trees if tree.parts]
+    nested = [tree for tree in forest.trees if tree.subtrees]
     return bool(nested) and all(map(_is_chain, nested))
 
 
 def _is_chain(tree: _Tree) -> bool:
-    """Say whether each row of a tree has at most one part, and that has the same label, such as `-` under `-`."""
-    return len(tree.parts) <= 1 and all(
-        part.item.label == tree.item.label and _is_chain(part) for part in tree.parts
+    """Say whether each row of a tree has at most one subtree, and that has the same label, such as `-` under `-`."""
+    return len(tree.subtrees) <= 1 and all(
+        subtree.item.label == tree.item.label and _is_chain(subtree) for subtree in tree.subtrees
     )
 
 
@@ -206,7 +203,7 @@ def _sibling_score(forest: _Forest, tree: _Tree) -> int:
         return 0
     before = forest.trees[-1].item.label
     label = tree.item.label
-    if label.parts or before.parts:  # at least one is numbered
+    if label.segments or before.segments:  # at least one is numbered
         return _SCORE_OF_NEXT_NUMBER if label.follows(before) else _SCORE_OF_UNLIKE_SIBLING
     return 0 if label.bullet == before.bullet else _SCORE_OF_UNLIKE_SIBLING
 
@@ -220,8 +217,8 @@ def _movable_rows(item: Item, *, is_thorough: bool) -> Iterator[Item]:
         if child.is_method:  # words on how a row is scored stay with that row
             continue
         yield child
-        parts = child.scored_children
-        are_fixed = all(part.is_method or part.label.extends(child.label) for part in parts)
+        components = child.scored_children
+        are_fixed = all(row.is_method or row.label.extends(child.label) for row in components)
         # A child without printed points has no sum that its rows could fail.
         if child.points is None or are_fixed:
             continue
@@ -230,7 +227,7 @@ def _movable_rows(item: Item, *, is_thorough: bool) -> Iterator[Item]:
 
 
 def _may_head(row: Item, following: Item) -> bool:
-    """Say whether the *following* row may be the first part of *row*, judging by their labels."""
+    """Say whether the *following* row may be the first component of *row*, judging by their labels."""
     if not row.points:
         return False
     if row.is_numbered and following.is_numbered:  # `a)` may begin a list under `2`, but `3` not
@@ -262,7 +259,7 @@ def _rebuild(item: Item, trees: Sequence[_Tree], rows: Sequence[Item]) -> None:
     while pending:
         parent, tree = pending.pop()
         parents[tree.item] = parent
-        pending += [(tree.item, part) for part in tree.parts]
+        pending += [(tree.item, subtree) for subtree in tree.subtrees]
     # All rows are taken off first, and then added in the order of the table.
     for row in (item, *rows):
         row.children = [child for child in row.children if child not in parents]

@@ -1,7 +1,6 @@
 """The key `review` of each imported criterion: why it is still `open`, a `proposed` rule, and what was `read`.
 
-The last is a fingerprint of its words and rule. An `Item` is a row of the table, and a `Question` is what a row leaves
-open. A question *marks* the criteria that a person must confirm because of it.
+The last is a fingerprint of its words and rule.
 """
 
 from __future__ import annotations
@@ -60,13 +59,13 @@ def _pass_to_criteria(
         row = question.item.row
         owner = owners.get(row)  # the criterion of which the row is a part
         if question.governs in criteria_under:  # it is about a rule for a whole heading
-            marked = criteria_under[question.governs]
+            flagged = criteria_under[question.governs]
         else:
-            marked = [owner or _neighbour(question.item, criteria)]
+            flagged = [owner or _neighbour(question.item, criteria)]
         # A criterion that gets the question of some other row is told which row that is.
         title = shorten(question.item.title, MAX_TITLE, placeholder="…")
         reason_with_row = word("rule_review.of_row").filled(row, title, question.reason)
-        for drafted in marked:
+        for drafted in flagged:
             reason = question.reason if drafted is owner else reason_with_row
             yield row, drafted.body["id"], reason
 

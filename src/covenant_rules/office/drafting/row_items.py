@@ -1,8 +1,7 @@
-"""Turn the printed rows of a scoring table into items, the nodes from which its outline is built.
+"""Turn the printed rows of a scoring table into the items from which its outline is built.
 
-A row gives one item for itself, and *method* items for what its other cells say about how it is scored. Those words
-may stand in a column of methods (`Cách chấm`) or of remarks, in a cell for a bonus or penalty, or in a header.
-A row's *detail* is its number in a second column of points. A row's *name* is like `15` or `2:15`.
+A row gives one item for itself, and method items for words in a column of methods (`Cách chấm`) or of remarks, in a
+cell for a bonus or penalty, or in a header. A row's *detail* is its number in a second column of points.
 """
 
 from __future__ import annotations
@@ -15,8 +14,8 @@ from covenant_rules.files.tabular.labels import is_signature
 from covenant_rules.office.drafting.items import MAX_RULE_TEXT, Item
 from covenant_rules.office.drafting.words import says
 from covenant_rules.office.rule_text.clauses import read_rate
+from covenant_rules.office.rule_text.components import highest_clause_points, likely_components
 from covenant_rules.office.rule_text.parser import parse_rule_text
-from covenant_rules.office.rule_text.parts import highest_clause_points, likely_parts
 from covenant_rules.office.rule_text.sentences import figures_about_points
 from covenant_rules.office.rule_text.statements import Cap, Clause, Exemption, Unread
 from covenant_rules.office.rule_text.vocabulary import CHOICE, POINTS_UNIT, search_pattern
@@ -105,7 +104,7 @@ def _with_scoring_words(
 ) -> list[Item]:
     """Return *item*, updated by its words on scoring, and after it the items that hold those words.
 
-    *method* is the rule in the row's cells, and *stacked* are the parts that its cell of points lists.
+    *method* is the rule in the row's cells, and *stacked* are the components that its cell of points lists.
     """
     # Some tables have a second column of points, for what the words on scoring in this row are worth.
     details = []
@@ -292,14 +291,14 @@ def _points_in_words(method: str) -> Fraction | None:
     ]
     if not levels:
         return None
-    # The words may have several parts, each with its own levels. The best levels of all parts add up.
-    return sum(map(highest_clause_points, likely_parts(levels)), Fraction()) or None
+    # The words may have several components, each with its own levels. The best levels of all components add up.
+    return sum(map(highest_clause_points, likely_components(levels)), Fraction()) or None
 
 
 def _take_stacked_points(item: Item, row: PrintedRow) -> list[Item]:
-    """Return the parts of a row whose cell of points has a number beside each line of its text; update *item*.
+    """Return the components of a row whose cell of points has a number beside each line of its text; update *item*.
 
-    With `5`, `3` and `2` beside a title and two listed lines, the row has 5 points, and its parts 3 and 2.
+    With `5`, `3` and `2` beside a title and two listed lines, the row has 5 points, and its components 3 and 2.
     """
     figures = _numbers_by_line(row.points_text)
     if len(figures) <= 1:
@@ -315,7 +314,7 @@ def _take_stacked_points(item: Item, row: PrintedRow) -> list[Item]:
     if len(lines_with_label) == len(others) and first == sum(others) and not first_label.bullet:
         item.points = first  # it stands beside the title
         figures = others
-    # The parts are the last lines of the text. If there are too few, they stay without words.
+    # The components are the last lines of the text. If there are too few, they stay without words.
     texts = lines[-len(figures) :] if len(lines) >= len(figures) else ["…"] * len(figures)
     return [
         Item(item.row, text, points=points, is_method=True)

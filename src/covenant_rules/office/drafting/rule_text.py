@@ -1,9 +1,6 @@
 """Gather the words of a criterion from its row and the rows under it, as one wording and as parsed statements.
 
-An `Item` is a row; a *method* item holds words on how its row is scored. In a section of bonuses or penalties a row has
-a *sign*, and the points that it prints are its *limit*. Among *statements*, a `Clause` is a condition with its points
-(with a *rate*, for each case), and a `Cap` limits several. A `Requirement` is only listed for a person, whereas
-`Unread` words keep the rule from being applied.
+A `Requirement` is a statement that is only listed for a person.
 """
 
 from __future__ import annotations
@@ -160,7 +157,7 @@ def _level(row: Item, points: Fraction, standard: Fraction, origin: Origin) -> l
             row.title,
             points,
             threshold=read_threshold(before_basis),
-            is_label=True,
+            is_verbless=True,
         )
         return [level, *statements]
     first = awards[0]

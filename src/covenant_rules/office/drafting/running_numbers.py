@@ -1,7 +1,6 @@
 """Find the criteria that are numbered through the whole table, across headings that have numbers of their own.
 
-In a table numbered 1, 1, 2, 2, 3, the first 1 and one of the 2s may be headings, and the others a *run* of criteria.
-An `Item` is a row, and its `worth` is its standard points.
+In a table numbered 1, 1, 2, 2, 3, the first 1 and one of the 2s may be headings, and the others a run of criteria.
 """
 
 from __future__ import annotations
@@ -45,7 +44,7 @@ def _longest_run(numbered: Sequence[Item], *, by_points: bool) -> list[Item]:
     """
     run: list[Item] = []
     for item in numbered:
-        number = int(item.label.parts[0])
+        number = int(item.label.segments[0])
         if number == len(run) + 1:
             run.append(item)
         elif run and number == len(run):  # the last number comes again
@@ -60,7 +59,7 @@ def _longest_run(numbered: Sequence[Item], *, by_points: bool) -> list[Item]:
 def _inserted(items: Sequence[Item], run: Sequence[Item]) -> Iterator[Item]:
     """Yield the criteria that were inserted into *run* without renumbering it, such as `3a` between 3 and 4.
 
-    Rows `3a` and `3b` could also be the parts of 3, but then their points would add up to its own.
+    Rows `3a` and `3b` could also be the components of 3, but then their points would add up to its own.
     """
     rows = [item for item in items if item.is_numbered]
     running = set(run)

@@ -1,6 +1,6 @@
 """Choose which tables of a file make up the scoring table.
 
-One scoring table may be printed as a *run* of several, such as one for each page or section. Each run is a *candidate*.
+One scoring table may be printed as a run of several, such as one for each page or section.
 A table's *caption* is the heading above it. Its `hint` for a column says what the header suggests, such as standard
 points or penalties. An outline *has proof* if some printed sum is that of the rows under it.
 """
@@ -118,14 +118,14 @@ def _runs(tables: Sequence[ScoringTable]) -> Iterator[list[ScoringTable]]:
 
 
 def _continues(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
-    """Say whether a table is the next part of *run*, and not another form."""
+    """Say whether a table continues *run*, and is not another form."""
     if table.is_continuation:  # it was recognised as the rest of the table before it
         return True
     caption = caption_row(table)
     # A table under `Điểm thưởng` (bonus points) adds to the one before it, whatever its columns.
     if caption is not None and sign_of(caption.title):
         return True
-    # Any other part must have its points in the same column.
+    # Any other table must have its points in the same column.
     if table.columns.points != run[-1].columns.points or not _names_points(table):
         return False
     previous_caption = caption_row(run[-1])
@@ -142,7 +142,7 @@ def _continues(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
     # numbers must not start over.
     is_next_page = table.headers == run[-1].headers and not table.preamble
     begins_anew = first_row.label == first_of_run.label
-    return (is_next_page or bool(first_row.label.parts)) and not begins_anew
+    return (is_next_page or bool(first_row.label.segments)) and not begins_anew
 
 
 def caption_row(table: ScoringTable) -> PrintedRow | None:
@@ -156,7 +156,7 @@ def caption_row(table: ScoringTable) -> PrintedRow | None:
     default_caption = _ADJUSTMENTS.get(table.hint(table.columns.points))
     for line in reversed(table.preamble[-2:]):
         label, text = split_label(" ".join(line.split()))
-        if sign_of(text) or (label.parts and not default_caption):
+        if sign_of(text) or (label.segments and not default_caption):
             return PrintedRow(table, 0, label, text, points_in_title(text))
     if default_caption and not table.is_continuation:  # a continuation stays under the earlier one
         return PrintedRow(table, 0, Label(), default_caption)
@@ -195,7 +195,7 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
     possible_running_rows = list(running_rows(items))
     outline = build_outline(items, regrouper)
     # If the sums fail, the table may number its criteria 1, 2, 3 straight through headings that have numbers of their
-    # own. Such a reading is taken only if it makes all sums hold.
+    # own. Such an outline is taken only if it makes all sums hold.
     if not outline.is_proved:
         for running in possible_running_rows:
             fresh_items = items_of(rows)

@@ -1,7 +1,5 @@
 """Which rows of an outline print bonuses or penalties in the column of standard points.
 
-An `Item` is a row. Its `worth` is its standard points or, where it prints none, the `parts_sum` of its children.
-A row that gets a *sign*, `bonus` or `penalty`, has no standard points any more: what it prints becomes its *limit*.
 `sign_of` reads the sign in a title such as `Điểm thưởng` (bonus points) or `Điểm trừ` (penalty points).
 """
 
@@ -36,7 +34,7 @@ def sign_mixed_sections(root: Item, questions: list[Question]) -> None:
                 questions.append(question_about(row, "which_sign"))
 
 
-def mark_adjustments(parent: Item, printed_sums: Collection[Fraction | None]) -> None:
+def sign_adjustments(parent: Item, printed_sums: Collection[Fraction | None]) -> None:
     """Find the sections under *parent* whose titles say “bonuses” or “penalties”, and give them that sign.
 
     Their numbers then no longer count as standard points. *printed_sums* are the totals that the table prints for
@@ -53,7 +51,7 @@ def mark_adjustments(parent: Item, printed_sums: Collection[Fraction | None]) ->
     for child, sign in signs.items():
         if sign is None or (sign == "bonus" and has_only_bonus):
             # It holds standard points, but may have bonuses or penalties further down.
-            mark_adjustments(child, [child.points])
+            sign_adjustments(child, [child.points])
         elif sign == "penalty" or not (sum_counts_bonus and all(map(is_proved, child.walk()))):
             # A bonus that the total counts, and whose own sums hold, stays standard, or it would count twice.
             _give_sign(child, sign)
@@ -67,10 +65,10 @@ def _settle_signs(parent: Item) -> None:
     """
     for row in parent.children:
         # `Điểm cộng: +20` (added points) above all rows of a section of 20 says how its points are earned.
-        repeats_section = row.plus_points == parent.points and row.worth == parent.parts_sum
+        repeats_section = row.plus_points == parent.points and row.worth == parent.sum_below
         if row.children and row.plus_points and repeats_section:
             _count_as_standard(row)
-    if not parent.points or parent.points == parent.parts_sum:
+    if not parent.points or parent.points == parent.sum_below:
         return  # there is no sum to go by, or it holds already
     _count_needed_bonuses(parent, parent.points)
     _sign_unmarked_penalties(parent)
@@ -83,7 +81,7 @@ def _count_needed_bonuses(parent: Item, points: Fraction) -> None:
     """
     with_plus = [row for row in parent.walk() if row.plus_points]
     plus_sum = sum(row.plus_points or 0 for row in with_plus)
-    if parent.parts_sum < points <= parent.parts_sum + plus_sum:
+    if parent.sum_below < points <= parent.sum_below + plus_sum:
         for row in with_plus:
             _count_as_standard(row)
 
@@ -94,7 +92,7 @@ def _sign_unmarked_penalties(parent: Item) -> None:
     That is done only if the other rows alone reach the points of *parent*, or there are no others.
     """
     losses = [row for row in parent.scored_children if not row.children and _names_own_loss(row)]
-    if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
+    if parent.sum_below - sum(row.worth for row in losses) in (0, parent.points):
         for row in losses:
             _give_sign(row, "penalty")
 

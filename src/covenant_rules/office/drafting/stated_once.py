@@ -1,11 +1,8 @@
 """Carry a rule that a table states once to all of its rows, as if each of them printed it.
 
-A merged cell and `Như trên` (as above) mean the rule above; a blank cell does not. A *rule of targets* says what
-meeting or missing a plan earns. On a heading, or around the table, it is for the rows that have a unit of measure and
-no rule.
-
-An `Item` is a row of the outline, and a *method* item under it holds words on how it is scored. A row's `rule_source`
-says where its rule came from. The *closing notes* are the rows of mere words that end the table.
+A merged cell and `Như trên` (as above) mean the rule above; a blank cell does not. A rule of targets on a heading, or
+around the table, is for the rows that have a unit of measure and no rule. A row's `rule_source` says where its rule
+came from. The *closing notes* are the rows of mere words that end the table.
 """
 
 from __future__ import annotations
@@ -73,12 +70,12 @@ def carry_rules(candidate: Candidate) -> set[str]:
     without_rule = [row for row in without_rule if not row.rule_source]
     targets = _measured(without_rule) if units else list(filter(_seems_a_target, without_rule))
     used_paragraphs = _carry_from_outside(candidate, targets, closing_notes)
-    _mark_shared_target_rules(criteria)
+    _flag_shared_target_rules(criteria)
     return used_paragraphs
 
 
-def _mark_shared_target_rules(criteria: Sequence[Item]) -> None:
-    """Mark each criterion whose rule of targets was carried to it, or is printed in other rows too."""
+def _flag_shared_target_rules(criteria: Sequence[Item]) -> None:
+    """Flag each criterion whose rule of targets was carried to it, or is printed in other rows too."""
     counts = Counter(map(wording_of, criteria))
     for criterion in criteria:
         wording = wording_of(criterion)
@@ -156,7 +153,7 @@ def _carry_down(nodes: Sequence[Item], rows: Mapping[str, PrintedRow]) -> None:
 
 def _states_rule(node: Item, cell: str) -> bool:
     """Say whether a cell of a row was taken for words about its points."""
-    texts = [node.text.partition("\n")[2], *(part.text for part in node.children if part.is_method)]
+    texts = [node.text.partition("\n")[2], *(item.text for item in node.children if item.is_method)]
     return any(cell[:MAX_RULE_TEXT] in text for text in texts) and any(map(str.isalpha, cell))
 
 
@@ -165,11 +162,11 @@ def _remove_cell(node: Item, cell: str) -> None:
     node.text = node.text.removesuffix(f"\n{cell}")
     node.bonus = node.bonus.replace(cell, "")
     node.penalty = node.penalty.replace(cell, "")
-    for part in node.children:
-        if part.is_method:
-            part.text = part.text.replace(cell, "", 1).strip()
+    for child in node.children:
+        if child.is_method:
+            child.text = child.text.replace(cell, "", 1).strip()
     node.children = [
-        part for part in node.children if part.text or part.has_figure or not part.is_method
+        child for child in node.children if child.text or child.has_figure or not child.is_method
     ]
 
 

@@ -1,8 +1,7 @@
 """Build the outline of a scoring table, and find out which printed sum belongs to what.
 
-An `Item` is a row. Its `worth` is its standard points or, where it prints none, the `parts_sum` of its children.
 A *section* is a row directly under the root. A row such as `Tổng cộng` (total) is the *subtotal* of a section, or a
-*grand total* of the whole table. A row with a *sign* is a bonus or a penalty, and its *limit* is the points it prints.
+*grand total* of the whole table.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ from covenant_rules.office.drafting.arithmetic import (
 from covenant_rules.office.drafting.items import Item, Question, question_about
 from covenant_rules.office.drafting.outline import Total, outline_by_numbers
 from covenant_rules.office.drafting.regrouping import Regrouper
-from covenant_rules.office.drafting.signs import mark_adjustments, sign_mixed_sections
+from covenant_rules.office.drafting.signs import sign_adjustments, sign_mixed_sections
 from covenant_rules.office.drafting.words import sign_of
 from covenant_rules.office.scoring_tables.printed import match_points, section_of_total_row
 
@@ -46,14 +45,14 @@ class Outline:
     def is_proved(self) -> bool:
         """Whether all sums hold as the rows are numbered."""
         root = self.root
-        sums_hold = root.worth == root.parts_sum and all(map(is_proved, root.walk()))
+        sums_hold = root.worth == root.sum_below and all(map(is_proved, root.walk()))
         return sums_hold and not self.questions
 
     @property
     def has_proof(self) -> bool:
         """Whether some printed sum is that of several rows under it."""
         sums = (item for item in self.root.walk() if item.points and len(item.scored_children) > 1)
-        return any(item.points == item.parts_sum for item in sums)
+        return any(item.points == item.sum_below for item in sums)
 
 
 def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
@@ -74,7 +73,7 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     for section in root.children:
         settle_choices(section)
     sign_mixed_sections(root, questions)
-    mark_adjustments(root, printed_sums)
+    sign_adjustments(root, printed_sums)
     settle_choices(root)
     _cut_after_total(root, grand_totals)
 
@@ -96,8 +95,8 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
 def _without_bonus(printed_total: Fraction, root: Item) -> Fraction:
     """Return the standard points that a total stands for: 105 over rows of 100 and a bonus of 5 means 100."""
     bonus = sum(section.limit or 0 for section in root.children if section.sign == "bonus")
-    includes_bonus = printed_total == root.parts_sum + bonus
-    return root.parts_sum if includes_bonus else printed_total
+    includes_bonus = printed_total == root.sum_below + bonus
+    return root.sum_below if includes_bonus else printed_total
 
 
 def _bound_rates(heading: Item) -> None:
@@ -108,7 +107,7 @@ def _bound_rates(heading: Item) -> None:
     """
     if not heading.points or not is_group(heading):
         return
-    is_full = heading.points == heading.parts_sum
+    is_full = heading.points == heading.sum_below
     for row in heading.children:
         if row.points == heading.points:  # a subheading with all the points shares that cap
             _bound_rates(row)
@@ -127,7 +126,7 @@ def _is_rate(row: Item) -> bool:
 def _whole_total(root: Item, totals: Sequence[Item]) -> Item | None:
     """Return the largest total, or the one before bonuses where the table prints both."""
     has_bonus = any(row.sign == "bonus" or row.bonus for row in root.walk())
-    standard = root.parts_sum
+    standard = root.sum_below
     return max(
         totals, key=lambda row: (has_bonus and row.worth == standard, row.worth), default=None
     )
@@ -217,7 +216,7 @@ def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
         in_root_sum = [
             row for row in surplus if all(above.points is None for above in row.ancestry()[1:])
         ]
-        if root.parts_sum - sum(row.worth for row in in_root_sum) == root.points:
+        if root.sum_below - sum(row.worth for row in in_root_sum) == root.points:
             for row in surplus:
                 (row.parent or root).children.remove(row)
         return  # only the first such total counts

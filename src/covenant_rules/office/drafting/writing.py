@@ -1,6 +1,6 @@
 """Write a draft as YAML that people go on editing: what fits on a line stands on one, and comments quote the table.
 
-A value that is written on one line is in *flow* style, as `{each: 0.5}`. The *notes* of an entry are its comments.
+A value that is written on one line is in *flow* style, as `{each: 0.5}`. The notes of an entry become its comments.
 """
 
 from __future__ import annotations
@@ -111,16 +111,16 @@ def _fits(value: object, before: str) -> bool:
     """Say whether *value* can stand on one line after *before*; an entry that may have comments cannot."""
     if isinstance(value, Noted):
         return False
-    parts: Sequence[object] = []
+    elements: Sequence[object] = []
     if isinstance(value, Mapping):
-        parts = list(value.values())
+        elements = list(value.values())
     elif isinstance(value, list | tuple):
-        parts = value
-    nested = [part for part in parts if isinstance(part, Noted | Mapping | list | tuple)]
+        elements = value
+    nested = [inner for inner in elements if isinstance(inner, Noted | Mapping | list | tuple)]
     # The last value of a flat mapping, such as a long title, may run past the end of the line.
-    is_flat_mapping = isinstance(value, Mapping) and parts and not nested
-    overhang = len(_flow(parts[-1])) if is_flat_mapping else 0
-    if not all(_fits(part, before="") for part in nested):
+    is_flat_mapping = isinstance(value, Mapping) and elements and not nested
+    overhang = len(_flow(elements[-1])) if is_flat_mapping else 0
+    if not all(_fits(inner, before="") for inner in nested):
         return False
     return len(before + _flow(value)) - overhang <= WIDTH
 

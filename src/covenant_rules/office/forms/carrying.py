@@ -1,11 +1,7 @@
 """Carry the answers on outdated Excel forms over to today's covenant, so that new forms can start from them.
 
-A form is *outdated* if the covenant or the registrations have changed since it was made. Its rows are paired with
-today's by their titles, since their hidden *keys* change with the numbering. An answer is *lost* if its question is
-gone or refuses it, and *changed* if it is carried to other words or points. Both get a warning.
-
-An `Outline` has one unit's rows by key. Its `nodes` are the contents, headings and criteria, the `owners` of a
-question are its criteria, and the *subject* of a special row, such as an exemption, is the row that it is about.
+Rows are paired by their titles, since their keys change with the numbering. An answer is *lost* if its question is gone
+or refuses it, and *changed* if it is carried to other words or points. Both get a warning.
 """
 
 from __future__ import annotations
@@ -258,25 +254,25 @@ class _Carrier:
             is_node = key in old.nodes  # such a row takes a self-score, not a result
             span = filled[SELF_SCORE if is_node else VALUE].span
             answer = _answer_text(key, filled, old)
-            # An exemption, say, is about its criterion's row. An ordinary row is its own subject.
-            subject = old.subject(key)
+            # An exemption, say, is about its criterion's row. An ordinary row is its own referent.
+            referent = old.referent(key)
             is_row_gone = key not in pairs
             # The figure of a deleted criterion may still be declared, but its row is then only an `extra` one, which
             # the covenant does not ask for.
-            if is_row_gone or (old.owners.get(subject) and new_rows[pairs[subject]].extra):
+            if is_row_gone or (old.owners.get(referent) and new_rows[pairs[referent]].extra):
                 if answer:
                     self.lost[span] = Text.same(answer)
                 continue
-            new_subject = new_rows[pairs[subject]]
+            new_referent = new_rows[pairs[referent]]
             # Copy what was filled in. A number beside a heading or a content is only a sum, and is not taken.
             if not is_node:
                 self.form.take_answer(unit, pairs[key], filled)
-            elif new_subject.kind is Kind.CRITERION:
-                self.form.take_self_score(unit, new_subject.number, filled)
+            elif new_referent.kind is Kind.CRITERION:
+                self.form.take_self_score(unit, new_referent.number, filled)
             if answer:
                 self.carried[span] = answer  # for later messages
                 is_certain = key in certain_pairs
-                change = _change_of_row(key, answer, new_subject, old, new, is_certain=is_certain)
+                change = _change_of_row(key, answer, new_referent, old, new, is_certain=is_certain)
                 if change is not None:
                     self.changed[span] = change
 
@@ -292,23 +288,23 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
     entries = [row.text(name) for name in (VALUE, EVIDENCE, SELF_SCORE, NOTE) if row.text(name)]
     if not entries:
         return ""
-    return f"{old.unit_name}, “{old.label(old.subject(key))}” = {', '.join(entries)}"
+    return f"{old.unit_name}, “{old.label(old.referent(key))}” = {', '.join(entries)}"
 
 
 def _change_of_row(
-    key: str, answer: str, new_subject: Row, old: Outline, new: Outline, *, is_certain: bool
+    key: str, answer: str, new_referent: Row, old: Outline, new: Outline, *, is_certain: bool
 ) -> Text | None:
     """Return why a person should check the *answer* copied from the old row *key*; None if there is no reason.
 
-    *new_subject* is today's row that the answer is about, and *is_certain* says that the two rows surely match.
+    *new_referent* is today's row that the answer is about, and *is_certain* says that the two rows surely match.
     """
-    old_key = old.subject(key)
-    new_key = new_subject.key
+    old_key = old.referent(key)
+    new_key = new_referent.key
     # A row that was only likely to match, and has other words, may ask something else.
     if not is_certain and old.label(old_key) != new.label(new_key):
         return word("papers.carried_reworded").filled(old.label(old_key), new.label(new_key))
     # Points that were given out of other standard points may no longer fit.
-    if _is_points(key, new_subject) and old.points(old_key) != new.points(new_key):
+    if _is_points(key, new_referent) and old.points(old_key) != new.points(new_key):
         other_points = word("papers.carried_points")
         return other_points.filled(answer, old.points(old_key), new.points(new_key))
     return None

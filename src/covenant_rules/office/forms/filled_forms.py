@@ -1,11 +1,7 @@
 """An Excel form as it came back from a unit: its passport, and its rows by their hidden ids.
 
-The *passport* is a hidden sheet that says for which covenant, edition and stage the form was made. Each *page* is
-a sheet with a hidden row that names its columns. A row has two hidden ids: its *owner*, the unit that fills it in,
-and its *key*, which is what a report has as its `measure`, such as `late` or `waiver:1.1/2`. The key of a row that
-asks for nothing begins with `REMARK_KEY_PREFIX`. Where the covenant lists tasks, they have a plain sheet of their own.
-
-A `Grid` is a worksheet, counted from 1, and a `Box` is one of its cells. A `Cell` is a value taken for a report.
+A row has two hidden ids: its *owner*, the unit that fills it in, and its key. Where the covenant lists tasks, they have
+a plain sheet of their own. A `Box` is a cell of a grid, and a `Cell` is a value taken for a report.
 """
 
 from __future__ import annotations

@@ -1,11 +1,7 @@
 """Read a filled Excel form into the cells of a report. Rows are found by hidden ids, so nothing is guessed or dropped.
 
 Each row is compared with the *expected* row, which would be printed now. Points must agree; another title or target
-gets a warning. A form is *current* if the covenant and the registrations are still those that it was made from, and
-else *outdated*. A difference is damage on a current form; on an outdated one it is a change, which refuses the form.
-
-A row is known by its unit and its *key*, such as `late` for a figure. A key that begins with `#`, such as `#1.1`,
-is that of a content, heading, criterion or remark. An `Outline` knows what stands above each row of one unit.
+gets a warning. A difference is damage on a current form; on an outdated one it is a change, which refuses the form.
 An expected row is `extra` if the covenant does not ask for it, and it is only laid out because the form has its key.
 """
 

@@ -1,8 +1,8 @@
 """Excel forms of version 1, written by release 666de8e8.
 
 They have the unit of measure where later forms say how a row is scored, and no column for self-scores.
-Their *passport*, the hidden worksheet, has a line for each row that was printed: the word `row`, the row's unit and
-key, three further cells, and then its texts, which begin with number, title, points and target.
+Their passport has a line for each row that was printed: the word `row`, the row's unit and key, three further cells,
+and then its texts, which begin with number, title, points and target.
 """
 
 from __future__ import annotations

@@ -1,13 +1,13 @@
 """Which row of an old form is which row of today's. All that a form keeps of its edition is what it prints.
 
-An `Outline` has one unit's rows by their *keys*, of which there are these kinds:
+There are these kinds of keys:
 
-- `#unit:…`: the unit's name, with which each page begins. `#` marks a row that asks for nothing.
-- `#1.1`: a *node*, that is a content, heading or criterion. It prints its standard points.
+- `#unit:…`: the unit's name, with which each page begins.
+- `#1.1`: a node, which prints its standard points.
 - `late` or `late@h1`: a *question*, which asks for a figure, perhaps in one period. So does, here, the waiver of a
-  line, `waiver:1.1/2`. Its *owners* are the criteria that it belongs to.
+  line, `waiver:1.1/2`.
 - `#1.2:late`: a remark under a criterion whose figure is asked elsewhere.
-- `points:1.1`, `not_applicable:1.1@h1` or `invalid:late`: a special row. Its *subject* is the row that it is about.
+- `points:1.1`, `not_applicable:1.1@h1` or `invalid:late`: a special row.
 
 Keys change when a covenant is renumbered, so rows are paired by *descriptions*: their titles with those above them.
 """
@@ -176,7 +176,7 @@ class Outline:
                 owners[key].append(f"{REMARK_KEY_PREFIX}{criterion_id}")
         for key in self.texts:
             # Remarks ask for nothing, and a row such as an exemption follows the row that it is about.
-            is_question = not key.startswith(REMARK_KEY_PREFIX) and self.subject(key) == key
+            is_question = not key.startswith(REMARK_KEY_PREFIX) and self.referent(key) == key
             if is_question:
                 self.owners[key] = [owner for owner in owners[key] if owner in self.nodes]
 
@@ -207,7 +207,7 @@ class Outline:
 
     def headings(self, key: str) -> list[str]:
         """Return the keys of the headings above a row, or above the row that it is about."""
-        parents = self.parents.get(self.node_of(self.subject(key)), [])
+        parents = self.parents.get(self.node_of(self.referent(key)), [])
         return parents[1:]  # the first is the content
 
     @cached_property
@@ -234,19 +234,19 @@ class Outline:
         """Return the standard points of a row, or of its first criterion."""
         return self.texts[self.node_of(key)][POINTS]
 
-    def subject(self, key: str) -> str:
+    def referent(self, key: str) -> str:
         """Return the key of the row that a special row is about; any other row is about itself."""
-        mark, colon, name = key.partition(":")
-        if not colon or mark not in MARKS:
+        prefix, colon, name = key.partition(":")
+        if not colon or prefix not in MARKS:
             return key
-        if mark == Kind.INVALID:  # `invalid:late@h1` is about `late@h1`
-            subject = name
-        elif mark == Kind.WAIVER:  # `waiver:1.1/2@h1` is about `waiver:1.1/2`
-            subject = key.partition("@")[0]
+        if prefix == Kind.INVALID:  # `invalid:late@h1` is about `late@h1`
+            referent = name
+        elif prefix == Kind.WAIVER:  # `waiver:1.1/2@h1` is about `waiver:1.1/2`
+            referent = key.partition("@")[0]
         else:  # `points:1.1@h1` is about `#1.1`
-            subject = f"{REMARK_KEY_PREFIX}{name.partition('@')[0]}"
+            referent = f"{REMARK_KEY_PREFIX}{name.partition('@')[0]}"
         # If the form lacks that row, the special row has to stand for itself.
-        return subject if subject in self.texts else key
+        return referent if referent in self.texts else key
 
     def questions(self) -> dict[str, list[Description]]:
         """Return the descriptions by which each question is recognised on another form.
@@ -342,20 +342,20 @@ def _comparable(title: str) -> str:
 
 
 def _with_special_rows(pairs: Mapping[str, str], old: Outline) -> dict[str, str]:
-    """Return *pairs* with the special rows of *old*, each of which follows its subject.
+    """Return *pairs* with the special rows of *old*, each of which follows its referent.
 
     If `#1.1` is now `#1.2`, then `points:1.1@h1` becomes `points:1.2@h1`.
     """
     special = {}
     for key in old.texts:
-        subject = old.subject(key)
+        referent = old.referent(key)
         # An ordinary row needs nothing more, and a special row is lost with the row that it is about.
-        if subject == key or subject not in pairs:
+        if referent == key or referent not in pairs:
             continue
-        mark = key.partition(":")[0]
-        # The bare id of today's subject: `1.2` for `#1.2`, and `1.2/1` for `waiver:1.2/1`.
-        new_id = pairs[subject].removeprefix(REMARK_KEY_PREFIX).removeprefix(f"{mark}:")
-        # The subject of a rejection is a figure, whose key already has the period.
-        period = None if mark == Kind.INVALID else key.partition("@")[2]
-        special[key] = f"{mark}:{id_at_period(new_id, period or None)}"
+        prefix = key.partition(":")[0]
+        # The bare id of today's referent: `1.2` for `#1.2`, and `1.2/1` for `waiver:1.2/1`.
+        new_id = pairs[referent].removeprefix(REMARK_KEY_PREFIX).removeprefix(f"{prefix}:")
+        # The referent of a rejection is a figure, whose key already has the period.
+        period = None if prefix == Kind.INVALID else key.partition("@")[2]
+        special[key] = f"{prefix}:{id_at_period(new_id, period or None)}"
     return {**pairs, **special}

@@ -1,9 +1,8 @@
 """Whose scores each column of a filled scoring table holds, and of which stage.
 
 Only the headers tell. A column's *header* is the texts of the cells above it, from the top, such as
-`("Xã An Bình", "Tự chấm")`: a commune, and its self-score. `hint_of` says what one text suggests: `Hint.SCORE` is
-points that somebody gave, and `Hint.POINTS` is points without saying whose. `table.columns` has the columns of the
-covenant itself, such as `text` for the titles and `points` for the standard. The vocabulary knows units and periods.
+`("Xã An Bình", "Tự chấm")`: a commune, and its self-score. `Hint.SCORE` is points that somebody gave, and `Hint.POINTS`
+is points without saying whose. The vocabulary knows units and periods.
 """
 
 from __future__ import annotations

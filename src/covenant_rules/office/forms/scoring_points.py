@@ -1,8 +1,7 @@
 """Read one column of a filled scoring table: the points of each criterion, checked against the printed sums.
 
-A *node* is a content, heading or criterion. Its `part` is that object, and its `parents` go from the innermost out to
-the content. `matching` has the row of each node, and the *details* under a criterion: rows for its levels, bonuses and
-penalties. The `points` of a row or a part are its standard points, and a *score* is what was written in the column.
+A node's `item` is its object in the covenant, and its `parents` go from the innermost out to the content. The `points`
+of a row or an item are its standard points, and a *score* is what was written in the column.
 
 A score goes into the report as stated points. But a *graded* criterion has a measure for the points that a person
 gives, and there the score is that figure.
@@ -89,12 +88,12 @@ class ColumnReader:
         for node in nodes:
             if node in stated_contents:
                 cells += self._read_content(node)
-            elif isinstance(node.part, Criterion) and node.parents[-1] not in stated_contents:
+            elif isinstance(node.item, Criterion) and node.parents[-1] not in stated_contents:
                 # A criterion without standard points, such as a bonus, may be left empty.
-                if node.part.points and not self._is_filled(node):
+                if node.item.points and not self._is_filled(node):
                     left_empty.append(node)
                 else:
-                    cells += self._read_criterion(node, node.part)
+                    cells += self._read_criterion(node, node.item)
         if left_empty:
             self._report_missing(left_empty)
         # The sums in the table give no cells. They are only compared with what the criteria add up to.
@@ -189,7 +188,7 @@ class ColumnReader:
         score = self._score(row)
         if score is not None:
             self.points[node] = -abs(score) if _has_only_penalties(node) else score
-            yield self._cell(row, f"{STATED}:{node.part.id}", self.points[node])
+            yield self._cell(row, f"{STATED}:{node.item.id}", self.points[node])
 
     def _read_criterion(self, node: Node, criterion: Criterion) -> Iterator[Cell]:
         """Yield the one cell of a criterion, unless it has an error: an exemption, stated points or a graded figure."""
@@ -286,12 +285,12 @@ class ColumnReader:
     def _ticked_level(self, details: Sequence[PrintedRow]) -> dict[PrintedRow, Fraction]:
         """Return the one level among several that has a tick such as "x", with the points that it prints.
 
-        Where several levels are marked, none is returned: crosses may also mean "leave empty".
+        Where several levels are ticked, none is returned: crosses may also mean "leave empty".
         """
         levels = {row: row.points for row in details if row.points is not None and row.points >= 0}
-        marked = [row for row in levels if self._text(row)]
-        if len(levels) > 1 and len(marked) == 1 and self._text(marked[0]) in _TICKS:
-            return {marked[0]: levels[marked[0]]}
+        ticked = [row for row in levels if self._text(row)]
+        if len(levels) > 1 and len(ticked) == 1 and self._text(ticked[0]) in _TICKS:
+            return {ticked[0]: levels[ticked[0]]}
         return {}
 
     def _sign(self, detail: PrintedRow, score: Fraction, criterion: Criterion) -> int:
@@ -325,7 +324,7 @@ class ColumnReader:
         rows = self.matching.rows
         any_row = next(iter(rows.values()))
         row = next((rows[node] for node in nodes if node in rows), any_row)
-        names = [node.part.id for node in nodes]
+        names = [node.item.id for node in nodes]
         if len(names) > MAX_NAMED:
             names[MAX_NAMED:] = ["…"]
         # The message names the column by its header in the first table.
@@ -340,15 +339,15 @@ class ColumnReader:
     def _add_up(self, nodes: Sequence[Node]) -> None:
         """Note in `points` what each heading and content comes to, and compare that with the sum on its row."""
         for parent, criteria in _criteria_by_parent(nodes).items():
-            content = parent.part if isinstance(parent.part, Content) else None
+            content = parent.item if isinstance(parent.item, Content) else None
             if not all(node in self.points for node in criteria):
                 continue  # one is empty, exempt or wrong
             # A mean or a best-of is no sum, so there is nothing to add up.
             if content is not None and content.combine is not Combine.SUM:
                 continue
             # A criterion without standard points is a bonus or a penalty, which a content may limit.
-            base = sum((self.points[node] for node in criteria if node.part.points), Fraction())
-            changes = [self.points[node] for node in criteria if not node.part.points]
+            base = sum((self.points[node] for node in criteria if node.item.points), Fraction())
+            changes = [self.points[node] for node in criteria if not node.item.points]
             uncapped = base + sum(changes)
             self.points[parent] = uncapped if content is None else _capped(base, changes, content)
             # The table may print the sum before or after the content's caps.
@@ -396,9 +395,9 @@ def _groups_for_total(
     groups = [contents_so_far, contents]
     # "Tổng (I+II)" or "Tổng điểm chuẩn" (total of standard points) may leave out the bonuses.
     if "+" in row.title or "chuan" in fold_for_search(row.title):
-        groups.append([node for node in contents_so_far if node.part.points])
+        groups.append([node for node in contents_so_far if node.item.points])
     groups += [[node] for node in reversed(enclosing) if not node.is_criterion]
-    fitting = [group for group in groups if sum(node.part.points for node in group) == row.points]
+    fitting = [group for group in groups if sum(node.item.points for node in group) == row.points]
     return fitting or groups
 
 
@@ -427,14 +426,14 @@ def _has_too_many_levels(level_scores: Sequence[Fraction], criterion: Criterion)
 
 def _has_only_penalties(node: Node) -> bool:
     """Say whether a node has nothing but penalties and vetoes. Units write its points with or without a minus."""
-    part = node.part
-    criteria = part.criteria if isinstance(part, Content) else [part]
+    item = node.item
+    criteria = item.criteria if isinstance(item, Content) else [item]
     lines = (line for inner in criteria if isinstance(inner, Criterion) for line in inner.lines)
     return {line.effect for line in lines} - {Effect.VETO} == {Effect.PENALTY}
 
 
 def _printed_sign(row: PrintedRow) -> int:
-    """Return whether the table prints a detail as a penalty, a bonus, or a level or part of its criterion."""
+    """Return whether the table prints a detail as a penalty, a bonus, or a level or component of its criterion."""
     if row.points is not None:  # "-2" or "5" in the column of standard points
         return _PENALTY if row.points < 0 else _LEVEL
     # Without standard points, its words tell, or an entry in the table's own columns for bonuses and penalties.

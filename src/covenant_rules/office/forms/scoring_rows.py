@@ -1,8 +1,7 @@
 """Match the rows of a filled scoring table to the contents, headings and criteria of a covenant.
 
-Each of those is a *node*. Rows and nodes are compared by their *keys*, which are their titles in one normal spelling.
-A row's `label` is its printed number, such as "1.2" or "a)", with its `parts` and its `style` of numbering.
-A *detail* is a row under a criterion, for one of its levels, bonuses or penalties.
+They are compared by their *title keys*, which are their titles in one normal spelling.
+A row's `label` is its printed number, such as "1.2" or "a)", with its `segments` and its `style` of numbering.
 """
 
 from __future__ import annotations
@@ -34,14 +33,14 @@ PRESENT_TITLES = {
 class Node:
     """A content, heading or criterion, with the key of its title and the nodes around it, innermost first."""
 
-    part: Content | Heading | Criterion
-    key: str
+    item: Content | Heading | Criterion
+    title_key: str
     parents: tuple[Node, ...]
 
     @property
     def is_criterion(self) -> bool:
         """Whether it is scored, and no sum."""
-        return isinstance(self.part, Criterion)
+        return isinstance(self.item, Criterion)
 
 
 @frozen
@@ -73,11 +72,11 @@ def nodes_of(covenant: Covenant) -> tuple[Node, ...]:
     for content in covenant.contents:
         for criterion in content.criteria:
             parents: tuple[Node, ...] = ()
-            parts: list[Content | Heading | Criterion] = [content, *criterion.headings, criterion]
-            for part in parts:
-                if part.id not in nodes:
-                    nodes[part.id] = Node(part, title_key(part.title.vi), parents)
-                parents = (nodes[part.id], *parents)
+            path: list[Content | Heading | Criterion] = [content, *criterion.headings, criterion]
+            for item in path:
+                if item.id not in nodes:
+                    nodes[item.id] = Node(item, title_key(item.title.vi), parents)
+                parents = (nodes[item.id], *parents)
     return tuple(nodes.values())
 
 
@@ -100,7 +99,7 @@ def match_rows(rows: Sequence[PrintedRow], covenant: Covenant) -> Matching:
     return matching
 
 
-def row_key(row: PrintedRow, known: Container[str]) -> str:
+def row_title_key(row: PrintedRow, known: Container[str]) -> str:
     """Return the key under which a row is among the *known* keys, or else that of its first line.
 
     Where a line break cuts a title, a covenant may have all of it or only the first line.
@@ -127,21 +126,23 @@ def _pair_rows_with_nodes(
 
     A title that occurs once on both sides pairs wherever it stands. The others are paired by their order, as in a diff.
     """
-    known_keys = {node.key for node in nodes}
-    keys = {row: row_key(row, known_keys) for row in rows}
+    known_keys = {node.title_key for node in nodes}
+    keys = {row: row_title_key(row, known_keys) for row in rows}
     row_counts = Counter(keys.values())
     nodes = _without_unprinted_parents(nodes, row_counts)
-    node_counts = Counter(node.key for node in nodes)
+    node_counts = Counter(node.title_key for node in nodes)
     # First the titles that stand once in the table and once in the covenant.
     unique = {
-        node.key: node for node in nodes if node_counts[node.key] == row_counts[node.key] == 1
+        node.title_key: node
+        for node in nodes
+        if node_counts[node.title_key] == row_counts[node.title_key] == 1
     }
     pairs = {row: unique[keys[row]] for row in rows if keys[row] in unique}
     # Then the rest, by aligning both lists of titles. Each opcode is a stretch in which they are equal, or differ.
-    matcher = SequenceMatcher(None, [*keys.values()], [node.key for node in nodes])
+    matcher = SequenceMatcher(None, [*keys.values()], [node.title_key for node in nodes])
     for change, row_start, row_end, node_start, node_end in matcher.get_opcodes():
         free_rows = [row for row in rows[row_start:row_end] if keys[row] not in unique]
-        free_nodes = [node for node in nodes[node_start:node_end] if node.key not in unique]
+        free_nodes = [node for node in nodes[node_start:node_end] if node.title_key not in unique]
         if change == "equal":
             pairs.update(zip(free_rows, free_nodes, strict=True))
         else:
@@ -155,13 +156,13 @@ def _without_unprinted_parents(nodes: Sequence[Node], row_counts: Counter[str]) 
     A content that was made around a single row has that row's title. If the table has the title less often than the
     covenant, the row must go to the criterion, so its parent is left out. *row_counts* counts the table's titles.
     """
-    node_counts = Counter(node.key for node in nodes)
+    node_counts = Counter(node.title_key for node in nodes)
     unprinted = {
         node.parents[0]
         for node in nodes
         if node.parents
-        and node.key == node.parents[0].key
-        and row_counts[node.key] < node_counts[node.key]
+        and node.title_key == node.parents[0].title_key
+        and row_counts[node.title_key] < node_counts[node.title_key]
     }
     return [node for node in nodes if node not in unprinted]
 
@@ -174,12 +175,12 @@ def _pair_changed_rows(
     The number need only end the node's id: a table may print "2" for the criterion `1.2`.
     """
     pairs = {}
-    free_nodes = {node: Label(node.part.id).parts for node in nodes}
+    free_nodes = {node: Label(node.item.id).segments for node in nodes}
     for row in rows:
-        row_number = Label(row.label.id).parts
+        row_number = Label(row.label.id).segments
         for node, node_number in free_nodes.items():
             has_number = bool(row_number) and node_number[-len(row_number) :] == row_number
-            if node.key == keys[row] or (has_number and row.points == node.part.points):
+            if node.title_key == keys[row] or (has_number and row.points == node.item.points):
                 pairs[row] = node
                 del free_nodes[node]
                 break
@@ -195,7 +196,7 @@ def _is_detail(row: PrintedRow, node: Node, matching: Matching) -> bool:
         _, node_above_total = matching.totals[-1]
         if node_above_total is node:  # a total has closed it
             return False
-    if not row.label.parts:  # it has no number
+    if not row.label.segments:  # it has no number
         return True
     # After the criterion "1.2", "a)" is a detail, but "1.3" is its neighbour.
     if row.label.style == matching.rows[node].label.style:

@@ -1,11 +1,4 @@
-"""Read the scoring table itself as a report: units hand it in with their self-scores, and appraisers add theirs.
-
-A `Grid` is a worksheet, or a table of a Word file. A *copy* is the tables that together print the covenant once; a file
-may hold a copy for each unit. A `Matching` says which row of a copy is which *node*: a content, heading or criterion.
-The rows under a criterion are its `details`. A *scorer* is the unit, stage and period of a column of scores.
-`table.columns` has the columns of the covenant itself, such as `text` for the titles and `points` for the standard,
-and `table.hint` says what a column's header suggests.
-"""
+"""Read the scoring table itself as a report: units hand it in with their self-scores, and appraisers add theirs."""
 
 from __future__ import annotations
 
@@ -25,7 +18,7 @@ from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.forms.scoring_columns import Scorer, numeric_columns, score_columns
 from covenant_rules.office.forms.scoring_points import ColumnReader, graded_line
-from covenant_rules.office.forms.scoring_rows import Matching, match_rows, nodes_of, row_key
+from covenant_rules.office.forms.scoring_rows import Matching, match_rows, nodes_of, row_title_key
 from covenant_rules.office.scoring_tables.header import Hint, hint_of
 from covenant_rules.office.scoring_tables.printed import match_points
 from covenant_rules.office.scoring_tables.rows import PrintedRow, printed_rows
@@ -114,13 +107,15 @@ def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
         return read_caption(_with_letterhead(grid, preamble, grids), (), vocabulary).unit
 
     # Titles are counted, since several criteria may have the same.
-    all_titles = Counter(node.key for node in nodes_of(vocabulary.covenant) if node.is_criterion)
+    all_titles = Counter(
+        node.title_key for node in nodes_of(vocabulary.covenant) if node.is_criterion
+    )
     copy: Copy = {}
     unseen_titles = all_titles
     for table in find_scoring_tables(grids, vocabulary=vocabulary, own_unit=own_unit):
         rows = [*printed_rows(table)]
         # The covenant's criteria that this table names; `&` keeps the smaller of two counts.
-        titles = Counter(row_key(row, all_titles) for row in rows) & all_titles
+        titles = Counter(row_title_key(row, all_titles) for row in rows) & all_titles
         continues_copy = bool(copy) and table.is_continuation  # as after a page break
         # Any other table, such as a letterhead or the signatures, is passed over.
         if not (titles or continues_copy):
@@ -144,7 +139,7 @@ def _is_table_of_scores(table: ScoringTable, matching: Matching, vocabulary: Voc
     figures as points would give wrong results, so the table must show some sign of being about points.
     """
     layout = table.columns
-    criteria = [node.part for node in matching.rows if isinstance(node.part, Criterion)]
+    criteria = [node.item for node in matching.rows if isinstance(node.item, Criterion)]
     unknown_rows = [row for row in matching.unknown if row.points]
     if len(criteria) <= len(unknown_rows):  # it is mostly about something else
         return False
@@ -299,17 +294,17 @@ def _unread_numbers(table: ScoringTable, scorers: Mapping[int, Scorer]) -> list[
 def _changed_row_warnings(matching: Matching) -> Iterator[Diagnostic]:
     """Yield a warning for each row whose title or standard points are not the covenant's, as in an outdated table."""
     for node, row in matching.rows.items():
-        part = node.part
+        item = node.item
         columns = row.table.columns
         # Points are compared only if the column holds standards and not scores, and the covenant gives this row some.
-        has_standard = row.table.hint(columns.points) is not Hint.SCORE and bool(part.points)
+        has_standard = row.table.hint(columns.points) is not Hint.SCORE and bool(item.points)
         # Above details without a text, a row prints only its first level. Nor is "5/lần" (5 each time) a maximum.
         is_first_level = any(not detail.text for detail in matching.details.get(node, ()))
         prints_maximum = not is_first_level and "/" not in row.points_text
-        has_other_points = has_standard and prints_maximum and row.points not in (None, part.points)
-        has_other_title = row_key(row, {node.key}) != node.key
+        has_other_points = has_standard and prints_maximum and row.points not in (None, item.points)
+        has_other_title = row_title_key(row, {node.title_key}) != node.title_key
         if has_other_points or has_other_title:
             location = row.table.grid.span(row.number, columns.text)
             yield diagnostic(
-                ROW_DIFFERS, location, node=part.id, title=part.title, points=part.points
+                ROW_DIFFERS, location, node=item.id, title=item.title, points=item.points
             )

@@ -1,7 +1,6 @@
 """Whether a form on disk has entries, which would be lost if a new form were written over it.
 
-A form has a *passport*, the hidden sheet with its stage and language. Its *pages* name their columns in a hidden
-row; the sheet of tasks has no such row. A file that is no readable form counts as one with entries, to be safe.
+The sheet of tasks has no hidden row. A file that is no readable form counts as one with entries, to be safe.
 """
 
 from __future__ import annotations

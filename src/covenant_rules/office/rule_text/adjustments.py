@@ -1,13 +1,8 @@
 """The lines that add points to the standard, or take them from it.
 
-A *clause* is a condition with its points, and its `sign` is the *effect* of its line: "bonus" or "penalty". Its
-`threshold` is a range of a figure. With a `rate` it counts for each case, or for each *step* of a figure; an
-*implied* rate rests only on the number one. Its `lead` is the words that head it. Its `origin` has a `title` if the
-clause is a table's row of its own, and `list_of` is the row above such rows.
-
 A *run* is neighbouring clauses about the same figure, which become one line: “Chậm dưới 3 ngày trừ 1 điểm; chậm từ 3
-ngày trở lên trừ 2 điểm” (under 3 days late: less 1 point; from 3 days: less 2). `writer.declare` and `writer.count`
-add a measure and return its id, and `writer.note` tells a person what was assumed.
+ngày trở lên trừ 2 điểm” (under 3 days late: less 1 point; from 3 days: less 2). A rate `is_implied` if it rests only on
+the number one. Of a clause that is a row of its own, `list_of` is the row above.
 """
 
 from __future__ import annotations
@@ -91,7 +86,7 @@ def _continues(before: Clause, clause: Clause) -> bool:
         return True
     # “Nợ dưới 1 tỷ trừ 1 điểm; trên 1 tỷ trừ 2 điểm” (debts below 1 billion: less 1; above: less 2).
     are_money_ranges = _is_money_range(before) and _is_money_range(clause)
-    if are_money_ranges and _subject(clause) in ("", _subject(before)):
+    if are_money_ranges and _topic(clause) in ("", _topic(before)):
         return True
     return _goes_on_from_range(before, clause)
 
@@ -128,7 +123,7 @@ def _is_money_range(clause: Clause) -> bool:
     return not clause.rate and search_pattern(SUM_LEVEL, clause.condition) is not None
 
 
-def _subject(clause: Clause) -> str:
+def _topic(clause: Clause) -> str:
     """Return the words before the figure of a level, which say what it measures."""
     before = re.split(_BEFORE_FIGURE, clause.condition.casefold(), maxsplit=1)[0]
     return before.strip(" :,")
@@ -142,8 +137,8 @@ def _may_add_up(run: Sequence[Clause]) -> bool:
     takes_more = any(search_pattern("trừ (?:thêm|tiếp)", clause.text) for clause in run[1:])
     if _are_ranks(run[0], run[1]) or takes_more:
         return True
-    shortest_first = sorted(filter(None, map(_subject, run)), key=len)
-    return any(shortest_first[0] not in subject for subject in shortest_first)
+    shortest_first = sorted(filter(None, map(_topic, run)), key=len)
+    return any(shortest_first[0] not in topic for topic in shortest_first)
 
 
 def _are_ranks(before: Clause, clause: Clause) -> bool:

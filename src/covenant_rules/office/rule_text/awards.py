@@ -1,10 +1,4 @@
-"""The lines that give the standard points of one part: a single amount, bands of a figure, or levels to choose from.
-
-A *part* is clauses of which only one applies, each a condition with its points. A clause with a `threshold` holds
-for a *band* of a figure, and a `Scale` is such bands. One with a `share` is a formula, which `share_lines` writes. A
-*label* has its points beside its words without a verb, and a `lead` is the words that head a clause. `writer.points`
-are the criterion's standard points, and `writer.note` tells a person what was assumed.
-"""
+"""The lines that give the points of one component: a single amount, a scale of bands, or levels to choose from."""
 
 from __future__ import annotations
 
@@ -14,8 +8,8 @@ from typing import Any
 from covenant_rules.formula.quantity import Quantity, Unit, unambiguous_text
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text import vocabulary as words
+from covenant_rules.office.rule_text.components import Component, highest_clause_points, is_ordered
 from covenant_rules.office.rule_text.naming import name_of
-from covenant_rules.office.rule_text.parts import Part, highest_clause_points, is_ordered
 from covenant_rules.office.rule_text.scales import FULL_PERCENT, LARGEST, ZERO, Scale, read_scale
 from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError
 from covenant_rules.office.rule_text.vocabulary import search_pattern
@@ -29,75 +23,78 @@ def percent_quantity(high: Fraction = FULL_PERCENT) -> Quantity:
     return Quantity(Unit.PERCENT, ZERO, high, 2)
 
 
-def part_lines(writer: Writer, part: Part, *, by_hand: bool) -> list[WrittenLine]:
-    """Return the lines that give the points of a *part*: one amount, or several levels of which one applies.
+def component_lines(writer: Writer, component: Component, *, by_hand: bool) -> list[WrittenLine]:
+    """Return the lines that give the points of a *component*: one amount, or several levels of which one applies.
 
     Where the levels are ranges of one figure, units report that figure. Otherwise, and always with *by_hand*, a person
-    chooses the level. A part with a formula is not handled here.
+    chooses the level. A component with a formula is not handled here.
     """
-    if any(clause.round_to for clause in part):  # only a formula has something to round
-        raise NotUnderstoodError(part[0].origin, "clause", part[0].text)
-    if len(part) == 1:
-        return [WrittenLine(_single_line(writer, part[0]), tuple(part))]
-    # A level with “0 điểm toàn tiêu chí” (0 for the whole criterion) also cancels the other parts. That takes a
+    if any(clause.round_to for clause in component):  # only a formula has something to round
+        raise NotUnderstoodError(component[0].origin, "clause", component[0].text)
+    if len(component) == 1:
+        return [WrittenLine(_single_line(writer, component[0]), tuple(component))]
+    # A level with “0 điểm toàn tiêu chí” (0 for the whole criterion) also cancels the other components. That takes a
     # penalty on the chosen level, so no figure is asked for then.
-    forfeits = forfeits_other_parts(writer, part)
-    scale = None if by_hand or forfeits else _scale_or_note(writer, part)
-    title = part_title(writer, part)
+    forfeits = forfeits_other_components(writer, component)
+    scale = None if by_hand or forfeits else _scale_or_note(writer, component)
+    title = component_title(writer, component)
     # “Từ 90%: 5 điểm; dưới 90%: 3 điểm” (from 90 %: 5 points; below: 3) asks for the figure.
     if scale is not None:
         measure = writer.declare(writer.id, with_unit(title, scale), scale.quantity)
-        return [WrittenLine(banded_line(scale, measure), tuple(part))]
+        return [WrittenLine(banded_line(scale, measure), tuple(component))]
     # “Tốt: 5 điểm; khá: 3 điểm” (good: 5; fair: 3) asks for the level.
-    if not _are_surely_levels(part):  # they might also be meant to add up
-        writer.note(part[0].origin, "one_level")
-    line = writer.choice("award", part, writer.id, title)
-    lines = [WrittenLine(line, tuple(part))]
+    if not _are_surely_levels(component):  # they might also be meant to add up
+        writer.note(component[0].origin, "one_level")
+    line = writer.choice("award", component, writer.id, title)
+    lines = [WrittenLine(line, tuple(component))]
     if forfeits:
-        lines.append(_forfeit_line(writer, part, line))
-        # The penalty takes all that the other parts can earn, which may be more than they did earn.
+        lines.append(_forfeit_line(writer, component, line))
+        # The penalty takes all that the other components can earn, which may be more than they did earn.
         writer.limits["floor"] = ZERO
     return lines
 
 
-def forfeits_other_parts(writer: Writer, part: Part) -> bool:
-    """Say whether a level also takes the points of other parts: “0 điểm toàn tiêu chí” (0 for the whole criterion)."""
-    return any(clause.is_for_all for clause in part) and highest_clause_points(part) < writer.points
+def forfeits_other_components(writer: Writer, component: Component) -> bool:
+    """Say whether a level also cancels the other components: “0 điểm toàn tiêu chí” (0 for the whole criterion)."""
+    return (
+        any(clause.is_for_all for clause in component)
+        and highest_clause_points(component) < writer.points
+    )
 
 
-def _forfeit_line(writer: Writer, part: Part, levels_line: Body) -> WrittenLine:
-    """Return the penalty that takes what the other parts can earn, at the levels that give 0 for the whole."""
-    of_other_parts = writer.points - highest_clause_points(part)
+def _forfeit_line(writer: Writer, component: Component, levels_line: Body) -> WrittenLine:
+    """Return the penalty that takes what the other components can earn, at the levels that give 0 for the whole."""
+    of_other_components = writer.points - highest_clause_points(component)
     lost = dict.fromkeys(levels_line["with"]["levels"], ZERO)
-    for name, clause in zip(level_names(part), part, strict=True):
-        lost[name] = of_other_parts if clause.is_for_all else ZERO
+    for name, clause in zip(level_names(component), component, strict=True):
+        lost[name] = of_other_components if clause.is_for_all else ZERO
     penalty = {"penalty": "core.levels", "with": {"levels": lost}, "from": levels_line["from"]}
-    return WrittenLine(penalty, tuple(clause for clause in part if clause.is_for_all))
+    return WrittenLine(penalty, tuple(clause for clause in component if clause.is_for_all))
 
 
-def _are_surely_levels(part: Part) -> bool:
+def _are_surely_levels(component: Component) -> bool:
     """Say whether the points are in order, and a zero, a threshold or a word such as “khá” (fair) marks a level."""
     has_sign_of_level = any(
         not clause.points
         or clause.threshold
         or search_pattern(f"{words.LEVEL}|{words.LESSER}", clause.condition)
-        for clause in part
+        for clause in component
     )
-    return has_sign_of_level and is_ordered([clause for clause in part if clause.points])
+    return has_sign_of_level and is_ordered([clause for clause in component if clause.points])
 
 
-def part_title(writer: Writer, part: Part) -> str:
-    """Return the title of the question for a part, which should say what the part is about.
+def component_title(writer: Writer, component: Component) -> str:
+    """Return the title of the question for a component, which should say what the component is about.
 
-    A part that is worth all the points has the criterion's title. One of several parts is named by the heading above
+    A component that is worth all the points has the criterion's title. One of several is named by the heading above
     it, or else by the words of its first level.
     """
-    if highest_clause_points(part) == writer.points:
+    if highest_clause_points(component) == writer.points:
         return writer.title
-    first = part[0]
+    first = component[0]
     if first.lead:
         return first.lead
-    # The words around the figure name the subject only if there are a few of them.
+    # The words around the figure name the topic only if there are a few of them.
     if first.threshold and len(first.threshold.words.split()) > 3:  # noqa: PLR2004
         return first.threshold.words.strip("… :")
     return name_of(first) if first.condition else writer.title
@@ -138,20 +135,20 @@ def band_text(band: Band) -> str:
     return band.written(unambiguous_text)
 
 
-def _scale_or_note(writer: Writer, part: Part) -> Scale | None:
-    """Return the bands of a part; if they have a gap or an overlap, leave a note and return None."""
+def _scale_or_note(writer: Writer, component: Component) -> Scale | None:
+    """Return the bands of a component; if they have a gap or an overlap, leave a note and return None."""
     try:
-        return read_scale(part, writer.title)
+        return read_scale(component, writer.title)
     except NotUnderstoodError as error:
         writer.notes.append(error.note)
         return None
 
 
 def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
-    """Return the line of a part with one clause: points that a person enters, or a question of yes or no."""
+    """Return the line of a component with one clause: points that a person enters, or a question of yes or no."""
     title = clause.origin.title or (clause.condition and name_of(clause))
     # “Có kế hoạch: 2 điểm” (has a plan) holds or does not.
-    is_fact = search_pattern(words.FACT, clause.condition) or not clause.is_label
+    is_fact = search_pattern(words.FACT, clause.condition) or not clause.is_verbless
     # “Chất lượng hồ sơ: 5 điểm” (quality of the files) is a matter of degree.
     if not clause.condition or (search_pattern(words.DEGREE, clause.condition) and not is_fact):
         return writer.entered("award", clause.points, clause.origin.name, title)

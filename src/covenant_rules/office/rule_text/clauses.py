@@ -5,10 +5,8 @@ outcome := [verb] amount | formula | "theo tỷ lệ" | "không tính điểm"
 amount  := N "điểm" | part of the standard | the standard
 rider   := "/" unit | "cho mỗi" unit | cap | rounding | "toàn tiêu chí"
 
-A condition is any words that say nothing about points. It may hold a *threshold*, “dưới 80%” (below 80 %), or a
-*rate*, “mỗi vụ” (each case). A rate is a *step* if it measures a distance, “mỗi 5%”, and is *implied* if only the
-number one suggests it, “vắng 01 buổi” (absent for 1 session). A *share* is a formula that gives points in
-proportion. A clause's `sign` says whether it is a bonus or a penalty, and is None where it just gives points.
+A condition is any words that say nothing about points. A rate, “mỗi vụ” (each case), is a step if it measures a
+distance, “mỗi 5%”, and is *implied* if only the number one suggests it, “vắng 01 buổi” (absent for 1 session).
 *standard* is always the criterion's standard points. The readers return None for words that they do not understand.
 """
 
@@ -239,12 +237,12 @@ def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | No
         sign=_sign(outcome),
         rate=read_rate(condition),
         # No verb goes with the amount, as in “Có sổ: 2 điểm” (has a register: 2 points).
-        is_label=not (outcome["take"] or outcome["add"] or outcome["give"] or outcome["zero"]),
+        is_verbless=not (outcome["take"] or outcome["add"] or outcome["give"] or outcome["zero"]),
     )
     tail = text[outcome.end() :]
     # “Dự họp (đạt 2 điểm chuẩn)” (meetings, 2 standard points) only names the standard, despite its verb.
     if points == standard and tail.startswith(" chuẩn"):
-        clause = evolve(clause, is_label=True)
+        clause = evolve(clause, is_verbless=True)
         tail = tail.removeprefix(" chuẩn")
     # The words after the amount, such as “/lần” (each time), must be understood too.
     complete = _with_riders(clause, tail)

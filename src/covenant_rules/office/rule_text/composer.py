@@ -1,13 +1,8 @@
 """Statements become the lines of a criterion, but only if all of them fit its standard points.
 
-A *clause* is a condition with its points. One without a `sign` is an *award*, which gives standard points; the
-others are bonuses and penalties, together the *adjustments*. A clause with a `rate` counts for each case or step, up
-to its `at_most`. One with a `share` is a formula. It is a *label* if its points stand beside the words without a
-verb, and it `opens` its sentence if it is the first there.
-
-Awards of which only one applies are the levels of a *part*, and parts add up. To *prove* them is to find a split
-whose best levels sum to the standard points, which are `writer.points`. `writer.note` tells a person what was
-assumed. `NotUnderstoodError` refuses the whole rule, and its key "clause" quotes the words that could not be used.
+Bonuses and penalties together are the *adjustments*. A clause `opens` its sentence if it is the first there. To *prove*
+awards is to split them into components whose best levels sum to the standard points. `NotUnderstoodError` refuses the
+whole rule, and its key "clause" quotes the words that could not be used.
 """
 
 from __future__ import annotations
@@ -20,12 +15,12 @@ from attrs import define, evolve, field
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.adjustments import adjustment_lines, rate_line
-from covenant_rules.office.rule_text.awards import part_lines
-from covenant_rules.office.rule_text.parts import (
-    Part,
+from covenant_rules.office.rule_text.awards import component_lines
+from covenant_rules.office.rule_text.components import (
+    Component,
     highest_clause_points,
-    likely_parts,
-    prove_parts,
+    likely_components,
+    prove_components,
 )
 from covenant_rules.office.rule_text.share_lines import share_line
 from covenant_rules.office.rule_text.statements import (
@@ -89,7 +84,7 @@ def _exempt(writer: Writer, exemption: Exemption) -> None:
 
 def only_states_standard_points(clause: Clause, points: Fraction) -> bool:
     """Say whether a title only ends with the points of its criterion, as “Dự họp (5 điểm)” (meetings) does."""
-    is_plain = clause.is_label and not clause.sign and not (clause.rate and clause.rate.unit)
+    is_plain = clause.is_verbless and not clause.sign and not (clause.rate and clause.rate.unit)
     return clause.origin.is_title and is_plain and clause.points == points
 
 
@@ -127,13 +122,13 @@ class _Composer:
         if bonuses and writer.points and not self._are_on_top(bonuses, awards, penalties):
             awards = self._in_text_order(awards + bonuses)
             bonuses = []
-        # Split the awards into fixed parts, and amounts for each case, that add up to the standard points.
-        parts, rates = self._prove(awards, titles)
+        # Split the awards into fixed components, and amounts for each case, that add up to the standard points.
+        components, rates = self._prove(awards, titles)
         # Without a cap on all bonuses, the words do not say how far the standard points may be passed.
         if writer.points and not self._cap("bonus"):
             self._check_bonuses_on_top(bonuses)
         adjustments = self._in_text_order(bonuses + penalties)
-        self._write_lines(parts, rates, adjustments)
+        self._write_lines(components, rates, adjustments)
         self._write_caps()
         self._note_added_up(penalties)
         if penalties and writer.points and not self.printed:
@@ -215,14 +210,14 @@ class _Composer:
         """
         points = self.writer.points
         # “Chấp hành tốt (+5đ)” (good compliance, +5) under a standard of 5 is that standard.
-        has_only_plus_signs = not awards and all(clause.is_label for clause in bonuses)
-        if has_only_plus_signs and prove_parts(bonuses, points) is not None:
+        has_only_plus_signs = not awards and all(clause.is_verbless for clause in bonuses)
+        if has_only_plus_signs and prove_components(bonuses, points) is not None:
             return False
         # Beside “Mỗi mô hình được 2 điểm” (2 for each model), added amounts are further ways to earn the standard.
         if any(clause.rate for clause in awards):
             return False
         if awards:  # they are on top if the other amounts make up the standard alone
-            return prove_parts(awards, points) is not None
+            return prove_components(awards, points) is not None
         # “Cứ vượt 1% cộng 0,5 điểm, tối đa 2 điểm” (0.5 for each 1 % above, at most 2) cannot make up a standard of 5.
         if all(_is_small_surplus(clause, points) for clause in bonuses):
             return True
@@ -236,10 +231,10 @@ class _Composer:
 
     def _prove(
         self, awards: Sequence[Clause], titles: Sequence[Clause]
-    ) -> tuple[list[Part], list[Clause]]:
+    ) -> tuple[list[Component], list[Clause]]:
         """Show how the *awards* make up the standard points, or refuse the rule.
 
-        Return the parts with fixed amounts, each a list of its levels, and the clauses that give points for each case.
+        Return the components with fixed amounts, and the clauses that give points for each case.
         *titles* are clauses that only repeat the standard points.
         """
         points = self.writer.points
@@ -251,9 +246,9 @@ class _Composer:
             self.writer.note(awards[0].origin, "one_is_each")
             return [], [evolve(awards[0], rate=Rate())]
         # In “Có sổ: 2 điểm; ghi sổ sau mỗi tiết: 3 điểm” (a register: 2; filled in after each lesson: 3),
-        # `each` is no rate if the parts add up without it.
+        # `each` is no rate if the components add up without it.
         is_in_passing = all(
-            clause.is_label and clause.rate == Rate() and not clause.at_most for clause in rates
+            clause.is_verbless and clause.rate == Rate() and not clause.at_most for clause in rates
         )
         if rates and fixed and is_in_passing and sum(clause.points for clause in awards) == points:
             return [[clause] for clause in awards], []
@@ -263,16 +258,16 @@ class _Composer:
             return [], []
         return self._prove_fixed(fixed, titles), []
 
-    def _prove_fixed(self, fixed: Sequence[Clause], titles: Sequence[Clause]) -> list[Part]:
-        """Split *fixed* amounts into parts that add up to the standard points, or refuse the rule.
+    def _prove_fixed(self, fixed: Sequence[Clause], titles: Sequence[Clause]) -> list[Component]:
+        """Split *fixed* amounts into components that add up to the standard points, or refuse the rule.
 
         Offices often name only the lesser levels, and let the criterion's title stand for the best one. *titles* are
         the clauses of a title that states its points, such as “Dự họp (5 điểm)” (meetings).
         """
         points = self.writer.points
-        parts = prove_parts(fixed, points) or prove_parts([*titles, *fixed], points)
-        if parts is not None:
-            return parts
+        components = prove_components(fixed, points) or prove_components([*titles, *fixed], points)
+        if components is not None:
+            return components
         # “Nộp chậm: 3 điểm; không nộp: 0 điểm” (late: 3; not sent: 0) under a standard of 5.
         if _falls_from_title(fixed, points):
             self.writer.note(fixed[0].origin, "title_is_best", points)
@@ -281,22 +276,24 @@ class _Composer:
             )
             return [[best_level, *fixed]]
         # Nothing fits. The message says what the amounts most likely add up to.
-        reached = sum(map(highest_clause_points, likely_parts(fixed)), ZERO)
+        reached = sum(map(highest_clause_points, likely_components(fixed)), ZERO)
         raise NotUnderstoodError(fixed[0].origin, "sum_in_words", points, reached)
 
-    def _prove_with_rates(self, fixed: Sequence[Clause], rates: Sequence[Clause]) -> list[Part]:
-        """Return the parts of the *fixed* amounts, which must leave room that the points for each case can fill."""
+    def _prove_with_rates(
+        self, fixed: Sequence[Clause], rates: Sequence[Clause]
+    ) -> list[Component]:
+        """Return the components of the *fixed* amounts, which must leave room for the *rates* to fill."""
         points = self.writer.points
         # “Không tham gia: 0 điểm” (no participation: 0) beside points for each case only says what no case gives.
         fixed = fixed if any(clause.points for clause in fixed) else []
         # An amount for each case can give up to its cap, or without one, all the points.
         most_from_rates = sum((clause.at_most or points for clause in rates), ZERO)
-        parts = prove_parts(fixed, points - most_from_rates) if fixed else None
-        if parts is not None:
-            return parts
-        # The sum is not exact, so the rates get whatever the likely parts leave.
-        parts = likely_parts(fixed) if fixed else []
-        reached = sum(map(highest_clause_points, parts), ZERO)
+        components = prove_components(fixed, points - most_from_rates) if fixed else None
+        if components is not None:
+            return components
+        # The sum is not exact, so the rates get whatever the likely components leave.
+        components = likely_components(fixed) if fixed else []
+        reached = sum(map(highest_clause_points, components), ZERO)
         # The fixed amounts leave no room, or the rates cannot fill it.
         if reached >= points or reached + most_from_rates < points:
             raise NotUnderstoodError(
@@ -305,30 +302,34 @@ class _Composer:
         # Tell a person that the points for each case are taken to stop at what the fixed amounts leave.
         if fixed and not any(clause.rate and clause.rate.is_step for clause in rates):
             self.writer.note(rates[0].origin, "remainder", points - reached)
-        return parts
+        return components
 
     def _write_lines(
-        self, parts: list[Part], rates: Sequence[Clause], adjustments: Sequence[Clause]
+        self, components: list[Component], rates: Sequence[Clause], adjustments: Sequence[Clause]
     ) -> None:
         """Give the writer the lines that earn the standard points, and then the bonuses and penalties."""
         writer = self.writer
-        adjustments = [self._within_part(clause, parts) for clause in adjustments]
-        # Bonuses and penalties are written first, because the penalties decide whether a part starts from full points.
-        effects = self._adjustment_lines(parts, rates, adjustments)
+        adjustments = [self._within_component(clause, components) for clause in adjustments]
+        # Bonuses and penalties are written first: the penalties decide whether a component starts from full points.
+        effects = self._adjustment_lines(components, rates, adjustments)
         # “Đạt 80%: 3 điểm; cứ tăng 5% được 1 điểm” (3 points at 80 %, and 1 for every further 5 %).
-        if len(rates) == 1 and len(parts) == 1 and rates[0].rate and rates[0].rate.is_step:
-            awards = rising_lines(writer, parts[0], rates[0])
+        if len(rates) == 1 and len(components) == 1 and rates[0].rate and rates[0].rate.is_step:
+            awards = rising_lines(writer, components[0], rates[0])
         else:
-            # Each part has lines of its own, and the points for each case fill what the parts leave.
-            awards = [line for part in parts for line in self._part_lines(part, parts, effects)]
-            room = writer.points - sum(map(highest_clause_points, parts))
+            # Each component has lines of its own, and the points for each case fill what the components leave.
+            awards = [
+                line
+                for component in components
+                for line in self._component_lines(component, components, effects)
+            ]
+            room = writer.points - sum(map(highest_clause_points, components))
             awards += self._rate_lines(rates, room)
         if writer.points and not awards:  # the words never say how the standard points are earned
             awards = [self._base_line(effects)]
         writer.lines = [*awards, *effects]
 
     def _adjustment_lines(
-        self, parts: list[Part], rates: Sequence[Clause], adjustments: Sequence[Clause]
+        self, components: list[Component], rates: Sequence[Clause], adjustments: Sequence[Clause]
     ) -> list[WrittenLine]:
         """Return the lines of the bonuses and penalties; those that count steps from a target come first."""
         steps = [clause for clause in adjustments if compares_with_target(clause)]
@@ -336,18 +337,18 @@ class _Composer:
         # “Đạt 90%: 5 điểm; cứ giảm 1% trừ 0,5 điểm” (5 points at 90 %, less 0.5 for each 1 % below).
         # With several awards, it is not known which of them names the target.
         has_at_most_one_award = (
-            not rates and len(parts) <= 1 and all(len(part) == 1 for part in parts)
+            not rates and len(components) <= 1 and all(len(levels) == 1 for levels in components)
         )
         if steps and has_at_most_one_award:
-            step_lines = target_lines(self.writer, parts[0][0] if parts else None, steps)
+            step_lines = target_lines(self.writer, components[0][0] if components else None, steps)
         # If a target was found, the steps are done. Otherwise they are written like any other bonus or penalty.
         if step_lines:
             adjustments = [clause for clause in adjustments if clause not in steps]
-            self._check_missed_target(parts, steps, [*adjustments, *self.printed])
+            self._check_missed_target(components, steps, [*adjustments, *self.printed])
         return [*(step_lines or ()), *adjustment_lines(self.writer, [*adjustments, *self.printed])]
 
     def _check_missed_target(
-        self, parts: Sequence[Part], steps: Sequence[Clause], others: Sequence[Clause]
+        self, components: Sequence[Component], steps: Sequence[Clause], others: Sequence[Clause]
     ) -> None:
         """Where the steps only add points, note what a missed target is taken to give, or refuse if that is unclear."""
         # A penalty among the steps already says what a miss costs.
@@ -358,83 +359,87 @@ class _Composer:
             raise NotUnderstoodError(steps[-1].origin, "clause", steps[-1].text)
         # After “Đạt 90%: 5 điểm” (5 points at 90 %), a miss is taken to give 0. If the words name only the bonus, a
         # person enters the standard points.
-        if parts:
+        if components:
             self.writer.note(steps[0].origin, "missed_target")
         else:
             self.writer.note(steps[0].origin, "entered_standard", self.writer.points)
 
-    def _part_of(self, penalty: Clause, parts: Sequence[Part]) -> Part | None:
-        """Return the part in whose sentence or line a penalty stands; None if it is for the whole criterion."""
-        if len(parts) == 1:
-            return parts[0]
+    def _owner_of(self, penalty: Clause, components: Sequence[Component]) -> Component | None:
+        """Return the component in whose sentence or line a penalty stands; None if it is for the whole criterion."""
+        if len(components) == 1:
+            return components[0]
         if penalty not in self.clauses:  # it is printed in a cell of its own
             return None
         if penalty.opens:  # a sentence of its own
-            return self._part_in_line(penalty, parts)
+            return self._owner_in_line(penalty, components)
         # In “Có sổ: 2 điểm, mỗi lỗi trừ 1 điểm” (a register: 2, less 1 for each error), it is for the award before it.
         earlier = self.clauses[: self.clauses.index(penalty)]
-        nearest_first = (part for clause in reversed(earlier) for part in parts if clause in part)
+        nearest_first = (
+            owner for clause in reversed(earlier) for owner in components if clause in owner
+        )
         return next(nearest_first, None)
 
-    def _part_in_line(self, penalty: Clause, parts: Sequence[Part]) -> Part | None:
-        """Return the part that a penalty belongs to because both stand in one line of text; None if that is unsure.
+    def _owner_in_line(self, penalty: Clause, components: Sequence[Component]) -> Component | None:
+        """Return the component that owns a penalty because both stand in one line of text; None if that is unsure.
 
-        Exactly one part must end in that line, and be worth at least what the penalty takes. A penalty after the last
-        part may also be meant for the whole criterion. So the text must show the habit: some part before the last
-        has a penalty in its line.
+        Exactly one component must end in that line, and be worth at least what the penalty takes. A penalty after the
+        last one may also be meant for the whole criterion. So the text must show the habit: some component before the
+        last has a penalty in its line.
         """
-        owners = [part for part in parts if _share_a_line(part[-1], penalty)]
+        owners = [component for component in components if _share_a_line(component[-1], penalty)]
         penalties = [clause for clause in self.clauses if clause.sign == "penalty"]
-        earlier_part_has_penalty = any(
-            _share_a_line(part[-1], other) for part in parts[:-1] for other in penalties
+        earlier_component_has_penalty = any(
+            _share_a_line(earlier[-1], other) for earlier in components[:-1] for other in penalties
         )
-        if len(owners) != 1 or not earlier_part_has_penalty:
+        if len(owners) != 1 or not earlier_component_has_penalty:
             return None
         (owner,) = owners
         most_taken = penalty.at_most or penalty.points
         return owner if most_taken <= highest_clause_points(owner) else None
 
-    def _within_part(self, clause: Clause, parts: Sequence[Part]) -> Clause:
-        """Let a penalty that belongs to one of several parts take no more than that part gives."""
-        if len(parts) <= 1 or clause.sign != "penalty":
+    def _within_component(self, clause: Clause, components: Sequence[Component]) -> Clause:
+        """Let a penalty that belongs to one of several components take no more than that component gives."""
+        if len(components) <= 1 or clause.sign != "penalty":
             return clause
-        part = self._part_of(clause, parts)
-        if part is None:  # tell a person that it is taken from the whole criterion
+        component = self._owner_of(clause, components)
+        if component is None:  # tell a person that it is taken from the whole criterion
             self.writer.note(clause.origin, "from_whole")
         elif clause.rate and clause.at_most is None:
-            # A penalty for each case would otherwise go on into the points of the other parts.
-            capped = evolve(clause, at_most=highest_clause_points(part))
-            # `_part_of` must still find it among the clauses.
+            # A penalty for each case would otherwise go on into the points of the other components.
+            capped = evolve(clause, at_most=highest_clause_points(component))
+            # `_owner_of` must still find it among the clauses.
             self.clauses[self.clauses.index(clause)] = capped
             return capped
         return clause
 
-    def _part_lines(
-        self, part: Part, parts: Sequence[Part], effects: Sequence[WrittenLine]
+    def _component_lines(
+        self, component: Component, components: Sequence[Component], effects: Sequence[WrittenLine]
     ) -> list[WrittenLine]:
-        """Return the lines that earn one part; *effects* are the lines of the bonuses and penalties."""
+        """Return the lines that earn one component; *effects* are the lines of the bonuses and penalties."""
         writer = self.writer
         penalties = [
-            clause for clause in _penalties_in(effects) if self._part_of(clause, parts) is part
+            clause
+            for clause in _penalties_in(effects)
+            if self._owner_of(clause, components) is component
         ]
-        first = part[0]
+        first = component[0]
         # “Đúng hạn: 5 điểm; mỗi lần chậm trừ 1 điểm” (on time: 5; less 1 for each delay) starts from full points.
-        if len(part) == 1 and not first.share and _starts_from_full(first, penalties):
+        if len(component) == 1 and not first.share and _starts_from_full(first, penalties):
             # “Trường hợp …” (in the case of …) is a special case and not the usual one, so a person should see it.
             if search_pattern("^trường hợp", first.condition):
                 writer.note(first.origin, "requirement", first.text)
             own_points = {"points": first.points} if first.points != writer.points else {}
-            return [WrittenLine({"award": "core.full", **own_points}, tuple(part))]
+            return [WrittenLine({"award": "core.full", **own_points}, tuple(component))]
         # Fixed amounts: “Tốt: 5 điểm; khá: 3 điểm” (good: 5; fair: 3).
-        if not any(clause.share for clause in part):
-            return part_lines(writer, part, by_hand=self.by_hand)
+        if not any(clause.share for clause in component):
+            return component_lines(writer, component, by_hand=self.by_hand)
         # A formula, “Điểm = b/a x 5”, whose letters other sentences may explain.
         definitions = {
             statement.name: statement.text
             for statement in self.statements
             if isinstance(statement, Definition)
         }
-        return [WrittenLine(share_line(writer, part, definitions), tuple(part))]
+        return [WrittenLine(share_line(writer, component, definitions), tuple(component))]
 
     def _rate_lines(self, rates: Sequence[Clause], room: Fraction) -> list[WrittenLine]:
         """Return the line for awards like “Mỗi mô hình được 2 điểm” (2 for each model), capped at the *room* left."""
@@ -550,11 +555,14 @@ def _falls_from_title(levels: Sequence[Clause], points: Fraction) -> bool:
         return all(
             search_pattern(r"để xảy ra|vi phạm|\bbị\b", clause.condition) for clause in levels
         )
-    # “Nộp chậm: 3 điểm; không nộp: 0 điểm” (late: 3; not sent: 0) are shortfalls, and levels of a single part.
+    # “Nộp chậm: 3 điểm; không nộp: 0 điểm” (late: 3; not sent: 0) are shortfalls, and levels of a single component.
     are_lesser = all(search_pattern(words.LESSER, clause.condition) for clause in levels)
     are_fixed_awards = not any(clause.share or clause.sign for clause in levels)
     return (
-        are_lesser and are_fixed_awards and len(likely_parts(levels)) == 1 and 0 < highest < points
+        are_lesser
+        and are_fixed_awards
+        and len(likely_components(levels)) == 1
+        and 0 < highest < points
     )
 
 

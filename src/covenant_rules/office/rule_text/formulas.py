@@ -104,7 +104,7 @@ def read_formula(text: str, standard: Fraction) -> Share | None:
     text = text.replace(" : ", " / ")
     symbols = [symbol.strip(" .,") for symbol in re.split(_OPERATOR, text, flags=re.IGNORECASE)]
     try:
-        terms = [_read_term(part, standard) for part in _summands([*filter(None, symbols)])]
+        terms = [_read_term(summand, standard) for summand in _summands([*filter(None, symbols)])]
     except _NoFormulaError:
         return None
     first = terms[0]

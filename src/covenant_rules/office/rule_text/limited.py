@@ -1,7 +1,7 @@
 """The rule of a bonus or penalty for which the table prints a maximum, as under “Điểm thưởng (tối đa 5 điểm)”.
 
-That means bonus, at most 5 points. Its words are composed as if the maximum were standard points, so that they must
-add up to it. Then each line becomes a bonus or a penalty, which is its *sign*.
+That means bonus, at most 5 points. Its words are composed as if the maximum were standard points, so that they must add
+up to it. Then each line becomes a bonus or a penalty.
 """
 
 from __future__ import annotations

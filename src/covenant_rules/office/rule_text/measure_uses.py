@@ -1,4 +1,4 @@
-"""Which measures the parts of a covenant name, while it is still a plain dict."""
+"""Which measures a covenant names, while it is still a plain dict."""
 
 from __future__ import annotations
 

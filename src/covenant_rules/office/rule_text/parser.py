@@ -5,11 +5,8 @@ line      := [bullet] (lead | sentence*)
 sentence  := piece (";" piece)*
 piece     := clause | cap | exemption | definition | judgement | explanation | requirement
 
-A `Clause` is a condition with its *outcome*, the points: “Nộp chậm trừ 1 điểm” (late: subtract 1 point). Its `sign`
-makes it a bonus or penalty, and with a `rate` it counts for each case. A *lead* heads the clauses below it: “Về báo
-cáo:” (on reports). A `Requirement` is only listed for a person, while an `Unread` piece keeps the rule from being
-written. A `Judgement` leaves the points to people. Words with `origin.is_title` name the criterion, and so need not
-state a rule.
+A `Requirement` is only listed for a person, while an `Unread` piece keeps the rule from being written. A `Judgement`
+leaves the points to people. Words with `origin.is_title` name the criterion, and so need not state a rule.
 """
 
 from __future__ import annotations
@@ -277,7 +274,7 @@ class Parser:
         if any(not cap["cases"] for cap in re.finditer(words.CAP, piece, re.IGNORECASE)):
             return self._names_only_the_scale(rest)
         # “hệ số” (coefficient), “quy đổi” (conversion) and “công thức” (formula) usually signal a rule, but in a title
-        # they may be just its subject.
+        # they may be just its topic.
         rest = re.sub(r"(?i)hệ số|quy đổi|công thức(?!:)", "", rest)
         if not search_pattern(words.ABOUT_POINTS, rest):
             # Beside standard points, “trừ điểm” (lose points) is a rule that lacks its amount.

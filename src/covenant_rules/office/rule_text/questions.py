@@ -1,7 +1,4 @@
-"""The questions of a criterion as units see them: their titles, and the answers that they accept.
-
-A *question* is a measure. A *line* is here a dict as a covenant writes it: `{"award": RULE, "with": SETTINGS, …}`.
-"""
+"""The questions of a criterion as units see them: their titles, and the answers that they accept."""
 
 from __future__ import annotations
 

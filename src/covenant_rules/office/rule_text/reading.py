@@ -1,10 +1,7 @@
-"""The *reading* of a criterion: its rule and its questions in fixed sentences, which `retyping` reads back.
+"""Print the reading of a criterion: its rule and its questions in fixed sentences.
 
 One sentence is “Hỏi “Số báo cáo chậm”: mỗi trường hợp trừ 0,5 điểm” (ask for late reports: for each case take 0.5
-points). A *question* is a measure that units report. A `Form` is the sentence of one rule, with *gaps* for its
-settings, and a *rider* is an ending such as a cap. Criteria and lines are dicts as a covenant writes them, where a
-line's *effect* is the key that names its rule: `award`, `bonus`, `penalty` or `veto`.
-
+points). A `Form` is the sentence of one rule. A line names its rule under the key of its effect, or under `veto`.
 Whatever the sentences cannot state in full raises `NoSentenceError`, and the criterion then has no reading.
 """
 
@@ -270,7 +267,7 @@ class _Printer:
         )
         if not is_as_imported or weights.keys() - self.measures.keys():
             raise NoSentenceError
-        parts = (
+        share_texts = (
             self.say(
                 "share",
                 name=f"“{quotable_title(self.measures[name]['title'])}”",
@@ -279,7 +276,7 @@ class _Printer:
             for name, weight in weights.items()
         )
         if_zero = self.amount(effect, number_of(ratio.get("if_zero")) / _PERCENT)
-        return self.say("shares", shares="; ".join(parts), worth=if_zero)
+        return self.say("shares", shares="; ".join(share_texts), worth=if_zero)
 
     def amount(self, effect: str, value: object) -> str:
         """Return points with the verb of their effect: “trừ 2 điểm” (take 2 points)."""

@@ -1,8 +1,7 @@
 """The fixed sentences of a reading: which rule each one states, and how its gaps are written and read.
 
-A *reading* is a rule as the worksheet Review shows it. Its sentences stand in the catalogue `reading`, each under a
-*key*, with *gaps* for the values: `per_case` is “mỗi trường hợp {each}” (for each case …). An *effect* is an award,
-a bonus or a penalty, and an *amount* is points with the verb of their effect: “trừ 2 điểm” (take 2 points).
+They stand in the catalogue `reading`, each under a key: `per_case` is “mỗi trường hợp {each}” (for each case …). An
+*amount* is points with the verb of their effect: “trừ 2 điểm” (take 2 points).
 
 These are no wordings of offices. One catalogue entry both prints a line and matches it again, so nothing is guessed.
 """
@@ -114,17 +113,16 @@ def match(key: str, text: str, language: Language) -> dict[str, str] | None:
 @cache
 def _pattern(key: str, language: Language) -> re.Pattern[str]:
     """Return the pattern of a fixed sentence, with a named group for each gap."""
-    parts = []
+    fragments = []
     for words, gap, _, _ in Formatter().parse(word(f"reading.{key}").in_(language)):
         # Who edits a sentence may drop or add a comma or a colon.
-        parts.append("[ ,:]+".join(map(re.escape, re.split("[ ,:]+", words))))
+        fragments.append("[ ,:]+".join(map(re.escape, re.split("[ ,:]+", words))))
         if gap:
-            parts.append(f"(?P<{gap}>{_gap_pattern(gap, language)})")
-    return re.compile("".join(parts), re.IGNORECASE)
+            fragments.append(f"(?P<{gap}>{_gap_pattern(gap, language)})")
+    return re.compile("".join(fragments), re.IGNORECASE)
 
 
 def _gap_pattern(gap: str, language: Language) -> str:
-    """Return the pattern of what may stand in a gap."""
     if gap in AMOUNT_GAPS:  # “trừ 2 điểm” (take 2 points); the verb may be missing
         verbs = "|".join(_verb(effect, language) for effect in EFFECTS)
         return rf"(?:(?:{verbs}) )?{_POINTS}"

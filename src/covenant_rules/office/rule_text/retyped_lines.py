@@ -1,12 +1,8 @@
 """One fixed sentence of a reading as the line that it states.
 
-A *reading* is a rule as the worksheet Review shows it. “mỗi trường hợp trừ 2 điểm” (for each case take 2 points)
-states `{"penalty": "core.per_case", "with": {"each": 2}, …}`. Matching a sentence gives its *gaps*, the texts of its
-values by name. A *rider* is an ending such as “, tối đa 5 điểm” (at most 5 points). A line's *effect* is award,
-bonus or penalty, and an *amount* is points with the verb of their effect.
-
-Each quotation has been replaced by its position in *quotations*, as in `“0”`. Until the measure of a line is known,
-its `from` is only a list of the names that the rule takes.
+“mỗi trường hợp trừ 2 điểm” (for each case take 2 points) states `{"penalty": "core.per_case", "with": {"each": 2}, …}`.
+The verb of the amount gives the effect. Until the measure of a line is known, its `from` is only a list of the names
+that the rule takes.
 """
 
 from __future__ import annotations
@@ -252,8 +248,8 @@ class _LineReader:
 
     def _shares(self, gaps: dict[str, str]) -> dict[str, Any]:
         """Return the line for `(b/a) × 1 + (c/a) × 0,5`, as one ratio in per cent. `read_line` adds its measures."""
-        for part in gaps["shares"].split(";"):
-            share = self._match("share", part)
+        for fragment in gaps["shares"].split(";"):
+            share = self._match("share", fragment)
             if share is None:
                 raise NoSentenceError
             self.shares[self._quoted(share["name"])] = self._number(share["points"])
@@ -302,17 +298,17 @@ class _LineReader:
         if gap == "levels":
             return self._levels(text.split(";"))
         if gap == "table":
-            rows = [self._band(part) for part in text.split(";")]
+            rows = [self._band(fragment) for fragment in text.split(";")]
             if len(dict(rows)) < len(rows):  # a band stands twice
                 raise NoSentenceError
             return dict(rows)
         return REGISTERED if self._match("registered", text) is not None else self._figure(text)
 
-    def _levels(self, parts: Sequence[str]) -> dict[str, Fraction]:
+    def _levels(self, fragments: Sequence[str]) -> dict[str, Fraction]:
         """Return the points of each named level, from the lowest. A name may stand only once."""
         levels = {}
-        for part in parts:
-            level = self._match("level", part)
+        for fragment in fragments:
+            level = self._match("level", fragment)
             if level is None or self._quoted(level["name"]) in levels:
                 raise NoSentenceError
             levels[self._quoted(level["name"])] = self._amount(level["amount"])

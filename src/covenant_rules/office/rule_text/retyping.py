@@ -1,11 +1,8 @@
 """A reading that is typed back, edited or not, becomes the lines of its criterion.
 
-A *reading* is a rule in the fixed sentences of the worksheet Review: `(1) Hỏi “Số vụ”: mỗi trường hợp trừ 1 điểm`
-(question 1, ask for the cases: for each take 1 point). Before matching, each quotation is replaced by its position
-in *quotations*.
-
-A question that is asked as before keeps its measure, and so the figures that units have reported for it. A sentence
-that is none of the fixed ones goes to the *grammar*, which reads an office's own words.
+An example is `(1) Hỏi “Số vụ”: mỗi trường hợp trừ 1 điểm` (question 1, ask for the cases: for each take 1 point). A
+question that is asked as before keeps its measure, and so the figures that units have reported for it. A sentence that
+is none of the fixed ones goes to the grammar.
 """
 
 from __future__ import annotations
@@ -93,11 +90,11 @@ def _sentences(text: str, quotations: list[str]) -> Iterator[_Sentence]:
     # A keyboard has only straight quotation marks.
     for row in re.sub(r'“[^“”]*”|"[^"\n]*"', set_aside, text).splitlines():
         # With the quotations set aside, a full stop and a space always end a sentence.
-        for part in re.split(r"(?<=\.) ", " ".join(row.split())):
+        for fragment in re.split(r"(?<=\.) ", " ".join(row.split())):
             # It may begin with the dash of a group's member, and with its question's number: “- (2) ”.
-            opening = re.match(r"(- ?)?(?:\((\d{1,3})\) ?)?", part)
+            opening = re.match(r"(- ?)?(?:\((\d{1,3})\) ?)?", fragment)
             assert opening is not None
-            if words := part[opening.end() :].strip(" .:"):
+            if words := fragment[opening.end() :].strip(" .:"):
                 dash, number = opening.groups()
                 yield _Sentence(words, int(number) if number else None, is_member=bool(dash))
 

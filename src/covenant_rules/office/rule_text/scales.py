@@ -1,9 +1,7 @@
-"""The thresholds of the levels of one part, as bands of one figure.
+"""The thresholds of the levels of one component, as bands of one figure.
 
-A *part* is clauses of which only one applies: “Từ 90%: 5 điểm; dưới 90%: 3 điểm” (from 90 %: 5 points; below: 3). A
-clause's `threshold` has the *band* of values for which it holds, their unit, and the other `words` of its condition.
-A clause with a `share` is a formula that gives points in proportion, and its `lead` is the words that head it. The
-*rest* is the clause for all other values.
+An example is “Từ 90%: 5 điểm; dưới 90%: 3 điểm” (from 90 %: 5 points; below: 3). Beside its band, a threshold has a
+unit, and the other `words` of its condition. The *rest* is the clause for all other values.
 """
 
 from __future__ import annotations
@@ -82,8 +80,8 @@ def _decimals(number: Fraction) -> int:
     return next(places for places in range(7) if (number * 10**places).denominator == 1)
 
 
-def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
-    """Return the levels of a *part* as ranges (bands) of one figure, so that units need only report that figure.
+def read_scale(component: Sequence[Clause], title: str) -> Scale | None:
+    """Return the levels of a *component* as ranges (bands) of one figure, so that units need only report that figure.
 
     “Từ 90%: 5 điểm; dưới 90%: 3 điểm” (from 90 %: 5 points; below: 3) gives the bands `>= 90` and `< 90`. Return None
     where the conditions may be about different things. *title* is that of the criterion.
@@ -92,12 +90,12 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         NotUnderstoodError: some values are in no band, or in several.
     """
     # A formula such as “tỷ lệ x 5” (the rate × 5) shows that all levels are about that rate, so less proof is needed.
-    has_share = any(clause.share for clause in part)
+    has_share = any(clause.share for clause in component)
     if has_share:
-        part = [_in_percent(clause) for clause in part]
-    banded = [(clause.threshold, clause) for clause in part if clause.threshold]
+        component = [_in_percent(clause) for clause in component]
+    banded = [(clause.threshold, clause) for clause in component if clause.threshold]
     thresholds = [threshold for threshold, _ in banded]
-    if not _are_levels_of_one_figure(part, thresholds, title, has_share=has_share):
+    if not _are_levels_of_one_figure(component, thresholds, title, has_share=has_share):
         return None
     quantity = quantity_of(thresholds)
     bands = _unnested([(threshold.band, clause) for threshold, clause in banded])
@@ -105,7 +103,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         return None  # the best band in the middle: the figures are likely of different things
     # A clause without a band must be the one for all other values, or say that nothing was done.
     rest = None
-    for clause in part:
+    for clause in component:
         if clause.threshold:
             continue
         if _is_rest(clause) and rest is None:
@@ -116,30 +114,30 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
 
 
 def _are_levels_of_one_figure(
-    part: Sequence[Clause], thresholds: Sequence[Threshold], title: str, *, has_share: bool
+    component: Sequence[Clause], thresholds: Sequence[Threshold], title: str, *, has_share: bool
 ) -> bool:
-    """Say whether the *thresholds* of *part* are enough for a scale, and are worded as ranges of the same figure.
+    """Say whether the *thresholds* of *component* are enough for a scale, and are worded as ranges of the same figure.
 
     *has_share* says that one clause is a formula of a rate, which shows that all levels are about that rate.
     """
     # One band makes a scale only beside a formula, or beside a clause for all other values.
-    fewest_bands = 1 if has_share or any(map(_is_rest, part)) else 2
+    fewest_bands = 1 if has_share or any(map(_is_rest, component)) else 2
     if len(thresholds) < fewest_bands:
         return False
     # Clauses under different headings are about different figures.
-    if len({clause.lead for clause in part}) > 1 and not has_share:
+    if len({clause.lead for clause in component}) > 1 and not has_share:
         return False
     # So are conditions that differ in more than their numbers.
-    return _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=not has_share)
+    return _are_alike(thresholds, f"{title} {component[0].lead}", is_strict=not has_share)
 
 
-def rises_and_falls(part: Sequence[Clause], title: str) -> bool:
-    """Say whether *part* has bands of one figure whose points are out of order, as after a typing mistake."""
-    thresholds = [clause.threshold for clause in part if clause.threshold]
-    if not thresholds or len({clause.lead for clause in part}) > 1:
+def rises_and_falls(component: Sequence[Clause], title: str) -> bool:
+    """Say whether *component* has bands of one figure whose points are out of order, as after a typing mistake."""
+    thresholds = [clause.threshold for clause in component if clause.threshold]
+    if not thresholds or len({clause.lead for clause in component}) > 1:
         return False
-    bands = _unnested([(clause.threshold.band, clause) for clause in part if clause.threshold])
-    is_one_figure = _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=True)
+    bands = _unnested([(clause.threshold.band, clause) for clause in component if clause.threshold])
+    is_one_figure = _are_alike(thresholds, f"{title} {component[0].lead}", is_strict=True)
     return is_one_figure and not _is_in_order(bands)
 
 
@@ -272,15 +270,15 @@ def _prove(bands: Sequence[tuple[Band, Clause]], quantity: Quantity, rest: Claus
     return not proof.gaps
 
 
-def values_around(part: Sequence[Clause]) -> Text | None:
-    """Return the values on both sides of the only band of *part* that has points, if no clause speaks of them.
+def values_around(component: Sequence[Clause]) -> Text | None:
+    """Return the values on both sides of the only band of *component* that has points, if no clause speaks of them.
 
     “Từ 80% đến 90%: 5 điểm” (80 to 90 %: 5 points) is such a band. One of its sides is better, and would get
     nothing.
     """
-    scored = [clause for clause in part if clause.points]
-    thresholds = [clause.threshold for clause in part if clause.threshold]
-    if len(scored) != 1 or thresholds != [scored[0].threshold] or any(map(_is_rest, part)):
+    scored = [clause for clause in component if clause.points]
+    thresholds = [clause.threshold for clause in component if clause.threshold]
+    if len(scored) != 1 or thresholds != [scored[0].threshold] or any(map(_is_rest, component)):
         return None
     band = thresholds[0].band
     if band.low == band.high:

@@ -1,9 +1,8 @@
 """Cut a text into lines, sentences and pieces that have one outcome each.
 
-An *outcome* is the words that give, add or take points: “trừ 2 điểm” (subtract 2 points). As a match of `OUTCOME` it
-has a verb in the group `take`, `add` or `give`, and its amount in `points`, `part`, `full` (all the standard
-points), `zero` or `bare` (a number alone). A *cap* limits outcomes: “tối đa 5 điểm” (at most 5 points). One with the
-group `cases` counts cases instead of points.
+A match of `OUTCOME` has a verb in the group `take`, `add` or `give`, and its amount in `points`, `part`, `full` (all
+the standard points), `zero` or `bare` (a number alone). A cap limits outcomes: “tối đa 5 điểm” (at most 5 points). One
+with the group `cases` counts cases instead of points.
 """
 
 from __future__ import annotations
@@ -61,7 +60,7 @@ def lines_of(text: str, *, has_title: bool = False) -> list[str]:
             lines[-1] += f" {line}"
         else:
             lines.append(line)
-    return [*title, *(part for line in lines for part in re.split(_RUN_ON, line))]
+    return [*title, *(fragment for line in lines for fragment in re.split(_RUN_ON, line))]
 
 
 def _continues_sentence(before: str, line: str) -> bool:
@@ -109,16 +108,16 @@ def sentences_of(line: str) -> Iterator[list[str]]:
     # A stop inside a remark in brackets ends nothing, so it is hidden while the line is cut, and then shown again.
     line = re.sub(r"\([^()]*\)", _hide_stops, line)
     for sentence in re.split(_SENTENCE_END, line):
-        parts = (part.translate(_SHOWN).strip(" .") for part in re.split(r";| \| ", sentence))
-        levels = (level for part in parts if part for level in _split_at_middle_dots(part))
+        texts = (text.translate(_SHOWN).strip(" .") for text in re.split(r";| \| ", sentence))
+        levels = (level for text in texts if text for level in _split_at_middle_dots(text))
         pieces = [piece for level in levels for piece in _split_between_outcomes(level)]
         if pieces:
             yield pieces
 
 
-def _split_at_middle_dots(part: str) -> Iterator[str]:
+def _split_at_middle_dots(text: str) -> Iterator[str]:
     """Split “Tốt: 5 · Khá: 3” (good: 5, fair: 3) after each amount. Before an amount, a dot only joins two words."""
-    level, *rest = re.split(r"( ?[·•] | [·•])", part)
+    level, *rest = re.split(r"( ?[·•] | [·•])", text)
     for dot, words in zip(rest[::2], rest[1::2], strict=True):
         # Before a number alone, the dot multiplies.
         is_factor = re.match(r"[\d.,]+(?: điểm)?$", words)
@@ -204,24 +203,24 @@ def _is_worded_as_outcome(match: re.Match[str], before: str, after: str) -> bool
     return has_verb or not search_pattern(COMPARED_BEFORE, before[-20:])
 
 
-def _split_between_outcomes(part: str) -> Iterator[str]:
+def _split_between_outcomes(text: str) -> Iterator[str]:
     """Split “Tốt: 5 điểm, khá: 3 điểm” (good: 5 points, fair: 3) at the comma, bracket or conjunction between them."""
-    while outcomes := outcomes_in(part):
+    while outcomes := outcomes_in(text):
         end = outcomes[0].end()
-        if search_pattern(TIMES, part[:end]):
+        if search_pattern(TIMES, text[:end]):
             break  # the amount is a factor of a formula
         # The next piece has a second amount, or else a formula such as “tính theo tỷ lệ” (in proportion).
         following = (
-            outcomes[1] if len(outcomes) > 1 else search_pattern(f"{TIMES}|{IN_PROPORTION}", part)
+            outcomes[1] if len(outcomes) > 1 else search_pattern(f"{TIMES}|{IN_PROPORTION}", text)
         )
         if following is None or following.start() < end:
             break
-        separator = _separator_in(part[end : following.start() + 1])
+        separator = _separator_in(text[end : following.start() + 1])
         if separator is None:  # nothing shows where the first piece ends
             break
-        yield part[: end + separator.start()]
-        part = part[end + separator.end() :]
-    yield part
+        yield text[: end + separator.start()]
+        text = text[end + separator.end() :]
+    yield text
 
 
 def _separator_in(gap: str) -> re.Match[str] | None:

@@ -1,12 +1,8 @@
-"""The line of a part that gives its points in proportion to a share.
+"""The line of a component that gives its points in proportion to a share, as in “Điểm = b/a x 5”.
 
-A *part* is clauses of which only one applies. A *formula* is a clause with a `share`: “Điểm = b/a x 5”. The share's
-`parts` are its numerators, each a name with its points, and its `whole` is the denominator. That is empty where the
-words name the rate itself, as in “tỷ lệ giải ngân x 5” (rate of disbursement × 5). Its `target` is the per cent that
-earns all points. A clause's `threshold` limits it to a *band* of that rate.
-
-*definitions* say what the letters stand for. `writer.points` are the criterion's standard points, `writer.declare`
-adds a measure, and `writer.note` tells a person what was assumed.
+The share's `parts` are its numerators, each a name with its points, and its `whole` is the denominator. That is empty
+where the words name the rate itself, as in “tỷ lệ giải ngân x 5” (rate of disbursement × 5). Its `target` is the per
+cent that earns all points. *definitions* say what the letters stand for.
 """
 
 from __future__ import annotations
@@ -24,10 +20,10 @@ from covenant_rules.office.rule_text.awards import (
     RESULT,
     band_text,
     banded_line,
-    forfeits_other_parts,
+    forfeits_other_components,
     percent_quantity,
 )
-from covenant_rules.office.rule_text.parts import Part, highest_clause_points
+from covenant_rules.office.rule_text.components import Component, highest_clause_points
 from covenant_rules.office.rule_text.scales import (
     FULL_PERCENT,
     MAX_PERCENT_OF_PLAN,
@@ -45,22 +41,24 @@ from covenant_rules.text.language import say
 _EMPTY_WHOLE = r"\b[a-z] ?= ?0\b"
 
 
-def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> dict[str, Any]:
-    """Return the line for a *part* whose points come from a formula, and add the measures that it asks for.
+def share_line(
+    writer: Writer, component: Component, definitions: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return the line for a *component* whose points come from a formula, and add the measures that it asks for.
 
     Units report either each letter of the formula, or its rate alone, which may be scored differently in several
     ranges. *definitions* say what the letters mean. A formula that fits none of these cases refuses the rule.
     """
-    formulas = [clause for clause in part if clause.share]
+    formulas = [clause for clause in component if clause.share]
     formula = formulas[0]
     share = formula.share
     assert share is not None
     # A clause such as “a = 0: 5 điểm” says what a unit gets when there is nothing to divide by.
-    zero_denominator = [clause for clause in part if search_pattern(_EMPTY_WHOLE, clause.condition)]
-    part = _without_plan_met(part, formula)
+    empty_whole = [clause for clause in component if search_pattern(_EMPTY_WHOLE, clause.condition)]
+    component = _without_plan_met(component, formula)
     not_understood = NotUnderstoodError(formula.origin, "clause", formula.text)
     # “0 điểm toàn tiêu chí” (0 for the whole criterion) needs a level that a person chooses, which no formula has.
-    if forfeits_other_parts(writer, part):
+    if forfeits_other_components(writer, component):
         raise not_understood
     for clause in formulas:
         _check_condition(writer, clause)
@@ -69,20 +67,20 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
 
     # “Điểm = (b/a) x 5 + (c/a) x 2”, or a clause for “a = 0”, needs each letter as a figure.
     # That line has no room for bands or other levels.
-    if len(share.parts) > 1 or zero_denominator:
-        stands_alone = [clause for clause in part if clause not in zero_denominator] == [formula]
+    if len(share.parts) > 1 or empty_whole:
+        stands_alone = [clause for clause in component if clause not in empty_whole] == [formula]
         if not stands_alone or formula.threshold or not share.whole:
             raise not_understood
-        line = _counted_share(writer, formula, zero_denominator, definitions)
+        line = _counted_share(writer, formula, empty_whole, definitions)
         return {**line, **own_points, **rounding}
     if not _is_per_cent(share, definitions):
         raise not_understood
-    title = _share_title(writer, part, share, definitions)
+    title = _share_title(writer, component, share, definitions)
     # “Điểm = tỷ lệ giải ngân x 5” (rate of disbursement × 5).
-    if len(part) == 1 and not formula.threshold:
+    if len(component) == 1 and not formula.threshold:
         return {**_plain_share(writer, formula, share, title), **own_points, **rounding}
     # “Đạt 100%: 5 điểm; dưới 100%: tỷ lệ x 5” (100 %: 5 points; below: the rate × 5).
-    scale = _bands_of_share(writer, part, formulas)
+    scale = _bands_of_share(writer, component, formulas)
     if scale is None or scale.quantity.unit is not Unit.PERCENT:
         raise not_understood
     measure = writer.declare(writer.id, title, scale.quantity)
@@ -100,31 +98,33 @@ def _is_per_cent(share: Share, definitions: Mapping[str, str]) -> bool:
     return bool(share.whole or search_pattern(f"{words.SHARE_WORD}|hài lòng", meaning))
 
 
-def _bands_of_share(writer: Writer, part: Part, formulas: Sequence[Clause]) -> Scale | None:
-    """Return the bands of a part; None if they are not those of one rate.
+def _bands_of_share(
+    writer: Writer, component: Component, formulas: Sequence[Clause]
+) -> Scale | None:
+    """Return the bands of a component; None if they are not those of one rate.
 
-    *formulas* are all that the words state, also one for meeting the plan that *part* no longer holds.
+    *formulas* are all that the words state, also one for meeting the plan that *component* no longer holds.
     """
     formula, *further = formulas
     share = formula.share
     assert share is not None
     # A single formula with “điểm tương ứng” (the band's own points) holds in each band.
     if share.of_level and not further and not formula.threshold:
-        levels = [evolve(clause, share=share) for clause in part if clause is not formula]
+        levels = [evolve(clause, share=share) for clause in component if clause is not formula]
         return read_scale(levels, writer.title)
     # One line has one target, so all its formulas must reach full points at the same per cent.
-    if any(clause.share and clause.share.target != share.target for clause in part):
+    if any(clause.share and clause.share.target != share.target for clause in component):
         return None
-    return read_scale(part, writer.title)
+    return read_scale(component, writer.title)
 
 
-def _without_plan_met(part: Part, formula: Clause) -> Part:
+def _without_plan_met(component: Component, formula: Clause) -> Component:
     """Beside a *formula* for a missed plan, drop the clause for meeting it: the formula gives those points anyway."""
     if not search_pattern(words.PLAN_MISSED, formula.condition):
-        return part
+        return component
     return [
         clause
-        for clause in part
+        for clause in component
         if not (
             search_pattern(words.PLAN_MET, clause.condition) and clause.points == formula.points
         )
@@ -149,10 +149,12 @@ def _check_condition(writer: Writer, formula: Clause) -> None:
         writer.note(formula.origin, "share_of", condition)
 
 
-def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[str, str]) -> str:
-    """Return the question for a share: what the part is about, and its `numerator / denominator` if that adds to it."""
-    is_whole_criterion = highest_clause_points(part) == writer.points
-    title = writer.title if is_whole_criterion else part[0].lead or part[0].condition
+def _share_title(
+    writer: Writer, component: Component, share: Share, definitions: Mapping[str, str]
+) -> str:
+    """Return the question for a share: the component's topic, and its `numerator / denominator` if that adds to it."""
+    is_whole_criterion = highest_clause_points(component) == writer.points
+    title = writer.title if is_whole_criterion else component[0].lead or component[0].condition
     numerator, _ = share.parts[0]
     names = [definitions.get(name, name) for name in (numerator, share.whole) if name]
     # “Tỷ lệ hoàn thành” (rate of completion) names nothing.
@@ -189,24 +191,21 @@ def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> d
 
 
 def _counted_share(
-    writer: Writer,
-    formula: Clause,
-    zero_denominator: Sequence[Clause],
-    definitions: Mapping[str, str],
+    writer: Writer, formula: Clause, empty_whole: Sequence[Clause], definitions: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the line for `(b/a) × 1 + (c/a) × 0,5`, which asks for each letter.
 
     It is written as one ratio in per cent, 100 × (1·b + 0.5·c) / a, so all its amounts are points times 100.
-    *zero_denominator* holds the clause for `a = 0`, if there is one.
+    *empty_whole* holds the clause for `a = 0`, if there is one.
     """
     share = formula.share
     assert share is not None
     # The ratio has no other target, and only the denominator's letter may be the one that is 0.
     if share.target != FULL_PERCENT or any(
-        not search_pattern(rf"\b{share.whole} ?=", clause.condition) for clause in zero_denominator
+        not search_pattern(rf"\b{share.whole} ?=", clause.condition) for clause in empty_whole
     ):
         raise NotUnderstoodError(formula.origin, "clause", formula.text)
-    if not zero_denominator:  # tell a person that a denominator of 0 is taken to earn nothing
+    if not empty_whole:  # tell a person that a denominator of 0 is taken to earn nothing
         writer.note(formula.origin, "empty_whole", share.whole)
 
     def declare(name: str) -> str:
@@ -216,7 +215,7 @@ def _counted_share(
     whole = declare(share.whole)
     weights = {declare(name): points for name, points in share.parts}
     most = FULL_PERCENT * formula.points
-    if_zero = FULL_PERCENT * zero_denominator[0].points if zero_denominator else ZERO
+    if_zero = FULL_PERCENT * empty_whole[0].points if empty_whole else ZERO
     ratio = {"of": {"sum": weights}, "to": whole, "if_zero": if_zero}
     return {
         "award": "core.proportional",

@@ -1,8 +1,7 @@
-"""Which targets have the same rule, and their readings in parts, so that one part can be replaced.
+"""Which targets have the same rule, and their readings in fragments, so that one can be replaced.
 
-A target's *reading* is its fixed sentence on the worksheet Review. It ends with the *rule*: what a miss earns, and
-the bonus. A criterion *waits* while its rule is only “theo quy tắc chung” (by the shared rule). Its *paragraph* is
-its `wording`, the office's own text.
+A criterion *waits* while its rule is only “theo quy tắc chung” (by the shared rule). Its *paragraph* is its `wording`,
+the office's own text.
 
 A covenant does not store that criteria share a rule: they do while their stated settings are equal.
 """
@@ -64,7 +63,7 @@ class SharedRule:
 
 
 def split_reading(text: str) -> TargetReading | None:
-    """Return the parts of a reading that begins with the sentence of a target; it may have blanks.
+    """Return the fragments of a reading that begins with the sentence of a target; it may have blanks.
 
     >>> split_reading("Hỏi “Rừng (ha)”, càng cao/thấp càng tốt: theo quy tắc chung.").traits
     'càng cao/thấp càng tốt'
@@ -77,8 +76,8 @@ def split_reading(text: str) -> TargetReading | None:
         question = r'[^“"\n]{1,20}(?:“[^”]*”|"[^"]*")(?: \([^()]*\))?'
         # The four groups are the question, its direction and sum, the rule, and any further sentences.
         pattern = rf"({question})[ ,:]++([^“\n]{{1,200}}?)[ ,:]++({rule})(.*)"
-        if parts := re.fullmatch(pattern, text, re.IGNORECASE | re.DOTALL):
-            return TargetReading(parts[1], parts[2], parts[3], parts[4], language)
+        if match := re.fullmatch(pattern, text, re.IGNORECASE | re.DOTALL):
+            return TargetReading(match[1], match[2], match[3], match[4], language)
     return None
 
 

@@ -1,8 +1,7 @@
 """The short forms that a person may type in place of a target's whole sentence.
 
-A target's *reading* is that sentence: its question, its direction, and then its *rule*, which says what a miss earns
-and the bonus. A short form is only the rule, or the *reference* “theo quy tắc chung” (by the shared rule). Further
-sentences may follow either.
+That sentence has a question, a direction and a rule. A short form is only the rule, or the *reference* “theo quy tắc
+chung” (by the shared rule). Further sentences may follow either.
 """
 
 from __future__ import annotations
@@ -82,8 +81,8 @@ def text_around_shared_reference(text: str) -> str | None:
         return None
     after = text[reference.end() :]
     # Review shows the words without a full stop, so a capital letter ends them too.
-    has_end_mark = reference[1] is not None
-    if after and not has_end_mark and not after[0].isupper():
+    has_punctuation = reference[1] is not None
+    if after and not has_punctuation and not after[0].isupper():
         return None
     after = re.sub(r"^\(([^()]*)\)\.?$", r"\1", after)  # without brackets around all of it
     return f"{text[: reference.start()]}{after}".strip("; \n")

@@ -92,7 +92,7 @@ class Clause:
         opens: whether it is the first clause of its sentence.
         line: the number of its line among those of the criterion.
         depth: how far its line is indented by its bullet.
-        is_label: whether the points only stand beside the words, without a verb.
+        is_verbless: whether the points only stand beside the words, without a verb.
         is_for_all: whether its zero is that of the whole criterion.
         is_entered: whether a person enters an amount, up to *points*.
         only_if_full: whether it counts only for a unit that has the full standard points.
@@ -114,7 +114,7 @@ class Clause:
     opens: bool = True
     line: int = 0
     depth: int = 0
-    is_label: bool = False
+    is_verbless: bool = False
     is_for_all: bool = False
     is_entered: bool = False
     is_veto: bool = False
@@ -198,7 +198,6 @@ class NotUnderstoodError(Exception):
     """No rule can be made from a text, for the reason that *note* gives."""
 
     def __init__(self, origin: Origin, key: str, *values: object) -> None:
-        """Keep the reason as a note."""
         super().__init__(key)
         self.note = Note(origin, key, values)
 

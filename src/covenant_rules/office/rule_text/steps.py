@@ -1,9 +1,7 @@
 """Points for each step by which a result passes or misses a threshold.
 
-A *step* is a clause such as “cứ giảm 1% trừ 0,5 điểm” (less 0.5 points for every 1 % below). Its `rate` has the size
-of the step, its unit, and its `direction`, above or below. Its `sign` makes it a bonus or a penalty. A *registered*
-target is one that each unit states for itself. `writer.declare` adds a measure, and `writer.note` tells a person
-what was assumed.
+The clause of a step is like “cứ giảm 1% trừ 0,5 điểm” (less 0.5 points for every 1 % below). Its `rate` has the size of
+the step, its unit, and its `direction`, above or below.
 """
 
 from __future__ import annotations
@@ -18,7 +16,7 @@ from attrs import evolve, frozen
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.awards import RESULT, banded_line, percent_quantity, with_unit
-from covenant_rules.office.rule_text.parts import Part, highest_clause_points
+from covenant_rules.office.rule_text.components import Component, highest_clause_points
 from covenant_rules.office.rule_text.scales import (
     FULL_PERCENT,
     MAX_PERCENT_OF_PLAN,
@@ -177,7 +175,7 @@ def step_line(effect: str, rule: str, step: Clause, target: object, measure: str
     return {effect: rule, **most, "with": settings, "from": {"actual": measure}}
 
 
-def rising_lines(writer: Writer, base: Part, step: Clause) -> list[WrittenLine]:
+def rising_lines(writer: Writer, base: Component, step: Clause) -> list[WrittenLine]:
     """Return the lines for points at a threshold, and more for each step above it up to the standard.
 
     In “Đạt 80%: 3 điểm; cứ tăng 5% được 1 điểm” (3 points at 80 %, 1 for every further 5 %), *base* is the first

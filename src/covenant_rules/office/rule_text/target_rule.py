@@ -2,8 +2,7 @@
 
 Its words are fixed: “đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm; cứ tốt hơn chỉ tiêu đủ 5% thì cộng 1 điểm, tối
 đa 3 điểm” (the target earns full points, a miss 0; for each whole 5 % better add 1, at most 3). That states an
-indicator's settings `below`, `per`, `each` and `most`. `match` gives a sentence's *gaps*, the texts of its values,
-and a *rider* is an ending such as the cap.
+indicator's settings `below`, `per`, `each` and `most`.
 
 It names no direction and may give amounts in per cent of the standard points, so many criteria can share it.
 """

@@ -1,11 +1,11 @@
 """The sentence of a reading that states one indicator for all units, with a target that each registers.
 
-A *reading* is a rule in the fixed sentences of the worksheet Review. This one is “Hỏi “Trồng rừng (ha)”, càng cao
-càng tốt, cộng lại: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm” (ask for forest planted in ha, more is better,
-summed: the target earns full points, a miss 0). It stands for the key `indicator` with `target: registered`.
+An example is “Hỏi “Trồng rừng (ha)”, càng cao càng tốt, cộng lại: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm” (ask
+for forest planted in ha, more is better, summed: the target earns full points, a miss 0). It stands for the key
+`indicator` with `target: registered`.
 
-Its *name* is the question with its unit. Its *traits* are the direction, and how the figures are merged. Its *rule*
-says what a miss earns, and the bonus. A *proposal* is such a sentence with *blanks*, which a person must fill in.
+Its *name* is the question with its unit. Its *traits* are the direction, and how the figures are merged. A *proposal*
+is such a sentence with *blanks*, which a person must fill in.
 """
 
 from __future__ import annotations

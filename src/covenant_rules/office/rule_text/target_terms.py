@@ -4,8 +4,7 @@
 proportion; 1 more for every 5 % above) has all three. A miss earns `nothing`, its `proportion` (result / target), or
 the `ratio` (target / result), which suits a *ceiling*: a target to stay under.
 
-A `Clause` is a condition with its points; its `sign` makes it a bonus or penalty, and its `share` a formula. Each
-`_take` function adds a statement to the terms, and returns False if it does not fit, which discards them all.
+Each `_take` function adds a statement to the terms, and returns False if it does not fit, which discards them all.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The figure in a condition, and the range of its values for which the condition holds: its *band*.
+"""The figure in a condition, and the band of its values for which the condition holds.
 
 threshold := [từ | trên] N (đến | -) [dưới] N | comparison N | N (trở lên | trở xuống) | N
 

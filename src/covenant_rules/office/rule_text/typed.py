@@ -1,9 +1,7 @@
 """A rule that somebody types takes the place of the lines of a criterion.
 
-The text is either a *reading*, in the fixed sentences of the worksheet Review, or an office's own words, which the
-*grammar* reads. Either way a `Writer` collects the new lines, measures and notes. A `Document` is a covenant,
-criterion or line as a plain dict, and is changed in place. A *ready* criterion takes its rule from a sector by the
-key `use`. An *award* is a line that earns the standard points.
+A `Document` is a covenant, criterion or line as a plain dict, and is changed in place. A ready criterion takes its rule
+from a sector by the key `use`.
 """
 
 from __future__ import annotations

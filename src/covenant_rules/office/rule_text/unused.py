@@ -1,6 +1,6 @@
 """What a rule says, and its lines do not use. Lines that leave any of it are only a guess.
 
-This does not read the words again. It looks for the few things that a right reading cannot leave out, whatever the
+This does not read the words again. It looks for the few things that right lines cannot leave out, whatever the
 wording: comparisons, per cents, words of choice, numbers of points, and the plan or target that a result is held
 against.
 

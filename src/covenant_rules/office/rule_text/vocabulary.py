@@ -61,14 +61,14 @@ _ADD = (
 # “tính” (count), “chấm” (mark) or “đạt” (reach).
 _GIVE = r"(?:tính|chấm|cho|đạt|hưởng|nhận|ghi|là|bằng|tương ứng(?: với)?|tương đương)"
 # “điểm đánh giá” (the score).
-_SUBJECT = r"(?:số )?điểm(?: đánh giá| số| chấm| đạt được)?"
+_POINTS_NOUN = r"(?:số )?điểm(?: đánh giá| số| chấm| đạt được)?"
 # “thì bị trừ” (then loses) or “được tính” (is counted).
 VERB = (
-    rf"(?:\bthì )?(?:\b{_SUBJECT} )?(?:\bsẽ )?(?:\b(?:được|bị) (?:điểm )?)?"
+    rf"(?:\bthì )?(?:\b{_POINTS_NOUN} )?(?:\bsẽ )?(?:\b(?:được|bị) (?:điểm )?)?"
     rf"(?:(?P<take>{_TAKE})|(?P<add>{_ADD})|\b(?P<give>{_GIVE}(?: {_GIVE})?|được)):? ?"
 )
 # A sign in place of a verb: “-2” or “+1”. Not `1-2`, which is a range.
-MARK = r"(?:(?P<minus>(?<![\w%])(?<!\d )[-–−](?=\d)|(?<=[:(] )[-–−] |(?<=\()[-–−] )|(?P<plus>\+ ?))"
+SIGN = r"(?:(?P<minus>(?<![\w%])(?<!\d )[-–−](?=\d)|(?<=[:(] )[-–−] |(?<=\()[-–−] )|(?P<plus>\+ ?))"
 # A number without the word for points: “Tốt: 5” (good: 5), or with the group `per` “trừ 1/lần” (less 1 each time).
 BARE = rf"(?P<bare>{NUMBER})(?=\)?\.?$|, |(?P<per> ?/ ?[^\W\d]))"
 # “không được tính điểm” (gets no points). The group `spared` is for “không trừ điểm” (loses no points).
@@ -77,7 +77,7 @@ ZERO = (
     rf"{THIS_ROW}(?=\)?\.?$|, | nếu | khi | đối với )"
 )
 # What follows from a condition: “thì bị trừ 2 điểm” (then loses 2 points).
-OUTCOME = rf"(?:{VERB})?\(?{MARK}?(?:{AMOUNT}|{BARE})|(?:\bthì )?{ZERO}"
+OUTCOME = rf"(?:{VERB})?\(?{SIGN}?(?:{AMOUNT}|{BARE})|(?:\bthì )?{ZERO}"
 # Before or after a number of points, these make it a limit of some score and no outcome: “đạt từ” (reaches at least).
 COMPARED_BEFORE = (
     r"(?:\b(?:từ|dưới|trên|đến|hơn|(?<!giải )(?<!hạng )nhất|thiểu|quá|hoặc)|[<>≤≥]=?|\d ?[-–]) ?$"
@@ -90,7 +90,7 @@ _AT_MOST = r"(?:tối đa|không (?:được )?(?:vượt )?quá|nhiều nhất|
 # “bị trừ” (loses) or “được cộng” (gains).
 _CAP_VERB = r"(?:(?:được |bị )?(?:trừ|cộng|thưởng|tính|chấm)(?: thêm)?|được|đạt)"
 # “tổng điểm trừ của mục II” (the total penalties of section II).
-_CAP_SUBJECT = (
+_CAP_NOUN = (
     r"(?:(?:tổng (?:số )?|số |mức )?điểm|tổng|mức)(?: (?:bị |được )?(?:trừ|cộng|thưởng),?){0,2}"
     r"(?: (?:của |cho |đối với |ở |trong )?(?:các |cả |toàn )?(?:tiêu chí|tiêu chuẩn|mục|nội dung|phần)"
     r"(?: này)?)?(?: (?:đối với )?(?P<section>[a-zđ]?[\d.]*\d|[ivx]+|[a-zđ])\b\.?)?"
@@ -101,7 +101,7 @@ _CAP_OF = r"(?: (?:của|cho|đối với)(?: (?:tiêu chí|mục|nội dung|ph�
 # cases, “tối đa 3 lần” (at most 3 times), and `section` for “điểm cộng của mục II tối đa 5 điểm” (bonuses of section
 # II).
 CAP = (
-    rf"(?:\bnhưng |\bvà )?(?:\b{_CAP_SUBJECT} )?(?:\b{_CAP_VERB} )?"
+    rf"(?:\bnhưng |\bvà )?(?:\b{_CAP_NOUN} )?(?:\b{_CAP_VERB} )?"
     rf"\b(?:{_AT_MOST}|(?<=điểm )chuẩn){_CAP_OF}(?: {_AT_MOST})?(?: là| {_CAP_VERB}| bằng)?:? ?[-+]?"
     rf"(?:{AMOUNT}{THIS_ROW}(?: ?/ ?(?:năm|tiêu chí|nội dung|mục))?"
     rf"|(?P<cases>{NUMBER}) [^\W\d][^\d,;:()]{{0,25}}(?=\)?\.?$))"
@@ -153,7 +153,7 @@ LEVEL = (
     r"^(?:đạt |có )?(?:từ|dưới|trên|[<>≥≤]) ?\d|\btrở (?:lên|xuống)\b|^mức\b|\bgiải (?:nhất|nhì|ba|khuyến)"
     r"|(?:^|\b(?:loại|đạt|hoàn thành) )(?:xuất sắc|giỏi|tốt|khá|trung bình|yếu|kém)\b|^hoàn thành nhiệm vụ$"
 )
-# A part that is named like “chất lượng hồ sơ” (quality of the files) is a matter of degree.
+# A component that is named like “chất lượng hồ sơ” (quality of the files) is a matter of degree.
 DEGREE = (
     r"^(?:mức độ|chất lượng|hiệu quả|tính|năng lực|ý thức|tinh thần|thái độ|kỹ năng|khả năng"
     r"|công tác|kết quả|nội dung|hình thức|về)\b"
@@ -261,8 +261,8 @@ def search_pattern(expression: str, text: str) -> re.Match[str] | None:
 def read_number(text: str, *, may_group: bool = False, decimal_mark: str = "") -> Fraction | None:
     """Return the number that *text* writes, or None where it has two readings.
 
-    With *may_group*, points part the thousands, as they do in a count of people.
-    A *decimal_mark* is known never to part them.
+    With *may_group*, points separate the thousands, as they do in a count of people.
+    A *decimal_mark* is known never to separate them.
 
     >>> read_number("0,25"), read_number("1.000"), read_number("3.500", may_group=True)
     (Fraction(1, 4), None, Fraction(3500, 1))

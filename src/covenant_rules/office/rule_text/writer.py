@@ -1,8 +1,6 @@
 """Collects the lines of one criterion, the measures that they ask for, and notes for a person.
 
-A `Body` is a line, measure or criterion as the dict that a covenant writes. A *question* is a measure, as units see
-it. A *clause* is a condition with its points, and with a `rate` they count for each case. Its `origin.title` is set
-where it is a table's row of its own, and `origin.is_beside` where it stands in the criterion's row.
+A clause's `origin.is_beside` is set where it stands in the criterion's row.
 """
 
 from __future__ import annotations

@@ -1,10 +1,4 @@
-"""Which column of a scoring table holds what: the cells decide, and headers break ties.
-
-Columns count from 1, and 0 means that there is none. The *body* is the rows under the header, each a mapping from
-column to text without its blank cells. A `Hint` is what a column's header suggests. The *text* column names the
-criteria, *points* has their standard points, and *method* says how they are scored. A *group* column, to the left of
-the text, names sections. A *choice* is the columns that the user has named.
-"""
+"""Which column of a scoring table holds what: the cells decide, and headers break ties."""
 
 from __future__ import annotations
 
@@ -55,7 +49,7 @@ class Columns:
     Attributes:
         groups: columns before the text that name a section beside its first row.
         method: where the table says how a row is scored.
-        detail: a second column of standard points, for the parts or levels of a row.
+        detail: a second column of standard points, for the components or levels of a row.
         group_points: the same column, where it holds the points of the groups.
     """
 

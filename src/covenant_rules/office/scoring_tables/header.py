@@ -1,7 +1,6 @@
 """The header of a scoring table: which rows it takes, and what its words suggest.
 
-Rows are given by their numbers, and each maps its columns to their texts, without the blank cells. A usual header is
-“TT | Nội dung | Điểm chuẩn” (number, content, standard points).
+A usual header is “TT | Nội dung | Điểm chuẩn” (number, content, standard points).
 """
 
 from __future__ import annotations

@@ -1,9 +1,4 @@
-"""What the header of a scoring table says above each column, and which cells stand under it.
-
-A *grid* is a worksheet, or a table of a document, with rows and columns from 1. *header* is the numbers of its
-header rows, and *body* the rows below, each as its filled cells by column. A `Hint` is what a header's text
-suggests.
-"""
+"""What the header of a scoring table says above each column, and which cells stand under it."""
 
 from __future__ import annotations
 

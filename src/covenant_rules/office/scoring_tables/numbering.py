@@ -41,14 +41,14 @@ class Label:
     bullet: str = ""
 
     @cached_property
-    def parts(self) -> tuple[str, ...]:
-        """The steps of the number: `("a", "7", "1")` for both `a.7.1` and `a7.01`."""
-        return tuple(part.lstrip("0") or "0" for part in re.findall(r"[^\W\d_]+|\d+", self.number))
+    def segments(self) -> tuple[str, ...]:
+        """The runs of digits or letters in the number: `("a", "7", "1")` for both `a.7.1` and `a7.01`."""
+        return tuple(run.lstrip("0") or "0" for run in re.findall(r"[^\W\d_]+|\d+", self.number))
 
     @cached_property
     def style(self) -> str:
         """The first number of its kind: `2.3` gives `1.1`, `IV` gives `I`. Siblings share it."""
-        return ".".join(map(_first_of_kind, self.parts))
+        return ".".join(map(_first_of_kind, self.segments))
 
     @property
     def id(self) -> str:
@@ -60,12 +60,12 @@ class Label:
     @property
     def is_first(self) -> bool:
         """Whether a list begins with this number."""
-        return bool(self.parts) and self.parts[-1] in ("1", "a", "A", "I", "i")
+        return bool(self.segments) and self.segments[-1] in ("1", "a", "A", "I", "i")
 
     def extends(self, parent: Label) -> bool:
         """Say whether the number begins with that of *parent*, as `2.1` does with `2`."""
-        own = [part.casefold() for part in self.parts]
-        prefix = [part.casefold() for part in parent.parts]
+        own = [segment.casefold() for segment in self.segments]
+        prefix = [segment.casefold() for segment in parent.segments]
         return 0 < len(prefix) < len(own) and own[: len(prefix)] == prefix
 
     def follows(self, before: Label, *, any_case: bool = False) -> bool:
@@ -73,10 +73,10 @@ class Label:
 
         With *any_case*, small and capital letters may follow each other.
         """
-        if not (self.parts and before.parts) or self.parts[:-1] != before.parts[:-1]:
+        if not (self.segments and before.segments) or self.segments[:-1] != before.segments[:-1]:
             return False
-        own = self.parts[-1]
-        previous = before.parts[-1]
+        own = self.segments[-1]
+        previous = before.segments[-1]
         if own.isdecimal() or previous.isdecimal():
             return (own + previous).isdecimal() and int(own) == int(previous) + 1
         if own.islower() != previous.islower() and not any_case:
@@ -87,12 +87,12 @@ class Label:
         return any((previous + own).lower() in alphabet for alphabet in ALPHABETS)
 
 
-def _first_of_kind(part: str) -> str:
-    if part.isdecimal():
+def _first_of_kind(segment: str) -> str:
+    if segment.isdecimal():
         return "1"
-    if part in ROMAN:
+    if segment in ROMAN:
         return "I"
-    return "a" if part.islower() else "A"
+    return "a" if segment.islower() else "A"
 
 
 def parse_label(text: str) -> Label | None:
@@ -117,10 +117,10 @@ def split_label(text: str) -> tuple[Label, str]:
         return Label(), text
     rest = text[match.end() :]
     # Punctuation marks a label before a space or a capital: “a) dự họp”, but not “V/v” or “E-mail”.
-    is_marked = match["end"] and (match[0][-1].isspace() or rest[0].isupper())
+    is_punctuated = match["end"] and (match[0][-1].isspace() or rest[0].isupper())
     # Without it, a word or a dotted number must stand before a capital: “1.5 Dự họp”, but not “1.5 triệu” (million).
-    is_unmarked_label = (match["word"] or "." in match["number"]) and rest[0].isupper()
-    return (_label(match), rest) if is_marked or is_unmarked_label else (Label(), text)
+    is_bare_label = (match["word"] or "." in match["number"]) and rest[0].isupper()
+    return (_label(match), rest) if is_punctuated or is_bare_label else (Label(), text)
 
 
 def _label(match: re.Match[str]) -> Label:

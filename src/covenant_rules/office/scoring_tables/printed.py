@@ -11,8 +11,8 @@ from covenant_rules.text.diagnostics import NumberError
 
 MAX_SHORT_TEXT = 100  # of a cell that holds only points, or only names a total
 MAX_SCALE = Fraction(10_000)
-# The mark of a footnote: “điểm¹”, “[2]” or “(*)”. Not `m²`.
-_NOTE_MARK = re.compile(r"(?<!\bm)(?<!\bkm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]+(?!/)|\[\d{1,2}\]|\(\*{1,3}\)")
+# The sign of a footnote: “điểm¹”, “[2]” or “(*)”. Not `m²`.
+_FOOTNOTE_SIGN = re.compile(r"(?<!\bm)(?<!\bkm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]+(?!/)|\[\d{1,2}\]|\(\*{1,3}\)")
 _FIGURE = r"(?P<figure>\d[\d.,]{0,24}?)"
 # “tối đa” (at most).
 _AT_MOST = r"(?:tối đa|không quá|đến|dưới|max|≤|<=?):? ?"
@@ -45,8 +45,8 @@ _TOTAL = re.compile(
 
 
 def visible_text(value: object) -> str:
-    """Return a cell's lines with single spaces, without the marks of footnotes."""
-    lines = _NOTE_MARK.sub(" ", cell_text(value)).split("\n")
+    """Return a cell's lines with single spaces, without the signs of footnotes."""
+    lines = _FOOTNOTE_SIGN.sub(" ", cell_text(value)).split("\n")
     return "\n".join(filter(None, (" ".join(line.split()) for line in lines)))
 
 

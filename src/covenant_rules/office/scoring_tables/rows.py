@@ -1,10 +1,4 @@
-"""What each row of a scoring table prints: label, text and standard points.
-
-A *label* is the number or bullet before a text, such as `2.1` or `a)`. `table.body` maps each row's number to its
-filled cells by column, and `table.columns` says which column holds what, with 0 for none. A *group* is a section
-that is named in a column to the left of the text, beside its first row; it becomes a row of its own. *detail* is a
-second column of points, and *method* says how a row is scored.
-"""
+"""What each row of a scoring table prints: label, text and standard points."""
 
 from __future__ import annotations
 
@@ -79,7 +73,9 @@ class PrintedRow:
         if has_figure and self.label == Label() and TOTAL_START.match(self.title):
             return True
         # Under a number of its own, “Tổng hợp” (compiling) is a task.
-        return names_total(self.title) and not (self.label.parts and _COMPILING.match(self.title))
+        return names_total(self.title) and not (
+            self.label.segments and _COMPILING.match(self.title)
+        )
 
     def cell(self, column: int) -> str:
         """Return the text in a column; a group has no cells of its own."""
@@ -253,7 +249,7 @@ def _decimal_mark(table: ScoringTable) -> str | None:
     for figure in figures:
         if re.fullmatch(r"[1-9][.,]\d\d0", figure):
             as_thousands = int(figure[0] + figure[2:])
-            # It is likely a total if the whole numbers make up half of it. Its mark then parts thousands.
+            # It is likely a total if the whole numbers make up half of it. Its separator is then that of thousands.
             if 2 * sum_of_whole_numbers >= as_thousands:
                 return "," if "." in figure else "."
     return decimal_mark_of(figures)

@@ -1,8 +1,6 @@
 """Find the scoring tables among the grids of a file.
 
-A *grid* is a worksheet, or a table of a document. Its rows are kept by number, each as its filled cells by column.
-*header* is the numbers of the header rows, and *headers* their texts above each column. A `Hint` is what such a text
-suggests. A filled-in table may have a column for each unit or stage, whose names a `Vocabulary` knows.
+A filled-in table may have a column for each unit or stage, whose names a `Vocabulary` knows.
 """
 
 from __future__ import annotations

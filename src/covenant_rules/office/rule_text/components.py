@@ -1,12 +1,7 @@
-"""Which clauses are levels of one part, and which are parts that add up. The standard points decide.
+"""Which clauses are levels of one component, and which are components that add up. The standard points decide.
 
-A *clause* is a condition with its points: “Đúng hạn: 5 điểm” (on time: 5 points). Clauses of which only one applies
-are the *levels* of a *part*, and a criterion earns the sum of its parts. “On time: 5; late: 2. Complete: 5;
-incomplete: 3” has two parts of two levels each. A *reading* is one way to split clauses into parts.
-
-A clause with a `threshold` holds for a range of a figure: “dưới 100%” (below 100 %). One with a `share` is a formula
-that gives points in proportion, and its `points` are the most that it gives. The `lead` of a clause is the words above
-it that say what it is about, and its `depth` is how far its bullet is indented.
+“On time: 5; late: 2. Complete: 5; incomplete: 3” has two components of two levels each. The `depth` of a clause is how
+far its bullet is indented.
 """
 
 from __future__ import annotations
@@ -20,35 +15,35 @@ from attrs import evolve
 from covenant_rules.office.rule_text.statements import Clause
 from covenant_rules.office.rule_text.vocabulary import LESSER, REST, search_pattern
 
-Part = list[Clause]
+Component = list[Clause]
 
 
-def highest_clause_points(part: Sequence[Clause]) -> Fraction:
+def highest_clause_points(component: Sequence[Clause]) -> Fraction:
     """Return the most that one of the clauses gives."""
-    return max(clause.points for clause in part)
+    return max(clause.points for clause in component)
 
 
-def prove_parts(clauses: Sequence[Clause], points: Fraction) -> list[Part] | None:
-    """Split *clauses* into parts whose best levels add up to *points*; return None if no plausible split does.
+def prove_components(clauses: Sequence[Clause], points: Fraction) -> list[Component] | None:
+    """Split *clauses* into components whose best levels add up to *points*; return None if no plausible split does.
 
-    For 10 points, clauses of 5, 2, 5 and 3 points become the parts (5, 2) and (5, 3). Each part must give some points.
+    For 10 points, clauses of 5, 2, 5 and 3 points become the components (5, 2) and (5, 3). Each must give some points.
     """
     # A clause may be only a heading that repeats the points of those under it, so both views are tried.
     variants = [clauses, _without_headings(clauses)]
     if any(clause.share for clause in clauses):
         variants.reverse()  # a formula under a heading would pass for a level beside it
     for variant in variants:
-        for parts in _readings(variant):
+        for components in _plausible_splits(variant):
             if (
-                all(map(highest_clause_points, parts))
-                and sum(map(highest_clause_points, parts)) == points
+                all(map(highest_clause_points, components))
+                and sum(map(highest_clause_points, components)) == points
             ):
-                return parts
+                return components
     return None
 
 
-def likely_parts(clauses: Sequence[Clause]) -> list[Part]:
-    """Return the parts where no sum can prove them: each begins where the points stop falling."""
+def likely_components(clauses: Sequence[Clause]) -> list[Component]:
+    """Return the components where no sum can prove them: each begins where the points stop falling."""
     if is_ordered(clauses):
         return [list(clauses)]
     return _split(clauses, _stops_falling)
@@ -61,15 +56,15 @@ def is_ordered(clauses: Sequence[Clause]) -> bool:
     return rising in (points, points[::-1])
 
 
-def _readings(clauses: Sequence[Clause]) -> Iterator[list[Part]]:
-    """Yield the plausible readings in order of preference: all as one part, then split at each sign of a new part."""
+def _plausible_splits(clauses: Sequence[Clause]) -> Iterator[list[Component]]:
+    """Yield the plausible splits in order of preference: one component, then a split at each sign of a new one."""
     if not clauses:
         yield []
         return
     if _may_be_levels(clauses):
         yield [list(clauses)]
-    # The layout of the text is tried before its amounts. The last test makes a part of nearly every clause.
-    for begins_part in (
+    # The layout of the text is tried before its amounts. The last test makes a component of nearly every clause.
+    for begins_component in (
         _has_new_lead,
         _has_new_row,
         _opens_sentence,
@@ -77,9 +72,9 @@ def _readings(clauses: Sequence[Clause]) -> Iterator[list[Part]]:
         _is_not_a_lower_level,
         _gives_own_points,
     ):
-        parts = _split(clauses, begins_part)
-        if all(map(_may_be_levels, parts)):
-            yield parts
+        components = _split(clauses, begins_component)
+        if all(map(_may_be_levels, components)):
+            yield components
 
 
 def _may_be_levels(clauses: Sequence[Clause]) -> bool:
@@ -94,14 +89,16 @@ def _names_shortfall(clause: Clause) -> bool:
     return search_pattern(LESSER, clause.condition) is not None
 
 
-def _split(clauses: Sequence[Clause], begins_part: Callable[[Clause, Clause], bool]) -> list[Part]:
-    """Split *clauses* wherever *begins_part* holds for the clause before and the clause itself."""
-    parts = [list(clauses[:1])]
+def _split(
+    clauses: Sequence[Clause], begins_component: Callable[[Clause, Clause], bool]
+) -> list[Component]:
+    """Split *clauses* wherever *begins_component* holds for the clause before and the clause itself."""
+    components = [list(clauses[:1])]
     for before, clause in pairwise(clauses):
-        if begins_part(before, clause):
-            parts.append([])
-        parts[-1].append(clause)
-    return parts
+        if begins_component(before, clause):
+            components.append([])
+        components[-1].append(clause)
+    return components
 
 
 def _has_new_lead(before: Clause, clause: Clause) -> bool:
@@ -132,7 +129,7 @@ def _is_not_a_lower_level(before: Clause, clause: Clause) -> bool:
 
 
 def _gives_own_points(_: Clause, clause: Clause) -> bool:
-    """Say whether a clause can begin a part: it gives points, and not merely for “còn lại” (all other cases)."""
+    """Say whether a clause can begin a component: it gives points, and not merely for “còn lại” (all other cases)."""
     return bool(clause.points) and not search_pattern(REST, clause.condition)
 
 
@@ -171,8 +168,8 @@ def _formula_under(heading: Clause, clause: Clause) -> Clause | None:
 
 def _is_heading(clause: Clause, following: Sequence[Clause]) -> bool:
     """Say whether *clause* heads a bare formula, or indented levels that begin at its points and fall."""
-    # Only a label can be a heading: its points stand beside the words without a verb, as in “Reports: 5 points”.
-    if clause.share or not clause.is_label or not following:
+    # The points of a heading stand beside its words without a verb, as in “Reports: 5 points”.
+    if clause.share or not clause.is_verbless or not following:
         return False
     first = following[0]
     is_bare_formula = first.share and not first.condition
