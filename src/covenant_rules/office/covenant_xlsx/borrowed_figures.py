@@ -1,6 +1,6 @@
 """Warnings for rows of criteria that an edit has left with figures that may be another row's.
 
-Whoever copies a row to make a new criterion also copies the ids of its measures. A criterion's *number* is its id.
+Whoever copies a row to make a new criterion also copies the ids of its measures.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """How a cell of `covenant.xlsx` holds a list or a mapping: in lines such as `>= 90: 5`, or else as YAML in brackets.
 
-The form depends on the cell's *key*: that of its column, or of its row among the general settings.
-*Facts* are what `awards.yaml` holds under `facts`, in *sections* such as `ballots` and `violations`; a cell tells them
-by unit. The words that stand for ids are defined in `cell_words`, and may be imported from here too.
+The form depends on the cell's key. The policy's `facts` have *sections* such as `ballots` and `violations`; a cell
+tells them by unit. The words that stand for ids are defined in `cell_words`, and may be imported from here too.
 """
 
 from __future__ import annotations
@@ -33,8 +32,8 @@ from covenant_rules.text.language import id_of, word
 
 __all__ = [
     "BY_UNIT", "CORRECTS", "LISTED", "NAMES", "UNKNOWN_WORD", "WRITTEN_TWICE", "cell_text", "cell_value",
-    "choice_words", "correction_in_words", "facts_from_lines", "facts_in_lines", "flatten_award_parts", "ids_to_words",
-    "rename_values", "to_plain_values", "unit_lines", "words_to_ids",
+    "choice_words", "correction_in_words", "facts_from_lines", "facts_in_lines", "flatten_award_settings",
+    "ids_to_words", "rename_values", "to_plain_values", "unit_lines", "words_to_ids",
 ]  # fmt: skip
 
 WRITTEN_TWICE = "E113"
@@ -49,7 +48,7 @@ BY_UNIT = ("violations", "decided", *exclusions.SECTIONS)
 # The keys of a ballot's result. Any other line in its cell is the votes of a unit.
 _BALLOT_KEYS = ("present", "written", "spoilt", "votes", "stated", "illustrative", "source")
 _NO_CONDITION = ("-", "none", "không")  # `không` is “no”
-_DECISION_PARTS = ("class", "authority", "because")
+_DECISION_FIELDS = ("class", "authority", "because")
 _LINE = re.compile(r"(.+?)\s*:\s*(.+)")  # `each: 0,5`
 # `Mức 1: tốt: 5` (level 1: good): what comes before the points may have a colon.
 _TABLE_LINE = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")
@@ -293,26 +292,26 @@ def _decision(entry: object) -> dict[str, Any]:
     """Return a decided class that is written as `class; authority; reason`, or with its keys."""
     if isinstance(entry, dict):
         return entry
-    parts = [part.strip() for part in str(entry).split(";", 2)]
-    return dict(zip(_DECISION_PARTS, parts, strict=False))
+    fields = [field.strip() for field in str(entry).split(";", 2)]
+    return dict(zip(_DECISION_FIELDS, fields, strict=False))
 
 
-def flatten_award_parts(body: Any) -> Any:
+def flatten_award_settings(body: Any) -> Any:
     """Return the further settings of an award's row, with nested ones on lines of their own where those have words.
 
-    >>> flatten_award_parts({"quorum": {"share": ">= 2/3"}})
+    >>> flatten_award_settings({"quorum": {"share": ">= 2/3"}})
     {'quorum/share': '>= 2/3'}
     """
     if not isinstance(body, dict):
         return body
     flat: dict[str, Any] = {}
     for key, value in body.items():
-        parts = {}
+        fields = {}
         if isinstance(value, dict):
-            parts = {f"{key}/{name}": part for name, part in value.items()}
-        # A setting is split only if the workbook has a label for each of its parts, such as `quorum/share`.
-        if parts and set(parts) <= set(choice_words("awards")):
-            flat |= parts
+            fields = {f"{key}/{name}": field for name, field in value.items()}
+        # A setting is split only if the workbook has a label for each of its fields, such as `quorum/share`.
+        if fields and set(fields) <= set(choice_words("awards")):
+            flat |= fields
         else:
             flat[key] = value
     return flat

@@ -1,7 +1,4 @@
-"""The value of one cell of `covenant.xlsx`, as the YAML files would hold it: text, lists and mappings.
-
-A `Box` is a cell. Its *key* is that of its column, such as `quota.percent`, or of its row among the general settings.
-"""
+"""The value of one cell of `covenant.xlsx`, as the YAML files would hold it: text, lists and mappings."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """The words that cells of `covenant.xlsx` hold in place of ids, such as `đồng hạng` (shared rank) for `shared`.
 
-Which words a cell may hold depends on its *key*: that of its column, or of its row among the general settings.
+Which words a cell may hold depends on its key.
 A cell about awards also takes the words that all such cells share. A *value* is text, or lists and mappings of it.
 """
 

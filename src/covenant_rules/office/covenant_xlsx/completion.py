@@ -1,8 +1,7 @@
-"""The steps of reading `covenant.xlsx` that need all worksheets: titles become ids, and rules and targets are put in.
+"""Finish reading `covenant.xlsx` with all worksheets at hand: titles become ids, and rules and targets are put in.
 
-*book* holds what was read, shaped like `covenant.yaml` with the other files under `units`, `awards` and `links`.
-Each step changes it in place. The *policy* is the content of `awards.yaml`. A *typed rule* is stated in words, not
-chosen from the list. The *review* is the worksheet on which people confirm or correct each rule in words.
+The book is changed in place. It is shaped like `covenant.yaml`, with the other parts under `units`, `awards` and
+`links`.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from covenant_rules.office.covenant_xlsx.amount_decimals import (
 from covenant_rules.office.covenant_xlsx.borrowed_figures import check_borrowed_figures
 from covenant_rules.office.covenant_xlsx.cell_values import read_cell
 from covenant_rules.office.covenant_xlsx.cell_words import rename_values
-from covenant_rules.office.covenant_xlsx.decisions import mark_decided_awards
+from covenant_rules.office.covenant_xlsx.decisions import distinguish_decided_awards
 from covenant_rules.office.covenant_xlsx.earlier_awards import read_earlier
 from covenant_rules.office.covenant_xlsx.exclusions import complete_exclusions
 from covenant_rules.office.covenant_xlsx.joined_entries import check_joined_entries
@@ -47,7 +46,7 @@ def complete_values(book: WorkbookValues) -> dict[str, Any]:
     """Finish the values of a workbook once all its worksheets are read, and return them for the loader.
 
     Raises:
-        SpecError: some step has found an error.
+        SpecError: the workbook has errors.
     """
     # People call measures, units and awards by their titles, but the loader needs ids.
     id_for = _id_resolver(book.ids_by_title)
@@ -128,7 +127,7 @@ def _complete_policy(
         if "post" in unit:
             unit["post"] = resolve_post(unit["post"], book.values)
     # In lines such as `An Bình: flag; a reason`, only the list of awards tells an award from a class or a reason.
-    mark_decided_awards(policy)
+    distinguish_decided_awards(policy)
     book.errors += complete_exclusions(policy, book.cells)
     book.warnings += check_joined_entries(policy, units, book.cells)
     return policy
@@ -140,7 +139,7 @@ def _join_quota_bases(policy: dict[str, Any]) -> None:
         for entry in policy.get(section, ()):
             base = entry.get("quota", {}).get("of")
             if isinstance(base, dict):
-                entry["quota"]["of"] = " ".join(part for pair in base.items() for part in pair)
+                entry["quota"]["of"] = " ".join(text for pair in base.items() for text in pair)
 
 
 def _put_slots(book: WorkbookValues, most_decimals: int) -> None:

@@ -1,8 +1,7 @@
 """Read the worksheet Criteria, whose rows are contents, criteria and lines, into the tree under `contents`.
 
 The column `kind` says what a row is, and so its *depth*: 0 for a content, 1 for a criterion, 2 for a line or a group
-of lines, and 3 for a line in a group. A criterion also has a *level*: the number of criteria that stand over it as
-headings. A *typed rule* is stated in words, not chosen from the list. A `Box` is a cell.
+of lines, and 3 for a line in a group. A criterion also has a *level*: the number of headings over it.
 """
 
 from __future__ import annotations
@@ -85,7 +84,7 @@ class _Outline:
 def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
     """Build the tree of contents, criteria and lines in *book* from the flat *rows* of the worksheet.
 
-    As in an outline, a row belongs to the last row above it that is one step higher: a line to its criterion, a
+    As in an outline, a row belongs to the last row above it whose depth is one less: a line to its criterion, a
     criterion to its content, and a `– Criterion` to the criterion that is its heading. A row without one is reported.
     """
     labels = {kind: kind_text(*kind) for kind in KINDS}

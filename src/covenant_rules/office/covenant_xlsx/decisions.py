@@ -1,6 +1,6 @@
 """Tell a decided award from a decided class, which are typed alike: `unit: name; authority; reason`.
 
-The cell is first read as if each name were a class. The *policy* is the content of `awards.yaml`.
+The cell is first read as if each name were a class.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from covenant_rules.text.language import Text
 from covenant_rules.text.unit_names import UnitNames
 
 
-def mark_decided_awards(policy: dict[str, Any]) -> None:
+def distinguish_decided_awards(policy: dict[str, Any]) -> None:
     """Move a name from `class` to `award` where only an award has it; the loader reports all mistakes."""
     decisions = policy.get("facts", {}).get("decided")
     if not isinstance(decisions, list):

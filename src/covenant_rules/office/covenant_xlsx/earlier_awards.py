@@ -1,6 +1,6 @@
 """The cell on the worksheet General for the present officers and other earlier awards: `unit: office or award; year`.
 
-An example is `An Bình: Cờ thi đua; 2025` (emulation flag). The *policy* is the content of `awards.yaml`.
+An example is `An Bình: Cờ thi đua; 2025` (emulation flag).
 """
 
 from __future__ import annotations

@@ -1,8 +1,6 @@
 """Read the worksheets on which each row is one entry: measures, units, the policy, links and general settings.
 
-Each function puts its rows into *book*, the values of the workbook as the YAML files would hold them. A row is a list
-of cells (`Box`), each with the key of its column. A *path* leads to a value, such as `("units", 0)`.
-The *policy* is the content of `awards.yaml`.
+Each function puts its rows into the book. A row is a list of cells, each with the key of its column.
 """
 
 from __future__ import annotations

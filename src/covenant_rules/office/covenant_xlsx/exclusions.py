@@ -1,7 +1,6 @@
 """The cells on the worksheet General that say who declines an award or is disqualified: `unit: award; reason`.
 
-In the *policy*, which is the content of `awards.yaml`, such an *entry* has the keys `unit`, `from` (the award; left
-out for all awards) and `because`.
+In the policy, such an entry has the keys `unit`, `from` (the award; left out for all awards) and `because`.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """The warning for a second entry on one line of the worksheet General, which is read as the reason of the first.
 
-An *entry* is a violation, a decision, a withdrawal or a disqualification, and the *section* of the facts says which.
+An entry is a violation, a decision, a withdrawal or a disqualification, as its section of the facts says.
 It is typed like `An Bình: flag; it won last year`, and read into `unit`, `from` (the award) and `because`.
 A decision has its `authority` before the reason.
 
@@ -93,12 +93,12 @@ class _Names:
         An entry takes only one, so the second was read as the authority or as the start of the reason.
         """
         if section == "decided":  # `An Bình: good; flag; the council`
-            title = _first_part(entry.get("authority", ""))
+            title = _first_field(entry.get("authority", ""))
             if self.classes_and_awards.matches(title):
                 yield title
         elif "from" in entry:  # `An Bình: flag; certificate; it won last year`
             # An entry for all awards has no `from`, and loses none by naming one more.
-            title = _first_part(entry.get("because", ""))
+            title = _first_field(entry.get("because", ""))
             named_awards = self.awards.matches(title)
             if named_awards and named_awards != self.awards.matches(str(entry["from"])):
                 yield title
@@ -119,19 +119,19 @@ class _Names:
             # A decision's reason may list votes by unit, and any reason may quote its own unit.
             # There, the name begins an entry only if a class or an award follows the colon.
             may_be_reason = section == "decided" or self.units.matches(name) == owner
-            title = _first_part(after)
+            title = _first_field(after)
             is_followed_by_award = self.classes_and_awards.matches(title) or is_every_award(title)
             if is_followed_by_award or not may_be_reason:
                 yield name
 
     def _unit_at_end(self, text: str) -> str | None:
         """Return the name of a unit that fills *text* from its start or from a punctuation mark."""
-        for mark in _BEFORE_NAME.finditer(text):
-            name = text[mark.end() :].strip()
+        for separator in _BEFORE_NAME.finditer(text):
+            name = text[separator.end() :].strip()
             if self.units.matches(name):
                 return name
         return None
 
 
-def _first_part(words: object) -> str:
+def _first_field(words: object) -> str:
     return str(words).partition(";")[0].strip()

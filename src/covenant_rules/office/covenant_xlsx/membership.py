@@ -1,7 +1,7 @@
 """The columns of post and groups on the worksheet of units, in which people write names for ids.
 
 A unit's *post* is its office in the bloc, and may differ by period. A *group* is a named list of units that awards
-refer to. It stands under `facts.groups` in the *policy*, which is the content of `awards.yaml`.
+refer to. It stands under `facts.groups` in the policy.
 """
 
 from __future__ import annotations

@@ -120,4 +120,4 @@ def earlier_award_from_words(text: str) -> dict[str, str] | None:
     match = _AWARD_IN_YEARS.fullmatch(text)
     if match is None:
         return None
-    return {key: part for key, part in match.groupdict().items() if part}
+    return {key: value for key, value in match.groupdict().items() if value}

@@ -1,7 +1,7 @@
 """The warning for a criterion with a new title whose question still repeats the former one.
 
-A *question* is the title of a measure, on the worksheet Measures. The former titles are known from the hidden keys on
-the worksheet Review. The question is never changed while reading, since stored tables of figures have it as a header.
+The former titles are known from the hidden keys on the worksheet Review. The question, on the worksheet Measures, is
+never changed while reading, since stored tables of figures have it as a header.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """The rows of the worksheet Review, on which people confirm or correct each rule. `reviewer` applies them.
 
-Each row has a hidden *key*, in JSON, that describes it as it was written. So every edit is noticed, and is either
-applied or named, and a row that nobody touched changes nothing. A *fingerprint* is a hash of a criterion's words
-and rule, a *reading* is its rule in fixed sentences, and a `Box` is a cell. The key holds:
+Through a row's hidden key, every edit is noticed, and is either applied or named, and a row that nobody touched changes
+nothing. The key holds, in JSON:
 
 - `id`: the criterion's id.
 - `shown`: its fingerprint; and `lines`: its fingerprint without the standard points.

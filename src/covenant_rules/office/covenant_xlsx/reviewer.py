@@ -1,12 +1,11 @@
 """Apply the edits on the worksheet Review to the criteria: new words, corrected rules and confirmations.
 
-A row of Review shows a criterion's *words* (its title and wording), and its rule in fixed sentences, the *reading*.
-A person may edit these, type a *correction* of the rule, and choose a state (`row.choice`): `confirmed`, `open`,
-`proposed` (use the rule that the import proposed) or `entered` (a person enters the points).
+A person may edit the words or the reading, type a *correction* of the rule, and choose a state (`row.choice`):
+`confirmed`, `open`, `proposed` (use the rule that the import proposed) or `entered` (a person enters the points).
 
-A *fingerprint* is a hash of words and rule. `row.key["shown"]` is that of the criterion as the row shows it; today's
-differs if the criterion was edited on the worksheet Criteria. A criterion's `review` may hold the fingerprints `read`
-(as imported) and `confirmed`, the reason why it is still `open`, and a `proposed` rule. A `Box` is a cell.
+`row.key["shown"]` is the fingerprint of the criterion as the row shows it; today's differs if the criterion was edited
+on the worksheet Criteria. A criterion's `review` may hold the fingerprints `read` (as imported) and `confirmed`, the
+reason why it is still `open`, and a `proposed` rule.
 """
 
 from __future__ import annotations
@@ -39,13 +38,13 @@ from covenant_rules.office.covenant_xlsx.review import (
 )
 from covenant_rules.office.rule_review.alone import compile_alone, scorer_of
 from covenant_rules.office.rule_review.examples import example_texts
-from covenant_rules.office.rule_review.figures import changed_figure, contradicted_target
 from covenant_rules.office.rule_review.fingerprints import (
     fingerprint,
     has_same_rule,
     has_same_words,
     text_hash,
 )
+from covenant_rules.office.rule_review.stated_numbers import changed_number, contradicted_target
 from covenant_rules.office.rule_review.states import (
     guessed_difference,
     verdict_on,
@@ -298,7 +297,7 @@ class Reviewer:
         if alone is None:  # a rule that does not compile cannot be compared
             return False
         compiled = next(alone.criteria)
-        if changed_figure(compiled) is None:
+        if changed_number(compiled) is None:
             return False
         return verdict_on(compiled, criterion, alone).difference is not None
 

@@ -5,12 +5,9 @@ such criterion, a *member*, says only `theo quy tắc chung` (as the shared rule
 shared row into the edits that a person could have typed into each member, so that all rows are then applied alike.
 A shared row is an *exception* if it holds a variant of the *usual* shared rule for a few criteria.
 
-The rule of such a criterion is shown as a fixed sentence, its *reading*: `Ask “Forest (ha)”, more is better, summed:
-RULE`. People may type only a part of it (a *short form*), or choose its *traits* (“more is better, summed”) from a list
-in the cell of the state. A sentence that still has blanks is kept as a *proposal*, and is not applied.
-
-`row.key` describes a row as it was written, and `row.edit(column)` is its cell (a `Box`) if somebody has changed it.
-A criterion's *wording* is the office's own words for its rule.
+A member's reading is like `Ask “Forest (ha)”, more is better, summed: RULE`. People may type only a fragment of it (a
+*short form*), or choose its *traits* (“more is better, summed”) from a list in the cell of the state. A sentence that
+still has blanks is kept as a *proposal*, and is not applied.
 """
 
 from __future__ import annotations
@@ -140,7 +137,7 @@ class _Spreader:
     @classmethod
     def of(cls, rows: Sequence[PairedRow], covenant: Body, problems: list[Diagnostic]) -> _Spreader:
         """Return a spreader that has indexed the criteria of *covenant*, and has read the shared ones of *rows*."""
-        # Rows have been marked as keeping per cents since 0.12.0, so that mark dates the workbook.
+        # Rows have been flagged as keeping per cents since 0.12.0, so that flag dates the workbook.
         is_recent = layout.keeps_percents(row for row, _ in rows)
         spreader = cls(rows, covenant.get("measures") or {}, problems, is_recent)
         for path, criterion in layout.criteria_with_paths(covenant.get("contents"), ()):
@@ -478,10 +475,10 @@ def _reworded(wording: str, paragraph: str, new: Box) -> Box | None:
 
     Only whole words count: `Điều 12` (article 12) does not contain `Điều 1`.
     """
-    parts = re.split(rf"(?<!\w){re.escape(paragraph)}(?!\w)", wording)
-    if not paragraph or len(parts) == 1:
+    fragments = re.split(rf"(?<!\w){re.escape(paragraph)}(?!\w)", wording)
+    if not paragraph or len(fragments) == 1:
         return None
-    return Box(new.text.join(parts).strip(), new.span)
+    return Box(new.text.join(fragments).strip(), new.span)
 
 
 def _chosen_traits(row: ReviewRow) -> Sequence[str]:

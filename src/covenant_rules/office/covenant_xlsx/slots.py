@@ -3,7 +3,7 @@
 A criterion is a slot if it has the key `registered`. A unit's *filling* of it says what is measured: a ready
 criterion of a sector (`use`), or its *own indicator* with a title, a unit of measure and a direction.
 A title's *scale* is the thousands or millions that it states, as in `Thu ngân sách (triệu đồng)` (revenue, millions).
-A `Box` is a cell, and a row's *cells* are those that are filled, by the keys of their columns.
+A row's *cells* are those that are filled, by the keys of their columns.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Which target a column on the worksheet of units holds. Its header has a number, and may have words.
 
 In `Chỉ tiêu 1.2: Trồng rừng (ha), tối thiểu` (target 1.2: planting forest (ha), at least), the *label* stands before
-the colon. The *words* after it are the measure's *question*, and endings that `sheet` adds when it writes the workbook.
-A *subject* is a question or a title without its unit of measure. A header *names* a target if they share a subject.
+the colon. After it come the measure's question, and endings that `sheet` adds when it writes the workbook.
+A *bare title* is a question or a title without its unit of measure. A header *names* a target if they share one.
 
 The number decides, unless the words show that it is out of date, since the criteria were renumbered after the header
 was written. A `TargetColumn` is a target that today's criteria ask for; the rows of Review show the former criteria.
@@ -74,9 +74,9 @@ class Header:
         return questions
 
     @cached_property
-    def subjects(self) -> set[str]:
+    def bare_titles(self) -> set[str]:
         """What its words may name, in any unit of measure."""
-        return _subjects(self.questions)
+        return _bare_titles(self.questions)
 
 
 class _FormerTarget(NamedTuple):
@@ -204,7 +204,7 @@ class HeaderReader:
             # It was renumbered, and not deleted, so look for `Target 1.3` in place of `Target 1.2`.
             column = self._by_label(header.label.replace(f" {header.number}", f" {new_number}", 1))
         # The words may fit the titles that it had then, which Review shows, or those that it has now.
-        names_row = bool(header.subjects & _subjects(_shown_titles(row)))
+        names_row = bool(header.bare_titles & _bare_titles(_shown_titles(row)))
         return _FormerTarget(column, is_named=names_row or self._is_named(header, column))
 
     @cached_property
@@ -272,10 +272,10 @@ class HeaderReader:
         """
         if self._measure(column) is None:
             return False  # its question comes from a sector or a formula, so we cannot compare it
-        titles = _subjects(self._titles(column))
-        if any(f" {subject} " in f" {title} " for subject in header.subjects for title in titles):
+        titles = _bare_titles(self._titles(column))
+        if any(f" {bare} " in f" {title} " for bare in header.bare_titles for title in titles):
             return False  # the words are this target's title, or a shortened form of it
-        if header.subjects & _subjects(self._titles_on_review(column)):
+        if header.bare_titles & _bare_titles(self._titles_on_review(column)):
             return False  # the words fit this target as the workbook was written
         for other in self._columns.values():
             if other.criterion != column.criterion and self._is_named(header, other):
@@ -337,7 +337,7 @@ class HeaderReader:
         return [*_spellings(column.title), *_spellings(measure.get("title"))]
 
     def _is_named(self, header: Header, column: TargetColumn | None) -> bool:
-        return column is not None and bool(header.subjects & _subjects(self._titles(column)))
+        return column is not None and bool(header.bare_titles & _bare_titles(self._titles(column)))
 
 
 def _spellings(title: object) -> list[str]:
@@ -346,12 +346,12 @@ def _spellings(title: object) -> list[str]:
     return [text for text in texts if isinstance(text, str)]
 
 
-def _subjects(titles: Iterable[str]) -> set[str]:
+def _bare_titles(titles: Iterable[str]) -> set[str]:
     """Return titles as they are compared, without the unit of measure in their last brackets."""
-    subjects = set()
+    bare_titles = set()
     for title in map(bare_title, titles):
-        subjects.add(name_key(title.removesuffix(f"({last_brackets(title)})")))
-    return subjects - {""}
+        bare_titles.add(name_key(title.removesuffix(f"({last_brackets(title)})")))
+    return bare_titles - {""}
 
 
 def _quoted_questions(row: ReviewRow) -> list[str]:

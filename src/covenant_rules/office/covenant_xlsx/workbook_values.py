@@ -1,7 +1,6 @@
 """The values that are gathered from the worksheets of `covenant.xlsx`, with the cell that each came from.
 
-A *path* leads to a value in the YAML, such as `("contents", 0, "criteria", 2)`, and a *body* is the mapping there.
-A `Box` is a cell, and a `Span` its place.
+A *body* is the mapping at a path, and a `Span` is the place of a cell.
 """
 
 from __future__ import annotations

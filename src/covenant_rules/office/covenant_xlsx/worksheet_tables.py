@@ -1,8 +1,7 @@
 """Find the table on a worksheet of `covenant.xlsx`: which worksheet it is, its columns, and its rows of data.
 
-A hidden row holds the *key* of each column, such as `title.vi`, so columns may be moved, and those without a key hold
-remarks. Where that row was deleted, the visible headers stand in. A worksheet's *mark* is the key by which it is
-recognised, such as `kind` for the criteria. A `Grid` is a worksheet, and a `Box` is a cell.
+Columns are known by their keys, so they may be moved, and those without a key hold remarks. Where the hidden row of
+keys was deleted, the visible headers stand in.
 """
 
 from __future__ import annotations
@@ -32,10 +31,10 @@ Row: TypeAlias = list[tuple[str, Box]]  # cells, each with the key of its column
 
 @frozen
 class Table:
-    """The table on a worksheet: its *mark*, the row that gave its keys, and those *keys* by column."""
+    """The table on a worksheet: its *main_key*, the row that gave its keys, and those *keys* by column."""
 
     grid: Grid
-    mark: str
+    main_key: str
     key_row: int
     keys: Mapping[int, str]
 
@@ -45,69 +44,70 @@ def find_table(grid: Grid) -> Table | None:
     for row in islice(grid.values, MAX_TITLE_ROWS):
         texts = grid.filled_texts(row)
         is_first_row = row == next(iter(grid.values))
-        for mark, sheet in WORKSHEETS.items():
-            if mark in texts.values():
-                # The hidden keys are written in the first row. Further down, a mark such as `unit` may be an
+        for main_key, sheet in WORKSHEETS.items():
+            if main_key in texts.values():
+                # The hidden keys are written in the first row. Further down, a main key such as `unit` may be an
                 # ordinary word in a cell, so more keys must stand beside it.
                 known_keys = set(sheet.keys) & set(texts.values())
                 if is_first_row or len(known_keys) >= MIN_HEADER_KEYS:
-                    return Table(grid, mark, row, texts)
-            if keys := _keys_by_header(texts, mark):  # the hidden row may have been deleted
-                return Table(grid, mark, row, keys)
-    return _table_without_mark(grid)
+                    return Table(grid, main_key, row, texts)
+            if keys := _keys_by_header(texts, main_key):  # the hidden row may have been deleted
+                return Table(grid, main_key, row, keys)
+    return _table_without_main_key(grid)
 
 
-def _table_without_mark(grid: Grid) -> Table | None:
-    """Recognise a worksheet from which people have deleted columns, such as that of its mark; None if we cannot.
+def _table_without_main_key(grid: Grid) -> Table | None:
+    """Recognise a worksheet from which people have deleted columns, such as that of its main key; None if we cannot.
 
     The hidden keys that are left may fit only one of our worksheets. Otherwise the name on its tab must tell.
     """
-    marks_by_name = _marks_by_sheet_name(grid)
+    by_name = _main_keys_by_sheet_name(grid)
     for row in islice(grid.values, MAX_TITLE_ROWS):
         texts = grid.filled_texts(row)
         # A key with a dot, such as `title.vi`, is no word that an office would head a worksheet of its own with.
         if any("." in text for text in texts.values()):
-            marks_by_keys = [
-                mark for mark, sheet in WORKSHEETS.items() if set(texts.values()) <= set(sheet.keys)
+            by_keys = [
+                key for key, sheet in WORKSHEETS.items() if set(texts.values()) <= set(sheet.keys)
             ]
             # Keys such as `id` and `title.vi` fit several worksheets, of which the name may pick one.
-            marks = [mark for mark in marks_by_name if mark in marks_by_keys] or marks_by_keys
-            if len(marks) == 1:
-                return Table(grid, marks[0], row, texts)
+            candidates = [key for key in by_name if key in by_keys] or by_keys
+            if len(candidates) == 1:
+                return Table(grid, candidates[0], row, texts)
         # This is no row of hidden keys, but it may hold the visible headers of the worksheet that the tab names.
-        for mark in marks_by_name:
-            if keys := _keys_by_header(texts, mark, is_known=True):
-                return Table(grid, mark, row, keys)
+        for main_key in by_name:
+            if keys := _keys_by_header(texts, main_key, is_known=True):
+                return Table(grid, main_key, row, keys)
     return None
 
 
-def _marks_by_sheet_name(grid: Grid) -> list[str]:
-    """Return the marks that fit the name on a worksheet's tab: `kind` for `Bảng điểm` or `Criteria`."""
+def _main_keys_by_sheet_name(grid: Grid) -> list[str]:
+    """Return the main keys that fit the name on a worksheet's tab: `kind` for `Bảng điểm` or `Criteria`."""
     name = name_key(grid.sheet.name) if grid.sheet else ""
-    marks = []
-    for mark, sheet in WORKSHEETS.items():
-        if mark == KEY:  # The general settings mean nothing without their column of keys.
+    main_keys = []
+    for main_key, sheet in WORKSHEETS.items():
+        if main_key == KEY:  # The general settings mean nothing without their column of keys.
             continue
         if name in (
             name_key(say(f"worksheets.{sheet.name}", language)) for language in ("vi", "en")
         ):
-            marks.append(mark)
-    return marks
+            main_keys.append(main_key)
+    return main_keys
 
 
 def _keys_by_header(
-    texts: Mapping[int, str], mark: str, *, is_known: bool = False
+    texts: Mapping[int, str], main_key: str, *, is_known: bool = False
 ) -> dict[int, str]:
-    """Return the key of each column if *texts* are the visible headers of the worksheet with this *mark*; else `{}`.
+    """Return the key of each column if *texts* are the visible headers of the worksheet with *main_key*; else `{}`.
 
-    An office's own table may share a few headers with ours. So the row needs the mark's header, and more than half
+    An office's own table may share a few headers with ours. So the row needs the main key's header, and more than half
     of all. If it *is_known* already which worksheet this is, fewer will do, as long as every other cell of the row
     heads a column of targets.
     """
-    index = _header_index(mark)
+    index = _header_index(main_key)
     keys = {column: key for column, text in texts.items() if (key := index.find(text))}
-    expected = set(WORKSHEETS[mark].keys) - {"wording", "documents"}  # older workbooks lack them
-    is_header = mark in keys.values() and 2 * len(keys) > len(expected)
+    # Older workbooks lack these two columns.
+    expected = set(WORKSHEETS[main_key].keys) - {"wording", "documents"}
+    is_header = main_key in keys.values() and 2 * len(keys) > len(expected)
     if is_known and not is_header:
         others = (text for column, text in texts.items() if column not in keys)
         is_header = all(map(is_target_header, others))
@@ -115,9 +115,9 @@ def _keys_by_header(
 
 
 @cache
-def _header_index(mark: str) -> NameIndex:
+def _header_index(main_key: str) -> NameIndex:
     """Return an index that finds a column's key by its header, in either language and as older releases wrote it."""
-    sheet = WORKSHEETS[mark]
+    sheet = WORKSHEETS[main_key]
     headers = {}
     for key in sheet.keys:
         current = column_heading(sheet.name, key)
@@ -129,7 +129,7 @@ def _header_index(mark: str) -> NameIndex:
 def _visible_header_row(table: Table, rows: Sequence[int]) -> int:
     """Return the first of *rows* that holds the visible headers, or else the row that gave the keys."""
     for row in rows:
-        if _keys_by_header(table.grid.filled_texts(row), table.mark, is_known=True):
+        if _keys_by_header(table.grid.filled_texts(row), table.main_key, is_known=True):
             return row
     return table.key_row
 
@@ -182,9 +182,9 @@ def data_rows(table: Table, warnings: list[Diagnostic]) -> list[int]:
 def _is_entry(table: Table, filled_columns: Sequence[int], first_text: str) -> bool:
     """Say whether a row is clearly data, even if its title looks like that of a total or a signature.
 
-    It is if it has an id or a value in the column of the worksheet's mark, and at least one more cell.
+    It is if it has an id or a value in the column of the worksheet's main key, and at least one more cell.
     """
-    identifying = [column for column, key in table.keys.items() if key in (table.mark, "id")]
+    identifying = [column for column, key in table.keys.items() if key in (table.main_key, "id")]
     first_column = filled_columns[0]
     # People also type “Total” or “Prepared by” into those two columns, which makes no entry. But in the column of
     # ids, `total` in small ASCII letters is a real id.
@@ -202,15 +202,15 @@ def keyed_cells(table: Table, rows: Sequence[int], errors: list[Diagnostic]) -> 
     read stays in its row, and its problem is added to *errors*.
     """
     grid, keys = table.grid, table.keys
-    mark_header = word(f"worksheets.{table.mark}")
+    header = word(f"worksheets.{table.main_key}")
     # Among the general settings, an empty cell is kept, so that the error for a missing setting can point at it.
-    keeps_blanks = table.mark == KEY
+    keeps_blanks = table.main_key == KEY
     for row in rows:
         columns = keys if keeps_blanks else grid.filled_columns(row)
         boxes = [(keys[column], grid.at(row, column)) for column in columns if column in keys]
         cells = [(key, box) for key, box in boxes if not box.is_blank or keeps_blanks]
         is_header = any(
-            key == table.mark and box.text in (mark_header.vi, mark_header.en) for key, box in cells
+            key == table.main_key and box.text in (header.vi, header.en) for key, box in cells
         )
         if cells and not is_header:
             errors += [box.problem for _, box in cells if box.problem]

@@ -1,8 +1,6 @@
 """The layout of `covenant.xlsx`: its worksheets, the keys of their columns, and the kinds of rows.
 
-A column's *key* stands in a hidden row, and says where its cells go in the YAML: `limits.bonus` is `bonus` under
-`limits`. A worksheet's *mark* is the key by which it is recognised, such as `kind` for the criteria.
-The *policy* is the content of `awards.yaml`.
+A column's key says where its cells go in the YAML: `limits.bonus` is `bonus` under `limits`.
 """
 
 from __future__ import annotations
@@ -52,7 +50,7 @@ class Worksheet(NamedTuple):
     keys: Sequence[str]
 
 
-WORKSHEETS = {  # by their marks
+WORKSHEETS = {  # by their main keys
     ROW_KIND: Worksheet(LINKS, COLUMNS),
     KIND: Worksheet("criteria", CRITERIA),
     UNIT: Worksheet("measures", MEASURES),
@@ -134,8 +132,8 @@ def words_for_keys(file_name: str) -> Mapping[str, Text]:
         if key.startswith("settings.")
     }
     headers = general_settings | {key: column_heading(sheet.name, key) for key in sheet.keys}
-    # A diagnostic names only the last part of a key: `bonus` for `limits.bonus`.
-    headers_by_last_part = {key.rpartition(".")[2]: label for key, label in headers.items()}
+    # A diagnostic names only the last segment of a key: `bonus` for `limits.bonus`.
+    headers_by_last_segment = {key.rpartition(".")[2]: label for key, label in headers.items()}
     # Others are words inside cells: those about awards, and the parameters of rules.
     award_choices = choice_words(AWARDS) if sheet.name == AWARDS else {}
     parameters = {**choice_words("with"), **choice_words("from")}
@@ -147,7 +145,7 @@ def words_for_keys(file_name: str) -> Mapping[str, Text]:
     }
     return {
         **award_choices,
-        **headers_by_last_part,
+        **headers_by_last_segment,
         **hints,
         **{f"parameter.{name}": label for name, label in parameters.items()},
         **{f"choice.{name}": label for name, label in award_choices.items()},

@@ -1,6 +1,10 @@
-"""The review of a criterion's rule against the office's words for it.
+"""The review of a criterion's *rule*, its lines, against its *words*: the title and wording that papers print.
 
-`examples` computes a rule at the `edges` where its points change, with the criterion compiled `alone`.
-`agreement` compares it with the words by their points, and `figures` by their numbers.
-`states` decides what a person still has to confirm, with the help of `fingerprints`.
+Start at `states.py`, which decides what a person still has to confirm; `fingerprints.py` tells it what has changed.
+`agreement.py` compares words and rule by their points, and `stated_numbers.py` by their numbers. `examples.py` computes
+a rule where its points change (`edges.py`), with the criterion compiled by itself (`alone.py`).
+
+A `Scorer` computes one criterion from its *answers*, one for each *question*, which is a figure that it depends on. A
+question *is entered* if its answer is the points themselves. The *flawless* answers earn the standard points, with no
+penalty and no bonus. The setting `below` says what a miss of the target earns.
 """

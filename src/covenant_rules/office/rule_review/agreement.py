@@ -1,9 +1,8 @@
 """Compare the rule that a criterion's words give with the rule that is applied, by the points that both give.
 
-The words are compiled into a second criterion, the *worded* one. Each of the two has *questions*, the figures that it
-depends on. They are paired, and both rules are scored for the same answers, while all other answers are *flawless*:
-those that earn the standard points. A question *is entered* if its answer is the points themselves.
-A target's *terms* are what the words say of meeting it, of a miss (`below`) and of a bonus.
+The words are compiled into a second criterion, the *worded* one. The questions of the two are paired, and both rules
+are scored for the same answers, while all other answers are flawless.
+A target's *terms* are what the words say of meeting it, of a miss and of a bonus.
 """
 
 from __future__ import annotations
@@ -37,7 +36,7 @@ from covenant_rules.office.rule_review.edges import (
     with_answer,
 )
 from covenant_rules.office.rule_review.examples import result_text
-from covenant_rules.office.rule_review.figures import has_bonus, has_row_of_bonuses
+from covenant_rules.office.rule_review.stated_numbers import has_bonus, has_row_of_bonuses
 from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.reading import single_lines
 from covenant_rules.office.rule_text.reading_forms import quotable_title

@@ -1,8 +1,7 @@
 """One criterion by itself: compiled from its values, and computed as a function of its answers.
 
-A *question* is a figure that the criterion depends on, and *answers* has one value for each. A computed figure,
-such as a ratio, is one question: a *stand-in* symbol takes the place of its formula. A *switch* is a symbol that the
-engine sets instead of a unit, such as whether a criterion applies.
+A computed figure, such as a ratio, is one question: a *stand-in* symbol takes the place of its formula. A *switch* is a
+symbol that the engine sets instead of a unit, such as whether a criterion applies.
 """
 
 from __future__ import annotations
@@ -130,7 +129,7 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
     content = {"id": "_", "title": "-", "points": criterion.get("points"), "criteria": [criterion]}
     values = {**_BARE_COVENANT, "contents": [content], "measures": dict(measures)}
     try:
-        # These are the loader's steps for a file, here without a real one.
+        # This is what the loader does with a file, here without a real one.
         document = parse_yaml(to_yaml_text(values), "-")
         problems = Problems(document.places)
         written = structure(document, WrittenCovenant, problems)

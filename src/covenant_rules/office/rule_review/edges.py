@@ -1,8 +1,6 @@
 """The answers at which the points of a criterion change course: thresholds, first steps and caps.
 
-A `Scorer` computes one criterion from its *answers*, one for each *question*, which is a figure that it depends on.
-A question *is entered* if its answer is the points themselves. A figure's *grain* is the smallest difference that can
-be reported, such as 1 for a count.
+A figure's *grain* is the smallest difference that can be reported, such as 1 for a count.
 """
 
 from __future__ import annotations

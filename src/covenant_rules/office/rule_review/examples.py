@@ -1,8 +1,6 @@
 """Two to four examples of a rule, computed by the engine at the answers where its points change.
 
-A `Scorer` computes one criterion from its *answers*, one for each *question*, which is a figure that it depends on.
-The *flawless* answers earn the standard points, with no penalty and no bonus. A *variant* differs from them in one
-answer. Results are ordered from worst to best.
+A *variant* differs from the flawless answers in one answer. Results are ordered from worst to best.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Short hashes of a criterion's words and of its rule, which tell later whether either was changed.
 
-Its *words* are its title and wording. Stored files hold these hashes, so nothing here may give another result.
+Stored files hold these hashes, so nothing here may give another result.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """Decide the state of each criterion's review, and give the warnings that follow from it.
 
-A criterion's *words* are its title and wording, which papers print; its *rule* is its lines, which score. The two
-should agree. A *fingerprint* is a hash of both. As it is *written* in the file, a criterion may have a `review` with
+A *fingerprint* is a hash of words and rule. As it is *written* in the file, a criterion may have a `review` with
 the fingerprints at which it was `read` by the import and `confirmed` by a person, and a reason why it is still `open`.
 A difference between words and rule is a *guess* if a person's confirmation ends it.
 """
@@ -17,15 +16,15 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.model.values import python_values
-from covenant_rules.office.rule_review.figures import (
-    changed_figure,
+from covenant_rules.office.rule_review.fingerprints import fingerprint, has_same_words
+from covenant_rules.office.rule_review.stated_numbers import (
+    changed_number,
     contradicted_target,
     has_printed_cells,
     has_rule_in_title,
     left_out_plan,
     outdated_question,
 )
-from covenant_rules.office.rule_review.fingerprints import fingerprint, has_same_words
 from covenant_rules.office.rule_text.plans import PAYING_BY_SIZE
 from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text, word
@@ -146,18 +145,18 @@ def _difference(
         return outdated_question(criterion, covenant), True
     if comparison is not None and comparison.difference is not None:
         # The comparison has read neither the title nor the cells of a table, which may hold more of the rule.
-        has_unread_parts = has_rule_in_title(criterion) or has_printed_cells(
+        has_unread_words = has_rule_in_title(criterion) or has_printed_cells(
             criterion.wording or ""
         )
         # Only where the words leave a choice does a person's confirmation outweigh our reading of them.
         is_outweighed = is_confirmed and not comparison.is_certain
-        if not (has_unread_parts or is_outweighed):
+        if not (has_unread_words or is_outweighed):
             return comparison.difference, False
 
     # A difference in the bare numbers is only a guess, so a person's confirmation ends it.
     guess = None
     if not is_confirmed:
-        guess = changed_figure(criterion) or contradicted_target(criterion, covenant)
+        guess = changed_number(criterion) or contradicted_target(criterion, covenant)
     return guess or outdated_question(criterion, covenant), False
 
 

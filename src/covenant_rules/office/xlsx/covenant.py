@@ -1,9 +1,7 @@
 """Write `covenant.xlsx`: the YAML files of a bloc's year become the rows of worksheets, as offices draw them.
 
-The files come as plain dicts. Each worksheet *takes* its part out of a copy of them, and what is left over goes to the
-worksheet General, so nothing is written twice or lost. A row is a dict, and comes after its *depth*, which sets its
-style: that of a content, of a criterion, or of a line and any other row. The *policy* is `awards.yaml`.
-`layout` is the workbook's reader, which defines the columns.
+The files come as plain dicts. Each worksheet *takes* its values out of a copy of them, and what is left over goes to
+the worksheet General, so nothing is written twice or lost. The *policy* is `awards.yaml`.
 """
 
 from __future__ import annotations
@@ -88,7 +86,7 @@ def bloc_workbook(
     Raises:
         ReportError: a text is longer than a cell can hold.
     """
-    # Each step below removes from this copy what it writes, so their order matters. General gets what is left.
+    # Each call below removes from this copy what it writes, so their order matters. General gets what is left.
     files = deepcopy({name: dict(values) for name, values in parts.items()})
     body = files["covenant.yaml"]
     registrations = files.get("registrations.yaml", {})

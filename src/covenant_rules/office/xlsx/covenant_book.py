@@ -1,11 +1,8 @@
 """The worksheets of `covenant.xlsx` while they are written: their columns, cells and lists to choose from.
 
-A row is given as a dict in the shape of the YAML files, with its *depth*: 0 for a content, 1 for a criterion, 2 for a
-line or any other row, and 3 for a line in a group. A column has a *key*, such as `points` or `quota.ties`, which
-stands in a hidden first row. The column `MORE` gets all of a row that no other column takes.
-
+A column has a *key*, such as `points` or `quota.ties`, which stands in a hidden first row. The column `MORE` gets all
+of a row that no other column takes.
 On the worksheet General, each row is one setting: its key stands in the column `KEY`, beside its `VALUE`.
-`layout` is the workbook's reader, which defines the columns.
 """
 
 from __future__ import annotations
@@ -26,7 +23,7 @@ from covenant_rules.office.covenant_xlsx.cell_syntax import (
     cell_text,
     choice_words,
     correction_in_words,
-    flatten_award_parts,
+    flatten_award_settings,
     ids_to_words,
 )
 from covenant_rules.office.covenant_xlsx.links import COLUMNS as LINK_COLUMNS
@@ -198,7 +195,7 @@ class CovenantBook(Book):
         # lost.
         by_column = {key: _pop_value(values, key) for key in keys if key != MORE}
         if MORE in keys:
-            by_column[MORE] = flatten_award_parts(values) or None
+            by_column[MORE] = flatten_award_settings(values) or None
         texts = []
         for column, key in enumerate(keys):
             value_key = setting if key == VALUE else key  # a value is written as its setting needs

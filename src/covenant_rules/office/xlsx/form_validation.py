@@ -1,7 +1,6 @@
 """What Excel lets into the cells of a form, and what it says beside them.
 
-A *validation* is the options that xlsxwriter's `data_validation` takes. A row's `quantity` has the unit and the limits
-of its value. The *passport* is the form's hidden sheet, which also holds the entries of long drop-down lists.
+A *validation* is the options of xlsxwriter's `data_validation`. The passport holds the entries of long drop-down lists.
 """
 
 from __future__ import annotations

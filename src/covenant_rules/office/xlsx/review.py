@@ -5,7 +5,7 @@ such as open or confirmed; and a cell in which to type a *correction*. That cell
 that `import` suggested but did not apply. A hidden key records what the row showed, so that edits can be found.
 
 Criteria with a target often follow one *shared rule*. It gets a row of its own, to which the rows of these *members*
-refer. A criterion's `values` are its dict in the YAML file, and `layout` names the columns.
+refer. A criterion's `values` are its dict in the YAML file.
 """
 
 from __future__ import annotations

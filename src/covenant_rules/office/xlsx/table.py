@@ -73,11 +73,11 @@ class Table:
 
     def add_row(self, cells: Sequence[Value], styles: Sequence[str]) -> None:
         """Write a row; the last of *styles* holds for all further cells. A text too long for one row goes on below."""
-        parts_by_column: list[Sequence[Value]] = [
+        fragments_by_column: list[Sequence[Value]] = [
             _split_over_rows(value, width) if isinstance(value, str) else [value]
             for value, width in zip(cells, self.widths, strict=True)
         ]
-        for values in zip_longest(*parts_by_column):
+        for values in zip_longest(*fragments_by_column):
             texts = [
                 self._write_cell(column, value, styles[min(column, len(styles) - 1)])
                 for column, value in enumerate(values)
@@ -88,8 +88,8 @@ class Table:
 
     def add_note(self, words: str, style: str = "note") -> None:
         """Write a line across the table."""
-        for part in _split_over_rows(words, sum(self.widths)):
-            self.book.write_merged(self.sheet, self.row, self.widths, part, style)
+        for fragment in _split_over_rows(words, sum(self.widths)):
+            self.book.write_merged(self.sheet, self.row, self.widths, fragment, style)
             self.row += 1
 
     def finish(self, footer: str) -> None:
@@ -122,9 +122,9 @@ class Table:
         number = to_finite_decimal(points.exact)
         # At least the covenant's decimals are shown, and more if the number has them.
         decimals = max(self.decimals, decimal_places(number) or 0)
-        # The mark is part of the format, so that the cell stays a number.
-        mark = f'"{value.mark}"' if value.mark else ""
-        number_format = f"{mark}0.{'0' * decimals}".rstrip(".")
+        # The prefix is part of the format, so that the cell stays a number.
+        prefix = f'"{value.mark}"' if value.mark else ""
+        number_format = f"{prefix}0.{'0' * decimals}".rstrip(".")
         self.sheet.write_number(
             self.row, column, float(number), self.book.style(style, number_format)
         )
@@ -179,7 +179,7 @@ class Table:
 
 
 def _split_over_rows(words: str, width: int) -> list[str]:
-    """Return *words* in parts of at most `MAX_LINES` lines of *width*, since Excel limits the height of a row."""
+    """Return *words* in fragments of at most `MAX_LINES` lines of *width*, since Excel limits the height of a row."""
     # A wrapped line is on average at least half full, so a short text need not be wrapped to tell.
     if 2 * len(words) // width + words.count("\n") < MAX_LINES:
         return [words]

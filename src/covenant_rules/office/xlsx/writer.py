@@ -66,7 +66,6 @@ class Book:
     """A workbook that is being written; nothing written to it can become a formula or a link."""
 
     def __init__(self, title: str) -> None:
-        """Begin an empty workbook."""
         options = {
             "in_memory": True,
             "strings_to_formulas": False,

@@ -1,8 +1,7 @@
 """Compare a criterion's Vietnamese words with its rule by their numbers alone, for words that the grammar cannot read.
 
-Here a *figure* is any number in the words or in the rule. It is an *amount* of points, or a *threshold*: a limit,
-target or step. A line's `bound` holds its settings as constants and tables. The setting `below` says what a *miss* of
-the target earns. Each check returns the difference in words, or None.
+A number is an *amount* of points, or a *threshold*: a limit, target or step. A line's `bound` holds its settings as
+constants and tables. Each check returns the difference in words, or None.
 """
 
 from __future__ import annotations
@@ -49,7 +48,7 @@ _OF_A_SLOT = {
     # `tối đa 2 điểm` (at most 2 points)
     "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
 }
-# The next two patterns allow no other subject, since a paragraph may speak of many targets.
+# The next two patterns allow no other topic, since a paragraph may speak of many targets.
 # `không đạt chỉ tiêu thì tính theo tỷ lệ` (a miss is scored in proportion), `không đạt: 0 điểm` (a miss: 0 points)
 _PLAIN_MISS = (
     r"\b(?:không|chưa) (?:đạt|hoàn thành)"
@@ -71,7 +70,7 @@ _EXCEPTION = (
 
 def has_rule_in_title(criterion: Criterion) -> bool:
     """Say whether the title states other points than the standard."""
-    return bool(set(_figures(_AMOUNT, criterion.title.vi)) - {criterion.points})
+    return bool(set(_numbers(_AMOUNT, criterion.title.vi)) - {criterion.points})
 
 
 def has_printed_cells(wording: str) -> bool:
@@ -79,10 +78,10 @@ def has_printed_cells(wording: str) -> bool:
     return re.search(_CELL, wording) is not None
 
 
-def changed_figure(criterion: Criterion) -> Text | None:
-    """Return which figure of the words the rule has replaced with another, or None.
+def changed_number(criterion: Criterion) -> Text | None:
+    """Return which number of the words the rule has replaced with another, or None.
 
-    Each side must have a figure that the other lacks, as where the words take 2 points and the rule takes 1.
+    Each side must have a number that the other lacks, as where the words take 2 points and the rule takes 1.
     """
     words = f"{criterion.title.vi}\n{criterion.wording or ''}"
     if criterion.slot is not None and criterion.slot.with_ is not None:  # a slot with its own rule
@@ -90,25 +89,25 @@ def changed_figure(criterion: Criterion) -> Text | None:
 
     # Collect the numbers of both sides.
     rule_amounts = _all_amounts(criterion)
-    rule_thresholds = {figure for line in criterion.lines for figure in _thresholds(line)}
+    rule_thresholds = {number for line in criterion.lines for number in _thresholds(line)}
     in_rule = {*rule_amounts, *rule_thresholds}
-    in_words = set(_figures(f"({_NUMBER})", words))
+    in_words = set(_numbers(f"({_NUMBER})", words))
     # `50% số điểm` (50 % of the points) may mean half of the standard points, or of any number in the words.
     shares_by_amount = {
         share * points / 100: share
-        for share in _figures(_SHARE_OF_POINTS, words)
+        for share in _numbers(_SHARE_OF_POINTS, words)
         for points in (*in_words, criterion.points)
     }
 
     # What only the rule has. An amount of points must stand in the words as an amount, which the 1 of `lần 1` (first
     # time) does not, and as often as in the rule. A cell that repeats the words, as in `trừ 2 điểm [-2]`, counts once.
-    word_amounts = Counter(_figures(_ANY_AMOUNT, _REPEATED_CELL.sub(r"\1", words)))
+    word_amounts = Counter(_numbers(_ANY_AMOUNT, _REPEATED_CELL.sub(r"\1", words)))
     only_in_rule = {*(rule_amounts - word_amounts), *(rule_thresholds - in_words)}
     only_in_rule -= {*shares_by_amount, 0}
 
     # What only the words have. A share is covered if the rule has the points that it comes to. And words name the
     # standard points, 0 and 100 % without the rule needing a setting for them.
-    only_in_words = set(_figures(_STATED, words)) - in_rule - _constants(criterion.lines)
+    only_in_words = set(_numbers(_STATED, words)) - in_rule - _constants(criterion.lines)
     only_in_words -= {share for amount, share in shares_by_amount.items() if amount in in_rule}
     only_in_words -= {criterion.points, Fraction(0), Fraction(100)}
     if only_in_rule and only_in_words:
@@ -159,8 +158,8 @@ def _promised_bonuses(words: str, standard_points: Fraction) -> set[Fraction]:
     `vượt chỉ tiêu 5% thì cộng 1 điểm` (5 % above the target adds 1 point) promises 1. A bonus may also be a per cent
     of `điểm chuẩn` (the standard points).
     """
-    bonuses = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
-    for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
+    bonuses = set(_numbers(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
+    for percent in _numbers(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
         bonuses.add(percent * standard_points / 100)
     return bonuses
 
@@ -196,8 +195,8 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
     if difference := _changed_miss(words, rule["below"]):
         return difference
     for name, pattern in _OF_A_SLOT.items():
-        stated = set(_figures(pattern, words))
-        applied = set(_figures(f"({_NUMBER})", rule.get(name, "")))
+        stated = set(_numbers(pattern, words))
+        applied = set(_numbers(f"({_NUMBER})", rule.get(name, "")))
         totals = set()
         if name == "most":  # “at most 12 points” may be the standard points with the bonus
             applied |= {cap for _, cap in criterion.limits}
@@ -257,7 +256,7 @@ def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
             if measure is None or not settings:
                 continue
             for text in (declared_title(measure).vi, *measure.quantity.names):
-                amounts = set(_figures(_SIGNED_AMOUNT, text))
+                amounts = set(_numbers(_SIGNED_AMOUNT, text))
                 if amounts and amounts.isdisjoint(settings | _constants(criterion.lines)):
                     applied = _listed(settings - {0})
                     return word("rule_review.question_differs").filled(text, applied)
@@ -268,7 +267,7 @@ def _amounts(line: Line, criterion: Criterion) -> Iterator[Fraction]:
     """Yield the points of a line that its words would name: its cap, its own points, and those in its settings."""
     if line.at_most is not None:
         yield line.at_most
-    # A line has points of its own only if they are neither just the criterion's, nor the mark for “no limit”.
+    # A line has points of its own only if they are neither just the criterion's, nor the value for “no limit”.
     if line.points not in (criterion.points, NO_MAXIMUM):
         yield line.points
     if line.effect is Effect.VETO:  # its settings are no points
@@ -282,7 +281,7 @@ def _amounts(line: Line, criterion: Criterion) -> Iterator[Fraction]:
 
 
 def _thresholds(line: Line) -> Iterator[Fraction]:
-    """Yield the other figures of a line that its words would name: limits, targets and steps."""
+    """Yield the other numbers of a line that its words would name: limits, targets and steps."""
     if line.rule.id == "core.graded":  # a person enters the points
         return
     units = {source.quantity.unit for source in line.sources.values()}
@@ -299,20 +298,20 @@ def _thresholds(line: Line) -> Iterator[Fraction]:
 
 
 def _constants(lines: Iterable[Line]) -> set[Fraction]:
-    """Return the figures that the rules of sectors hold in their own code, and not as settings."""
+    """Return the numbers that the rules of sectors hold in their own code, and not as settings."""
     formulas = [line.formula for line in lines if not line.rule.id.startswith("core.")]
     return {abs(node.value) for node in arrange(formulas) if isinstance(node, Constant)}
 
 
-def _figures(pattern: str, text: str) -> list[Fraction]:
+def _numbers(pattern: str, text: str) -> list[Fraction]:
     """Return the numbers that the groups of *pattern* find; `1.000` gives both of its readings, 1 and 1,000."""
-    figures = []
+    numbers = []
     for match in re.finditer(pattern, text, re.IGNORECASE):
         number = next(group for group in match.groups() if group).replace(",", ".")
-        readings = {read_number(number, may_group=True), read_number(number, decimal_mark=".")}
-        figures += [reading for reading in readings if reading is not None]
-    return figures
+        values = {read_number(number, may_group=True), read_number(number, decimal_mark=".")}
+        numbers += [value for value in values if value is not None]
+    return numbers
 
 
-def _listed(figures: set[Fraction]) -> Text:
-    return Text.each(lambda language: "; ".join(number_text(n, language) for n in sorted(figures)))
+def _listed(numbers: set[Fraction]) -> Text:
+    return Text.each(lambda language: "; ".join(number_text(n, language) for n in sorted(numbers)))
