@@ -1,10 +1,7 @@
 """The maximum, minimum, sum, mean, median and ranks of a measure in each bloc of a table.
 
 A rule may compare a unit with its bloc, so these values must be known before any unit is scored.
-
-A rule reads such an *aggregate* as a symbol, such as `bloc:maximum:revenue`. A measure may name a period: `revenue@q1`.
-Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5. While a unit lacks the figure, the aggregate
-is null, and only its low and high *ends* are known. A *group* is some rows of the table.
+While a unit lacks the figure, the aggregate is null, and only its ends are known.
 """
 
 from __future__ import annotations

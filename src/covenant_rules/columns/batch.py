@@ -1,10 +1,8 @@
 """Whole tables: a frame of figures into a frame of scores, or a file of any size into a file.
 
-A *plain* table, with ids in its header, is scored as columns. Any other raises `NotPlainError` on the way, and is
-scored unit by unit by the *readers of a folder*, the slower code by which `load` reads reports. They get the
-*original*, which is the file or frame as the caller gave it. A *bad* cell is one that was refused.
+The *original* is the file or frame as the caller gave it, from which the readers of a folder start afresh.
 
-The scores of a large file wait in a temporary *folder* beside the result until the ranks of their blocs are known.
+The scores of a large file wait in a temporary `folder` beside the result until the ranks of their blocs are known.
 The result gets its name only when it is complete. Refused cells are listed in a *side* file.
 """
 
@@ -31,7 +29,7 @@ from covenant_rules.columns.gaps import MAX_EXAMINED_ROWS
 from covenant_rules.columns.joined import folder_with_tasks, joined, lists_tasks
 from covenant_rules.columns.layout import STATUS
 from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError, has_unlike_targets
-from covenant_rules.columns.odd_parts import without_odd_parts
+from covenant_rules.columns.oddities import without_oddities
 from covenant_rules.columns.outcome import UNITS_WITHOUT_ROW, Outcome, Request
 from covenant_rules.columns.progress import Watch, as_progress_callback
 from covenant_rules.columns.scorer import Scorer
@@ -172,7 +170,7 @@ def _score(
         return score_by_unit(request, original)
     try:
         # Drop totals and extra columns, put ids in place of titles, and give each unit one row.
-        plain = with_ids(without_odd_parts(source, request.registry), request.bloc)
+        plain = with_ids(without_oddities(source, request.registry), request.bloc)
         table = table_of(plain, request.registry, request.stage)
         # A column has one way of reading its cells, which fails if units type its targets in different units.
         if has_unlike_targets(table.meanings, request.registry.known_columns_by_variant):
@@ -334,17 +332,17 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
     """Score *table* chunk by chunk. Scores beyond `MAX_CELLS_HELD` wait as files in *folder*, if there is one."""
     scorer = Scorer(request, table)
     total = len(table.rows) if isinstance(table.rows, pl.DataFrame) else table.source.count
-    parts = []
+    frames = []
     done = 0
     for rows in scorer.scored():
         done += len(rows)
         # Ranks need the scores of all chunks, so these are kept: in memory at first, and then on the disk.
         if folder is None or done * rows.width <= MAX_CELLS_HELD:
-            parts.append(rows.lazy())
+            frames.append(rows.lazy())
         else:
-            path = folder / f"{len(parts)}.arrow"
+            path = folder / f"{len(frames)}.arrow"
             rows.write_ipc(path)
-            parts.append(pl.scan_ipc(path, glob=False))
+            frames.append(pl.scan_ipc(path, glob=False))
         if request.strict and scorer.bad and table.source.cells > SMALL_CELLS:
             break  # one refused cell ends a strict run; only a small table is scored to its end
         # The caller reports the end itself.
@@ -354,7 +352,7 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
     if request.all_registered and any(warning.code == UNITS_WITHOUT_ROW for warning in warnings):
         raise NotPlainError  # units without a row are wanted too, and columns score only rows
     bad = tuple(scorer.bad)
-    return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, bad, warnings, scorer.exact)
+    return Outcome(pl.concat(frames), scorer.layout, table.has_blocs, bad, warnings, scorer.exact)
 
 
 def _score_path(request: Request, path: Path, watch: Watch, work_folder: Path) -> Outcome:
@@ -479,7 +477,7 @@ def _replace_side(side: Path, new: Path, *, is_named: bool) -> list[Diagnostic]:
     mode = mode_of(side)
     with backups.backing_up(side) if would_be_lost and not is_named else nullcontext():
         if new.exists():
-            # Only a rename replaces a file in one step, and *new* may lie on another disk, so it is copied over
+            # Only a rename replaces a file atomically, and *new* may lie on another disk, so it is copied over
             # first.
             with temporary_folder(side) as folder:
                 copyfile(new, folder / "bad")
@@ -536,7 +534,7 @@ def as_table(bad: Sequence[BadCell], language: Language) -> pl.DataFrame:
 
 
 def _write(rows: pl.LazyFrame, path: Path, kind: str) -> None:
-    """Write *rows* to a file of *kind*, a part at a time."""
+    """Write *rows* to a file of *kind*, a chunk at a time."""
     match kind:
         case "Parquet":
             rows.sink_parquet(path)

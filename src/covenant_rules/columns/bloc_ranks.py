@@ -1,6 +1,6 @@
 """The rank of each unit in its bloc by one measure, as `scoring.evidence` gives it to single units.
 
-Figures are numerators over a *scale*. While a figure is missing, ranks are ranges.
+While a figure is missing, ranks are ranges.
 With the figures 90, 70 and a missing one, highest first, the first unit has rank 1 to 2, and the second 2 to 3.
 """
 

@@ -1,11 +1,10 @@
 """Score any table that a folder may hold: with the readers of `load`, and unit by unit.
 
-This is the slow way, for tables that cannot be scored as columns; its result has the same shape.
-As in columns, a wrong cell costs only its own unit the score.
+This is the slow way. As in columns, a wrong cell costs only its own unit the score, and the result has the same shape.
 
 The *registration columns* are `ranked` and `target:…`, which say what a registration would. `ids_by_name` has for each
 name in the table the ids of the units that it stands for: mostly one, but the successors of a merged unit.
-A *variant* is the covenant with one choice of indicators in its slots. A *span* is a place in a file.
+A `Span` is a place in a file.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from attrs import evolve
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.checks import replaced_target_warning
 from covenant_rules.columns.layout import EXACT_TOTAL, TOTAL, VETOES, Layout, layout_of
-from covenant_rules.columns.names import MARK_KINDS, NAME_ERRORS, ColumnMeaning, Kind
+from covenant_rules.columns.names import NAME_ERRORS, YES_NO_KINDS, ColumnMeaning, Kind
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
 from covenant_rules.columns.plausibility import percent_targets
 from covenant_rules.columns.ranking import BLOC_NUMBER, RANKED, BlocNumbers
@@ -319,11 +318,11 @@ def _as_reported(
     A report has no targets and no `ranked`, so the cells of the *registration_columns* are emptied. And it must give a
     reason for each waiver, exemption or rejection, which a table need not, so a dash stands in.
     """
-    marks = tuple(f"{mark}:" for mark in MARK_KINDS)
+    prefixes = tuple(f"{kind}:" for kind in YES_NO_KINDS)
     for cell in cells:
         if cell.measure in registration_columns:
             yield cell._replace(value=None)
-        elif not cell.note and cell.measure.startswith(marks) and cell_text(cell.value):
+        elif not cell.note and cell.measure.startswith(prefixes) and cell_text(cell.value):
             yield cell._replace(note=NO_REASON)
         else:
             yield cell

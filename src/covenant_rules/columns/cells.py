@@ -1,10 +1,7 @@
 """Cells of a table as exact whole numbers, whole columns at a time.
 
 Points must be exact, and parsing millions of cells one by one would be too slow.
-
-A number is held as its *numerator* over the *scale* of its column: with the scale 100, `92.5` is 9250.
 A column that allows any decimals is held with `DEFAULT_DECIMALS`, which are 6.
-`MARK_KINDS` are the kinds of column that hold yes or no: waivers, exemptions and rejections.
 
 What one cell means is decided in one place, `parse_value`. Here only *plain* cells are converted at once, in ways
 that surely agree with it: a float, for instance, where the nearest decimal of the declared precision is the very
@@ -35,7 +32,7 @@ from covenant_rules.columns.integers import (
     times,
     within,
 )
-from covenant_rules.columns.names import MARK_KINDS, ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.names import YES_NO_KINDS, ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.results import only
 from covenant_rules.files.reports.builder import VALUE_TOO_LONG, borrowed_mark_warning
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
@@ -63,7 +60,7 @@ MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
 # Where a sample of a column has so few spellings, as marks and percentages do, each is parsed once.
 SAMPLE = 4096
 FEW_SPELLINGS = 1024
-# Cells of short columns that are converted as one: each step of polars costs as much as thousands.
+# Cells of short columns that are converted as one: each call of polars costs as much as thousands.
 STACK = 2**17
 EPOCH = date(1970, 1, 1).toordinal()
 Finding = tuple[int, str, Diagnostic]  # a cell's row and column, and its error or warning
@@ -97,7 +94,7 @@ class Cells:
     """The cells of a table as numbers.
 
     Attributes:
-        numbers: for each column how many parts of one over its scale; null where a cell is empty or wrong.
+        numbers: the numerators of each column; null where a cell is empty or wrong.
         scales: the denominator of each column, which may differ between the chunks of a table.
         findings: the errors and warnings of cells.
     """
@@ -135,7 +132,7 @@ def read_cells(
         findings += [(row, name, problem) for row, problem in problems]
     # Only such a column can hold an ambiguous number like `2.500`, which deserves a warning.
     if not_plain:
-        findings += _borrowed_marks(table, meanings, not_plain, decimal_mark)
+        findings += _borrowed_decimal_marks(table, meanings, not_plain, decimal_mark)
     return Cells(pl.DataFrame(numbers), scales, findings)
 
 
@@ -195,8 +192,8 @@ def _plain_columns(
             stacked = names[start : start + columns_per_stack]
             cells = pl.concat([columns[name] for name in stacked], rechunk=False)
             plain = _plain(cells, meanings[names[0]])
-            for place, name in enumerate(stacked):
-                numbers[name] = plain.slice(place * row_count, row_count)
+            for index, name in enumerate(stacked):
+                numbers[name] = plain.slice(index * row_count, row_count)
     return numbers
 
 
@@ -208,7 +205,7 @@ def _allows_both_readings(meaning: ColumnMeaning) -> bool:
     return meaning.quantity.decimals != 0 and allows_thousands
 
 
-def _borrowed_marks(
+def _borrowed_decimal_marks(
     table: pl.DataFrame,
     meanings: Mapping[str, ColumnMeaning],
     not_plain: Container[str],
@@ -229,7 +226,7 @@ def _borrowed_marks(
         and schema[name] in (pl.String, pl.Categorical, pl.Enum)
     }
     # This takes a pass over all columns, so it is done at most once, and only if needed.
-    rows_with_own_mark = cache(lambda: _rows_showing_a_mark(table, list(text_figures)))
+    rows_with_own_mark = cache(lambda: _rows_showing_a_decimal_mark(table, list(text_figures)))
     for name, meaning in text_figures.items():
         if name not in not_plain or not _allows_both_readings(meaning):
             continue
@@ -243,7 +240,7 @@ def _borrowed_marks(
             yield from islice(warnings, 1)
 
 
-def _rows_showing_a_mark(table: pl.DataFrame, names: list[str]) -> pl.Series:
+def _rows_showing_a_decimal_mark(table: pl.DataFrame, names: list[str]) -> pl.Series:
     """Return the rows in which one of the columns *names* has dots or commas, unless just one as in `1.234`."""
     texts = pl.col(names).cast(pl.String)
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
@@ -288,7 +285,7 @@ def _respelt(cells: pl.Series, decimal_mark: Callable[[], str | None]) -> pl.Ser
     """Return Vietnamese numbers such as `95,5` and `1.234.567` in plain spelling, null for all other cells."""
     is_sure = cells.str.contains(VIETNAMESE)
     has_one_dot = cells.str.contains(MAY_BE_THOUSANDS)
-    # The dot of `1.234` parts thousands only where the table's decimal mark is the comma.
+    # The dot of `1.234` separates thousands only where the table's decimal mark is the comma.
     if has_one_dot.any() and decimal_mark() != ",":
         is_sure &= ~has_one_dot
     return only(cells, is_sure).str.replace_many({".": "", ",": "."})
@@ -366,7 +363,7 @@ def _parse_cell(cell: object, meaning: ColumnMeaning, decimal_mark: str | None) 
         return None
     if isinstance(cell, str) and len(cell) > LARGEST_CELL:
         raise NumberError(diagnostic(VALUE_TOO_LONG, value=cell[:40] + "…"))
-    if meaning.kind in MARK_KINDS:
+    if meaning.kind in YES_NO_KINDS:
         return Fraction(parse_mark(meaning.kind, cell))
     if meaning.kind is Kind.STATED:
         if withdraws_points(cell):
@@ -385,7 +382,7 @@ def _warning(
     cell: object, value: Fraction, meaning: ColumnMeaning, decimal_mark: str | None
 ) -> Diagnostic | None:
     """Return the warning about a cell that could have been meant otherwise."""
-    if meaning.kind in MARK_KINDS and not is_clear_answer(meaning.kind, cell):
+    if meaning.kind in YES_NO_KINDS and not is_clear_answer(meaning.kind, cell):
         answer = language.word("ledger.yes" if value else "ledger.no")
         return diagnostic(UNCLEAR_ANSWER, value=cell, measure=meaning.name, answer=answer)
     if decimal_mark:  # with a known mark, `2.500` has one reading
@@ -406,7 +403,7 @@ def _plain(cells: pl.Series, meaning: ColumnMeaning) -> pl.Series:
     if is_level and cells.dtype == pl.String and scale == 1:
         # A level such as "good" counts as its position among the names, which over the scale 1 is its numerator too.
         return cells.cast(pl.Enum(quantity.names), strict=False).to_physical().cast(pl.Int64)
-    holds_names = is_level or meaning.kind in MARK_KINDS  # even `1` is a name there
+    holds_names = is_level or meaning.kind in YES_NO_KINDS  # even `1` is a name there
     numbers = None if holds_names else _numbers(cells, quantity.unit, decimals)
     # The step as a numerator: with two decimals, a step of 0.5 is 50.
     step = Fraction(1) if quantity.step is None else quantity.step * scale

@@ -1,8 +1,7 @@
 """Checks of what several cells of a row say together, such as a part that exceeds its whole.
 
-Columns only find the *suspect* rows. Each of these is then made a report, and judged by the checks of a folder.
-A *group* is the rows that share one formula, as numerators over their `scales`. A *situation* is what follows from a
-unit's registration and special rows, whatever its figures; `group.ask` answers a question about it for each row.
+Columns only find the suspect rows. Each of these is then made a report, and judged by the checks of a folder.
+`group.ask` answers a question about the situation of each row.
 """
 
 from __future__ import annotations

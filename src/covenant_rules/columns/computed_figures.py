@@ -53,7 +53,7 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
         tails, further_digits = np.divmod(tails, 10 ** (RELIABLE_FLOAT_DIGITS - decimals))
         is_read &= ~is_computed & (further_digits == 0)
     signs = np.where(floats < 0, -1, 1)
-    numerators = _joined_parts(signs * wholes, signs * tails, decimals)
+    numerators = _numerators_of(signs * wholes, signs * tails, decimals)
     return compact(only(numerators, pl.Series(is_read)))
 
 
@@ -69,7 +69,7 @@ def _is_readable(magnitudes: Floats, decimals: int) -> Mask:
     return is_readable
 
 
-def _joined_parts(wholes: Ints, tails: Ints, decimals: int) -> pl.Series:
+def _numerators_of(wholes: Ints, tails: Ints, decimals: int) -> pl.Series:
     """Return numerators over `10**decimals`: with two decimals, the whole part 2 and the tail 25 give 225.
 
     A tail holds at most 15 decimals, so zeros are appended if more are wanted.

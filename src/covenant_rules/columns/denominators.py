@@ -2,8 +2,7 @@
 
 A quotient by a column may be any fraction. But if every unit has signed a divisor such as 2 or 2.5, it is a decimal.
 
-A *variant* is the covenant with one choice of indicators in its slots, and *arguments* are the numbers with which a
-unit filled these. *constants* are the values that all rows share, and *scales* the denominators of the other columns.
+`arguments` are the numbers with which a unit filled its slots, and `constants` the values that all rows share.
 Each result gets a *denominator range*, the least and the greatest denominator that it can have. From that,
 `places_of` gives the decimals that the result needs, or None for text.
 """

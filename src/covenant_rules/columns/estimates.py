@@ -1,6 +1,6 @@
 """Roundings and comparisons of very wide integers, decided in floats wherever the error cannot change them.
 
-Each value has a *size*: what the same steps give without signs, so that nothing cancels. After `n` roundings a
+Each value has a *size*: what the same operations give without signs, so that nothing cancels. After `n` roundings a
 float differs from the true value by less than `n * EPSILON * size`. A float that overflows decides nothing.
 """
 
@@ -34,22 +34,22 @@ class _Estimate(NamedTuple):
 
 
 def decide(
-    decision: Step, steps: Iterable[tuple[int, Step]], exact: Mapping[int, Column]
+    decision: Step, operations: Iterable[tuple[int, Step]], exact: Mapping[int, Column]
 ) -> tuple[Ints, Mask]:
     """Return the value of a comparison or of a division rounded down, and the rows in which floats cannot decide it.
 
-    Exact arithmetic beyond 64 bits is slow, and such a decision seldom needs it. So the steps are done in floats,
+    Exact arithmetic beyond 64 bits is slow, and such a decision seldom needs it. So the operations are done in floats,
     with a bound on their error. The caller computes exactly only the rows where that error could change the answer.
 
     Args:
-        decision: a step among `DECISIONS`.
-        steps: the `ARITHMETIC` that leads to its arguments, in working order.
-        exact: the values that those steps start from.
+        decision: an operation among `DECISIONS`.
+        operations: the `ARITHMETIC` that leads to its arguments, in working order.
+        exact: the values that those operations start from.
     """
     with np.errstate(all="ignore"):
         estimates = {number: _rounded(column) for number, column in exact.items()}
-        for number, step in steps:
-            estimates[number] = _apply(step.code, *(estimates[arg] for arg in step.args))
+        for number, operation in operations:
+            estimates[number] = _apply(operation.code, *(estimates[arg] for arg in operation.args))
         left, right = (estimates[arg] for arg in decision.args)
         if decision.code is Code.AT_LEAST:
             return _is_at_least(left, right)
@@ -89,9 +89,9 @@ def _rounded(column: Column) -> _Estimate:
 
 
 def _apply(code: Code, *args: _Estimate) -> _Estimate:
-    """Do one step of arithmetic in floats, and keep track of how far the result may be off.
+    """Do one operation in floats, and keep track of how far the result may be off.
 
-    The error is bounded by the result's size, which is the same step done on absolute values, times the number of
+    The error is bounded by the result's size, which is the same operation done on absolute values, times the number of
     roundings. A sum, difference or product rounds once more; choosing one of two values does not.
     """
     left, right = args[-2:]  # `SELECT` has its condition before them

@@ -1,7 +1,6 @@
 """Warnings about empty cells in a chunk of a table, as the same reports would get them in a folder.
 
-A *group* is some rows of the chunk, as numbers. A *situation* is what follows from a unit's registration and special
-rows, whatever its figures. A *key* is a measure, perhaps with its period. A `Finding` is a row, a column and a warning.
+A `key` names a measure, perhaps with its period.
 """
 
 from __future__ import annotations

@@ -1,9 +1,8 @@
 """The values of the symbols of a formula, as columns of whole numbers with a row for each unit.
 
-A column holds numerators, and its *scale* is their denominator: with the scale 10, 925 is 92.5.
 A symbol `x` may have further columns, which are named by a suffix:
 
-- `LOW_END_SUFFIX` and `HIGH_END_SUFFIX`: its *ends*, the least and the most that it can be while it is missing.
+- `LOW_END_SUFFIX` and `HIGH_END_SUFFIX`: the least and the most that it can be while it is missing.
 - `UNBOUNDED_SUFFIX`, behind one of those: 1 in a row that has no such end.
 - `DENOMINATOR_SUFFIX`: a further denominator for each row. A mean is kept as its sum in `x`, and its count here.
 """
@@ -101,7 +100,7 @@ class Inputs:
     def shapes(self, symbols: Iterable[Symbol]) -> dict[str, Shape | Fraction]:
         """Return the bounds and the scale of each column of *symbols*, or its value if all rows have the same.
 
-        A program is made for such bounds, from which it knows how many bits each of its steps needs.
+        A program is made for such bounds, from which it knows how many bits each of its operations needs.
         """
         shapes: dict[str, Shape | Fraction] = {}
         columns = set(self.table.columns)

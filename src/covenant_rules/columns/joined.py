@@ -1,8 +1,6 @@
 """Tables of tasks, and the long tables of figures in their folder, as one long table.
 
-A *long* table has a row for each unit and measure. A table of *tasks* has a row for each piece of work, and only the
-sums of each unit's list are figures. `ROW` numbers the rows of all files through, so a file is known by its *start*.
-`NotPlainError` leaves the files to the *readers of a folder*, the slower code by which `load` reads reports.
+A file is known by its `start`, which is its first `ROW`.
 """
 
 from __future__ import annotations
@@ -14,7 +12,7 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
-from covenant_rules.columns.odd_parts import without_odd_parts
+from covenant_rules.columns.oddities import without_oddities
 from covenant_rules.columns.sources import (
     ROW,
     SKIPPED,
@@ -67,10 +65,9 @@ def folder_with_tasks(folder: Path, registry: UnitRegistry) -> Source:
 
 
 def joined(sources: Sequence[Source], registry: UnitRegistry) -> Source:
-    """Return the files *sources* as one long table, with a row for each unit and measure.
+    """Return the files *sources* as one long table.
 
-    A file of figures is taken as it is. A file of tasks is replaced by the sums of each unit's list, which are
-    figures like any other.
+    A file of figures is taken as it is. A file of tasks is replaced by the sums of each unit's list.
 
     Raises:
         NotPlainError: they have few tasks, or only the readers of a folder can read one of them.
@@ -155,7 +152,7 @@ def _long_table(source: Source, registry: UnitRegistry) -> Source:
     Raises:
         NotPlainError: it has a refused row, a further column, or floats of 32 bits.
     """
-    source = without_odd_parts(evolve(source, rows=source.rows.lazy().collect()), registry)
+    source = without_oddities(evolve(source, rows=source.rows.lazy().collect()), registry)
     # Floats of 32 bits get warnings about lost digits, for which the joined table would no longer have their type.
     rows = source.rows.drop(pl.selectors.starts_with(SKIPPED))
     schema = rows.collect_schema()

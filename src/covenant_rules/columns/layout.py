@@ -4,9 +4,8 @@ All chunks of a table, and all partitions on Spark, must give the same columns, 
 
 The *results* are `total`, `exact` (the total before rounding), `bonus`, `penalty`, `points:CONTENT`, `line:LINE`,
 `veto:LINE` and `tie:N`, a tie-breaker. `settled` is `exact` again, but null while that is a range.
-A result is a column of decimals with so many *places*, or of text if it may be a fraction. Its *ends* are its least
-value, under its name, and its greatest. A *wide* fraction needs over 64 bits, and may be *estimated* by rounding it.
-A *variant* is the covenant with one choice of indicators in its slots.
+A result is a column of decimals with so many `places`, or of text if it may be a fraction. Its low end stands under
+its own name. A wide fraction may be `estimated` by rounding it.
 """
 
 from __future__ import annotations

@@ -3,9 +3,6 @@
 A measure has its id (`measure@period` where the covenant has periods). What a report or a registration
 says beside measures has the same words as there: `points:ID`, `waiver:LINE`, `not_applicable:ID`,
 `invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
-
-A *node* is a content or a criterion. A *variant* is the covenant with one choice of indicators in its slots.
-A *wide* table has a column for each name; a *long* one has the names under `measure` and the figures under `value`.
 """
 
 from __future__ import annotations
@@ -57,7 +54,7 @@ from covenant_rules.text.memo import once_per_value
 
 LABEL_COLUMNS = (UNIT, BLOC, STAGE, NOTE)  # they hold no figures
 UNKNOWN_TARGET = "E802"
-# Errors in the name of a measure or mark, which in a wide table is that of a whole column.
+# Errors in the name of a measure or special row, which in a wide table is that of a whole column.
 NAME_ERRORS = frozenset(
     {"E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E525", "E617", "E618"}
 )
@@ -87,8 +84,8 @@ class Kind(StrEnum):
     INVALID = INVALID
 
 
-MARK_KINDS = (Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)  # special rows that hold yes or no
-PREFIXES = (Kind.TARGET, Kind.STATED, *MARK_KINDS)
+YES_NO_KINDS = (Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)  # special rows that hold yes or no
+PREFIXES = (Kind.TARGET, Kind.STATED, *YES_NO_KINDS)
 
 
 @frozen
@@ -294,7 +291,7 @@ def read_header(names: Sequence[str], known_columns: KnownColumns) -> dict[str, 
         near = did_you_mean(UNIT, counts)
         problems.append(diagnostic("E501", column=UNIT, suggestion=near))
     meanings: dict[str, ColumnMeaning] = {}
-    # A long table names its measures in the rows, under `measure` and `value`, so its header names none.
+    # A long table names its measures in the rows, so its header names none.
     is_long = MEASURE in counts or VALUE in counts
     fixed_columns = (*LABEL_COLUMNS, MEASURE, VALUE) if is_long else LABEL_COLUMNS
     if is_long:

@@ -2,8 +2,8 @@
 
 An *estimate* is a result that was rounded because its exact fraction is costly. Rounding never reverses an order, so
 units whose estimates differ stand as their exact results do. Only those that share one in their bloc are computed
-exactly. The results are the unrounded total, `EXACT_TOTAL`, whose two *ends* stand under `LOW` and `HIGH`, and the
-tie-breakers `tie:N`. A total is *open* while its ends differ.
+exactly. The results are the unrounded total, `EXACT_TOTAL`, whose two ends stand under `LOW` and `HIGH`, and the
+tie-breakers `tie:N`. A total is open until it is settled.
 """
 
 from __future__ import annotations
@@ -80,7 +80,7 @@ def _refined(table: pl.DataFrame, is_close: Mask, exact: Mapping[str, pl.Series]
 def _shares_an_end(table: pl.DataFrame, is_open: Mask, *alike: str) -> Mask:
     """Return the rows in which an end of the total has the estimate of another end in the bloc.
 
-    Every row has a low end, and only those that *is_open* marks have a high one. The two rows must also agree in the
+    Every row has a low end, and only those that *is_open* selects have a high one. The two rows must also agree in the
     columns *alike*.
     """
     lows = table.select(BLOC_NUMBER, LOW, *alike)

@@ -123,8 +123,8 @@ class Outcome:
         # Some totals or tie-breakers were only estimated, so those that look equal are compared exactly.
         if self.exact is not None and self.layout.estimated:
             compared = in_exact_order(compared, self.layout.estimated, self.exact)
-        places = ranks(compared, self.layout.covenant.ranking)
-        rows = pl.concat([self.rows, places.lazy()], how="horizontal")
+        rank_columns = ranks(compared, self.layout.covenant.ranking)
+        rows = pl.concat([self.rows, rank_columns.lazy()], how="horizontal")
         if self.bad:
             rows = rows.with_columns(pl.col(STATUS).fill_null("refused"))
         return rows.select(*((UNIT, BLOC) if self.has_blocs else (UNIT,)), *self.layout.written)

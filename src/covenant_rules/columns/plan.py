@@ -1,15 +1,10 @@
 """Plans: formulas ready to be run for many units at a time, with the very results that one unit alone would get.
 
-Scoring a million units one by one would be too slow, so a covenant's formulas are computed a whole column at a time.
+The rows that the program leaves `undecided` are computed row by row with exact fractions, which is slow.
 
-A *program* is the formulas as steps over whole numbers, which numpy runs over columns. The rows that it leaves
-*undecided* are computed row by row with exact fractions, which is slow.
-
-`Inputs` has a column for each symbol, and as `constants` the values that all rows share. A null is a *gap*.
-With a gap a result is a range, and a program computes its low and high *ends*; it is *settled* where they meet.
+`Inputs` has a column for each symbol, and as `constants` the values that all rows share.
+`places` names the wanted results, each with its number of decimals, or with None if it is written as text.
 Of a result in `settled_only` nobody needs the range: it is null wherever it is not settled.
-A *switch* is a symbol that is 1 or 0, such as whether a criterion applies. `places` names the wanted results,
-each with its number of decimals, or with None if it is written as text.
 """
 
 from __future__ import annotations
@@ -176,7 +171,7 @@ class Plan:
         key = ("rounded", frozenset(settled_only), *roundings.items())
         rounding_plan = self._once(key, lambda: self._rounded(roundings, settled_only))
         waiting = np.ones(len(inputs.table), bool)
-        parts = []
+        pieces = []
         # Each pass over the columns decides some of the waiting rows. If columns cannot compute the formulas at all,
         # the rows just stay waiting.
         with suppress(UnsupportedFormulaError):
@@ -186,13 +181,13 @@ class Plan:
                 inputs = evolve(inputs, constants={**inputs.constants, **stand_ins})
             for rows, numbers, undecided in rounding_plan.passes(places, inputs, waiting):
                 columns = _columns(places, numbers, undecided, settled_only)
-                parts.append((rows[~undecided], columns))
+                pieces.append((rows[~undecided], columns))
                 waiting[rows[~undecided]] = False
         # What is left is computed row by row.
         if waiting.any():
             columns = self._run_row_by_row(inputs.filter(waiting), places, settled_only, roundings)
-            parts.append((np.flatnonzero(waiting), columns))
-        return _in_row_order(parts, len(waiting))
+            pieces.append((np.flatnonzero(waiting), columns))
+        return _in_row_order(pieces, len(waiting))
 
     def passes(
         self, names: Collection[str], inputs: Inputs, waiting: Mask
@@ -403,15 +398,15 @@ def _role_of(symbol: Symbol) -> Role | None:
     return role
 
 
-def _in_row_order(parts: Sequence[tuple[Ints, pl.DataFrame]], row_count: int) -> pl.DataFrame:
-    """Join *parts*, each of which is the numbers of some rows and their results, in the order of the rows."""
-    if len(parts) == 1:
-        [(_, columns)] = parts
+def _in_row_order(pieces: Sequence[tuple[Ints, pl.DataFrame]], row_count: int) -> pl.DataFrame:
+    """Join *pieces*, each of which is the numbers of some rows and their results, in the order of the rows."""
+    if len(pieces) == 1:
+        [(_, columns)] = pieces
         return columns
-    # Invert the permutation: if the parts have the rows 2, 0, 1, then the rows stand at 1, 2, 0.
+    # Invert the permutation: if the pieces have the rows 2, 0, 1, then the rows stand at 1, 2, 0.
     positions = np.empty(row_count, np.int64)
-    positions[np.concatenate([rows for rows, _ in parts])] = np.arange(row_count)
-    return pl.concat([columns for _, columns in parts])[positions]
+    positions[np.concatenate([rows for rows, _ in pieces])] = np.arange(row_count)
+    return pl.concat([columns for _, columns in pieces])[positions]
 
 
 def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection[str]) -> Node:
@@ -458,7 +453,7 @@ def _unused_symbols(
     """Return some allowed value for each symbol that cannot affect the formulas *roots*, given the *constants*.
 
     If no row is a leader's, say, then a leader's figure is empty everywhere, but lies in a branch that is never
-    taken. Giving it a value spares computing ranges. To find such symbols, the walk marks what is used from the
+    taken. Giving it a value spares computing ranges. To find such symbols, the walk notes what is used from the
     results downwards, and stops at constant nodes and at branches never taken.
     """
     limits = _limits(roots, constants)

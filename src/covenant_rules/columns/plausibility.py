@@ -5,7 +5,7 @@ A unit that types a figure in the wrong scale would lose or gain points unnotice
 A per cent of 0.95 may mean 95 %, and an amount of 2.5 among thousands may be a misread `2.500`. The checks of a folder
 judge such figures; here a sample is kept for them. A figure is *ordinary* if it is over 1 %, or an amount of at least
 `USUAL_AMOUNT`. A smaller one is a *suspect* from 1 on, and a *fraction* between 0 and 1.
-Columns hold numerators over a *scale*: with the scale 100, 95 is 0.95. A `Share` is a figure with its unit and place.
+A `Share` is a figure with its unit and place.
 """
 
 from __future__ import annotations

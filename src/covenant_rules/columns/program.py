@@ -2,12 +2,12 @@
 
 Exact arithmetic is fast only in machine integers, so the aim is to stay within 64 bits wherever the numbers allow.
 
-A program is numbered *steps* over whole numbers, each with proved bounds. A result is two steps: its numerator and
-its denominator. The *size* of a step is the largest absolute value that its bounds allow.
+The operations are numbered, and each has proved bounds. A result is two of them: its numerator and its denominator.
+The *size* of an operation is the largest absolute value that its bounds allow.
 
-A step is computed in 8 to 64 bits. One that may need more is *wide*, and takes Python's integers for just the rows
-that do. Wide steps that only lead to a *decision*, which is a rounding or a comparison, are *estimated* in floats, and
-computed only for rows next to the edge. A row is *undecided* if the program cannot give its results.
+An operation is computed in 8 to 64 bits. A wide one takes Python's integers for just the rows that need more. Wide ones
+that only lead to a *decision*, which is a rounding or a comparison, are *estimated* in floats, and computed only for
+rows next to the edge. A row is *undecided* if the program cannot give its results.
 """
 
 from __future__ import annotations
@@ -31,9 +31,9 @@ from covenant_rules.columns.wide_rows import (
 )
 from covenant_rules.formula.program import Code, Program, Step
 
-BLOCK = 2**15  # rows whose steps stay in the cache of the processor
+BLOCK = 2**15  # rows whose operations stay in the cache of the processor
 WIDE = 2**63
-SURELY_NARROW = WIDE - 2**16  # a float of that size errs by less than 2**13 after one step
+SURELY_NARROW = WIDE - 2**16  # a float of that size errs by less than 2**13 after one operation
 _KINDS = ((np.int8, 2**7), (np.int16, 2**15), (np.int32, 2**31), (np.int64, WIDE))
 _GROWING = frozenset({Code.ADD, Code.SUBTRACT, Code.MULTIPLY})
 
@@ -51,20 +51,20 @@ _STEPS: Mapping[Code, Callable[..., Any]] = {
 
 
 @frozen
-class _Task:
-    """A step with the type that holds it.
+class _Job:
+    """An operation with the type that holds it.
 
     Attributes:
-        kind: the integer type of numpy, or `object` for a wide step.
-        estimated_steps: the wide steps before it that are estimated, in working order.
-        arguments: the computed steps that it reads, itself or through those.
-        last_read: those of them that no later step reads.
+        kind: the integer type of numpy, or `object` for a wide operation.
+        estimated_before: the wide operations before it that are estimated, in working order.
+        arguments: the computed operations that it reads, itself or through those.
+        last_read: those of them that no later operation reads.
     """
 
     number: int
-    step: Step
+    operation: Step
     kind: type
-    estimated_steps: Sequence[tuple[int, Step]]
+    estimated_before: Sequence[tuple[int, Step]]
     arguments: frozenset[int]
     last_read: frozenset[int]
 
@@ -74,16 +74,16 @@ class ColumnProgram:
 
     def __init__(self, program: Program) -> None:
         self.program = program
-        result_steps = {number for pair in program.results.values() for number in pair}
+        results = {number for pair in program.results.values() for number in pair}
         self._sizes = {n: max(-low, high) for n, (low, high) in program.bounds.items()}
-        # The steps of results that vary; a constant one is read from its bounds.
-        self._outputs = [n for n in result_steps if program.bounds[n][0] != program.bounds[n][1]]
+        # The operations of results that vary; a constant one is read from its bounds.
+        self._outputs = [n for n in results if program.bounds[n][0] != program.bounds[n][1]]
         self._constants: dict[int, Column] = {
-            number: np.array([step.data], _kind(self._sizes[number]))
-            for number, step in program.steps.items()
-            if step.code is Code.CONSTANT
+            number: np.array([operation.data], _kind(self._sizes[number]))
+            for number, operation in program.steps.items()
+            if operation.code is Code.CONSTANT
         }
-        self._tasks = self._schedule()
+        self._jobs = self._schedule()
 
     def run(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[str, Numbers], Mask]:
         """Return each result as numerators and denominators, and the rows for which the program has no answer.
@@ -100,7 +100,7 @@ class ColumnProgram:
         }
         results = {}
         for name, pair in self.program.results.items():
-            # A step that is no output is a constant, which equals its lower bound.
+            # An operation that is no output is a constant, which equals its lower bound.
             numerator, denominator = (outputs.get(n, self.program.bounds[n][0]) for n in pair)
             # Callers expect a numerator for each row, while one denominator may serve all.
             if isinstance(numerator, int):
@@ -109,7 +109,7 @@ class ColumnProgram:
         return results, np.concatenate([undecided for _, undecided in blocks])
 
     def _run_block(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Column], Mask]:
-        """Return the values of the output steps for one block of rows, and its undecided rows."""
+        """Return the values of the output operations for one block of rows, and its undecided rows."""
         values = dict(self._constants)
         undecided = np.zeros(rows, bool)
         # Load the inputs, each in the narrowest type that its bounds allow.
@@ -124,67 +124,66 @@ class ColumnProgram:
             if self._sizes[number] < WIDE:
                 column = column.astype(_kind(self._sizes[number]), copy=False)
             values[number] = column
-        # Do the steps. A comparison or rounding whose arguments may outgrow 64 bits is decided in floats where
-        # possible.
-        for task in self._tasks:
-            if task.estimated_steps:
-                values[task.number] = _decided_by_estimate(task, values)
+        # Do the operations. A decision with wide arguments is made in floats where possible.
+        for job in self._jobs:
+            if job.estimated_before:
+                values[job.number] = _decided_by_estimate(job, values)
             else:
-                values[task.number] = _computed(task.step, task.kind, values)
-            for number in task.last_read:  # free what no later step reads
+                values[job.number] = _computed(job.operation, job.kind, values)
+            for number in job.last_read:  # free what no later operation reads
                 del values[number]
         for number in self.program.required:  # conditions without which a row has no result
             undecided |= np.asarray(values[number]) == 0
         return {number: _broadcast(values[number], rows) for number in self._outputs}, undecided
 
-    def _schedule(self) -> list[_Task]:
-        """Return a task for each step that is computed exactly, in working order.
+    def _schedule(self) -> list[_Job]:
+        """Return a job for each operation that is computed exactly, in working order.
 
-        Steps that are only estimated in floats get no task, but go with the comparison or rounding that reads them.
-        Each task also lists the values that can be freed after it. For that the steps are walked backwards, so that
+        Operations that are only estimated in floats get no job, but go with the comparison or rounding that reads them.
+        Each job also lists the values that can be freed after it. For that the operations are walked backwards, so that
         the first one seen to read a value is the last that needs it.
         """
-        steps = self.program.steps
-        estimated = self._steps_to_estimate()
+        operations = self.program.steps
+        estimated = self._operations_to_estimate()
         read_later = {*self._outputs, *self.program.required}
-        tasks = []
-        for number, step in reversed([*steps.items()]):
-            if number in estimated or not step.args:  # inputs and constants have no arguments
+        jobs = []
+        for number, operation in reversed([*operations.items()]):
+            if number in estimated or not operation.args:  # inputs and constants have no arguments
                 continue
-            # Follow the arguments back through estimated steps, until computed ones are reached.
-            estimated_steps = set()
+            # Follow the arguments back through estimated operations, until computed ones are reached.
+            estimated_before = set()
             arguments = set()
-            waiting = list(step.args)
+            waiting = list(operation.args)
             while waiting:
                 earlier = waiting.pop()
                 if earlier not in estimated:
                     arguments.add(earlier)
-                elif earlier not in estimated_steps:
-                    estimated_steps.add(earlier)
-                    waiting += steps[earlier].args
-            kind = _kind(max(self._sizes[own] for own in (number, *step.args)))
-            in_order = [(earlier, steps[earlier]) for earlier in sorted(estimated_steps)]
-            last_read_here = frozenset(arguments - read_later)
-            tasks.append(_Task(number, step, kind, in_order, frozenset(arguments), last_read_here))
+                elif earlier not in estimated_before:
+                    estimated_before.add(earlier)
+                    waiting += operations[earlier].args
+            kind = _kind(max(self._sizes[own] for own in (number, *operation.args)))
+            in_order = [(earlier, operations[earlier]) for earlier in sorted(estimated_before)]
+            freed = frozenset(arguments - read_later)
+            jobs.append(_Job(number, operation, kind, in_order, frozenset(arguments), freed))
             read_later |= arguments
-        return tasks[::-1]
+        return jobs[::-1]
 
-    def _steps_to_estimate(self) -> set[int]:
-        """Return the wide steps that lead to nothing but roundings and comparisons.
+    def _operations_to_estimate(self) -> set[int]:
+        """Return the wide operations that lead to nothing but roundings and comparisons.
 
-        Such a step may need over 64 bits, which is slow. But its exact value is never shown, so a float mostly
+        Such an operation may need over 64 bits, which is slow. But its exact value is never shown, so a float mostly
         serves.
         """
-        # Walking backwards, gather the steps whose exact value some later one needs.
+        # Walking backwards, gather the operations whose exact value some later one needs.
         exact = {*self._outputs, *self.program.required}
         estimated = set()
-        for number, step in reversed([*self.program.steps.items()]):
+        for number, operation in reversed([*self.program.steps.items()]):
             is_wide = self._sizes[number] >= WIDE
-            if is_wide and step.code in ARITHMETIC and number not in exact:
+            if is_wide and operation.code in ARITHMETIC and number not in exact:
                 estimated.add(number)
-            elif is_wide or step.code not in DECISIONS:
+            elif is_wide or operation.code not in DECISIONS:
                 # Only a decision whose own value is not wide can do with estimated arguments.
-                exact.update(step.args)
+                exact.update(operation.args)
         return estimated
 
 
@@ -200,35 +199,35 @@ def _broadcast(column: Column, rows: int) -> Column:
     return column if len(column) == rows else np.broadcast_to(column, rows)
 
 
-def _computed(step: Step, kind: type, values: Mapping[int, Column]) -> Column:
-    """Return the exact values of *step* in the integer type *kind*; `object` is that of a wide step."""
-    args = [values[arg] for arg in step.args]
+def _computed(operation: Step, kind: type, values: Mapping[int, Column]) -> Column:
+    """Return the exact values of *operation* in the integer type *kind*; `object` is that of a wide operation."""
+    args = [values[arg] for arg in operation.args]
     if kind is object:
-        return _computed_wide(step.code, [partly_wide(arg) for arg in args])
-    result: Ints = _STEPS[step.code](*[np.asarray(arg, kind) for arg in args])
+        return _computed_wide(operation.code, [partly_wide(arg) for arg in args])
+    result: Ints = _STEPS[operation.code](*[np.asarray(arg, kind) for arg in args])
     return result
 
 
 def _computed_wide(code: Code, args: Sequence[PartlyWide]) -> Column:
-    """Return the values of a wide step. Real figures are mostly far smaller than their limits.
+    """Return the values of a wide operation. Real figures are mostly far smaller than their limits.
 
     So all rows are first computed in 64 bits. Those with a wide argument, or whose result comes near 64 bits
     in floats, are then computed again with Python's integers.
     """
-    operation = _STEPS[code]
-    narrow: Ints = operation(*[arg.narrow for arg in args])
+    function = _STEPS[code]
+    narrow: Ints = function(*[arg.narrow for arg in args])
     is_wide = np.zeros(len(narrow), bool)
     for arg in args:
         is_wide |= arg.is_wide
     if code in _GROWING:
-        estimate = operation(args[0].narrow.astype(np.float64), args[1].narrow)
+        estimate = function(args[0].narrow.astype(np.float64), args[1].narrow)
         is_wide |= np.abs(estimate) >= SURELY_NARROW
     if not is_wide.any():
         return narrow
     if code is Code.SELECT:
         # The usual way selects by arithmetic, which pays only in 64 bits.
-        operation = np.where
-    wide = operation(*[rows_of(arg, is_wide) for arg in args])
+        function = np.where
+    wide = function(*[rows_of(arg, is_wide) for arg in args])
     # In the 64-bit array, 1 stands in for each wide row; it is harmless even as a divisor.
     return PartlyWide(np.where(is_wide, 1, narrow), is_wide, wide)
 
@@ -242,17 +241,17 @@ def _of_one_length(left: Ints, right: Ints) -> tuple[Ints, Ints]:
     return left, right
 
 
-def _decided_by_estimate(task: _Task, values: Mapping[int, Column]) -> Ints:
+def _decided_by_estimate(job: _Job, values: Mapping[int, Column]) -> Ints:
     """Return the values of a decision: by floats, and exactly for the rows that are too close to the edge."""
-    arguments = {number: values[number] for number in task.arguments}
-    result, is_close = decide(task.step, task.estimated_steps, arguments)
+    arguments = {number: values[number] for number in job.arguments}
+    result, is_close = decide(job.operation, job.estimated_before, arguments)
     if is_close.any():
-        # Take the close rows of each argument, and do the same steps again with integers of any width.
+        # Take the close rows of each argument, and do the same operations again with integers of any width.
         close_values = {
             number: _broadcast(column, len(result))[is_close]
             for number, column in arguments.items()
         }
-        for number, step in task.estimated_steps:
-            close_values[number] = _computed(step, object, close_values)
-        result[is_close] = np.asarray(_computed(task.step, object, close_values))
+        for number, operation in job.estimated_before:
+            close_values[number] = _computed(operation, object, close_values)
+        result[is_close] = np.asarray(_computed(job.operation, object, close_values))
     return result

@@ -7,9 +7,9 @@ still possible; a unit whose evidence was refused counts there as one of which n
 
 Units are sorted by whole numbers, their *keys*: a lower key comes first, and all keys of a bloc come before those of
 the next. So one sorted array serves all blocs, and `np.searchsorted` in it counts the units ahead of a key.
-Each unit has a key *at best* and one *at worst*, its two *ends*. It is *open* while they differ, and else *finished*.
+The `ends` of a unit are its keys at best and at worst. It is *open* while they differ, and else *finished*.
 A *breaker* is the key of a tie-breaker, and 0 where that is not known. After a tie, *dense* ranks go 1, 1, 2, and the
-others 1, 1, 3. With `listed_last`, units that nothing else parts keep the order in which they are listed.
+others 1, 1, 3. With `listed_last`, units that nothing else separates keep the order in which they are listed.
 """
 
 from __future__ import annotations
@@ -221,7 +221,7 @@ def _differs_from_previous(keys: Sequence[Ints], order: Ints) -> Mask:
 def _places_taken(
     blocs: Ints, ends: tuple[Ints, Ints], counted: Mask, groups: Sequence[Ints]
 ) -> Ints:
-    """Return for each unit how many dense ranks must come before it; only the units that *counted* marks take one.
+    """Return for each unit how many dense ranks must come before it; only the units that *counted* selects take one.
 
     Tied units take one place together, so the count is lowest if they tie wherever they can. Two units can tie if
     their ranges of keys overlap, and they are equal in all *groups*, which are tie-breakers.

@@ -6,8 +6,7 @@ A result that is always a decimal, whatever the evidence, is a column of decimal
 One that may be a fraction is a column of text, each number written as everywhere in this package: `9.5`
 where a decimal exists, `25/3` where none does. Either way equal numbers are equal cells.
 
-Fractions come as *tops* and *bottoms*, their numerators and denominators. A *wide* one needs more than 64 bits.
-The *ends* of a result are its least and its greatest value, and it is *settled* where they are equal.
+Fractions come as *tops* and *bottoms*, their numerators and denominators.
 """
 
 from __future__ import annotations
@@ -35,7 +34,7 @@ MAX_POWER_OF_FIVE = 5**27  # in 64 bits
 OTHER_PRIMES_PRODUCT = 3 * 7 * 11 * 13 * 17 * 19 * 23  # the smallest but 2 and 5
 MAX_INT64 = 2**63 - 1
 REPEATING = 2**14  # with smaller denominators most rows repeat a number, which is written once
-NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in their order
+NEAR = 2**-40  # fractions whose floats differ by a greater share are surely in their order
 
 
 def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> pl.Series:
@@ -247,7 +246,7 @@ def rounded_range(
 def comparable(columns: Sequence[pl.Series]) -> list[pl.Series]:
     """Return numbers that compare like the exact ones in *columns*, within a column and between them.
 
-    Decimals stay as they are. A text is replaced by its place among all distinct texts, sorted by value.
+    Decimals stay as they are. A text is replaced by its position among all distinct texts, sorted by value.
 
     >>> comparable([pl.Series(["9.5", "25/3", "10"])])[0].to_list()
     [1, 0, 2]
@@ -258,15 +257,15 @@ def comparable(columns: Sequence[pl.Series]) -> list[pl.Series]:
     if not len(distinct):
         return [column.cast(pl.Int64) for column in columns]
     order = _order_by_value(distinct)
-    places = np.empty(len(order), np.int64)
-    places[order] = np.arange(len(order))
-    return [column.replace_strict(distinct, places, return_dtype=pl.Int64) for column in columns]
+    positions = np.empty(len(order), np.int64)
+    positions[order] = np.arange(len(order))
+    return [column.replace_strict(distinct, positions, return_dtype=pl.Int64) for column in columns]
 
 
 def _order_by_value(texts: pl.Series) -> Ints:
     """Return the rows of *texts* such as `9.5` and `25/3` in rising order: by floats, and exactly among near ones."""
-    parts = texts.str.split_exact("/", 1).struct.unnest().cast(pl.Float64)
-    floats = (parts["field_0"] / parts["field_1"].fill_null(1)).to_numpy()
+    sides = texts.str.split_exact("/", 1).struct.unnest().cast(pl.Float64)
+    floats = (sides["field_0"] / sides["field_1"].fill_null(1)).to_numpy()
     order: Ints = np.argsort(floats)
     # Cut the order into runs wherever two neighbours are clearly apart.
     apart = np.diff(floats[order]) > NEAR * np.maximum(1, np.abs(floats[order][1:]))

@@ -1,11 +1,6 @@
 """Rows that share one formula, with a column for every symbol of it, wherever its numbers come from.
 
-To score many units at once, each variable of the formula needs its values for all of them, as one column.
-
-A symbol is a figure (`revenue@q1`), a target (`target:LINE:SETTING`), an aggregate of the bloc (`bloc:mean:revenue`),
-a built-in *fact* of the registration, or a *switch* such as `applies:2.1`, which is 1 or 0.
-Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5.
-A *situation* is what follows from a unit's registration and special rows, whatever its figures. Many rows share one.
+A symbol is a figure, a target (`target:LINE:SETTING`), an aggregate, a built-in fact of the registration, or a switch.
 """
 
 from __future__ import annotations
@@ -236,7 +231,9 @@ class RowGroup:
         columns.
         """
         if name.startswith(f"{Role.BLOC}:"):
-            names = (name + mark for mark in (LOW_END_SUFFIX, HIGH_END_SUFFIX, DENOMINATOR_SUFFIX))
+            names = (
+                name + suffix for suffix in (LOW_END_SUFFIX, HIGH_END_SUFFIX, DENOMINATOR_SUFFIX)
+            )
             return {end: self.table[end] for end in names if end in self.table}
         fact_id = name.partition("@")[0]
         is_registered_fact = fact_id in BUILT_IN_MEASURES and not self.has_column(fact_id)

@@ -1,12 +1,7 @@
 """Check and score a table as columns, a chunk of rows at a time.
 
-A *chunk* has its cells as they were written. Its *numbers* are the same rows as numerators over their *scales*, beside
-what each unit registered; `POSITION` is a row's place in the chunk. A `Finding` is such a position, a column, and an
-error or warning. An error *refuses* its row, which then gets no score.
-
-A *variant* is the covenant with one choice of indicators in its slots, and a *group* is the rows of a chunk that share
-one formula. A *situation* is what follows from a registration and its special rows, such as waivers, whatever the
-figures. *Aggregates* are values of a whole bloc, such as a mean.
+A `chunk` has its cells as they were written. Its `numbers` are the same rows as numerators, beside what each unit
+registered. A finding names its row by its `POSITION`.
 """
 
 from __future__ import annotations
@@ -25,7 +20,7 @@ from covenant_rules.columns.cells import BadCell, Finding, read_cells
 from covenant_rules.columns.checks import judge_rows, suspect_rows
 from covenant_rules.columns.gaps import absent_zero_rows, split_unit_rows
 from covenant_rules.columns.layout import EXACT_TOTAL, TOTAL, VETO, Layout, layout_of
-from covenant_rules.columns.names import MARK_KINDS, ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.names import YES_NO_KINDS, ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
 from covenant_rules.columns.plan import NO_STATED_POINTS, Plan, plan
 from covenant_rules.columns.plausibility import (
@@ -237,8 +232,8 @@ class Scorer:
         """
         meanings = self.table.meanings
         stated_columns = [name for name, meaning in meanings.items() if meaning.kind is Kind.STATED]
-        yes_no_columns = [name for name, meaning in meanings.items() if meaning.kind in MARK_KINDS]
-        special_columns = [*stated_columns, *yes_no_columns]
+        yes_no_names = [name for name, meaning in meanings.items() if meaning.kind in YES_NO_KINDS]
+        special_columns = [*stated_columns, *yes_no_names]
         new_group = partial(RowGroup, scales=scales, shared_targets=registry.shared_targets)
         if not special_columns and numbers[PEER].eq_missing(0).all():
             # The usual case: all units registered like the first, and so have its variant and its situation.
@@ -250,7 +245,7 @@ class Scorer:
             return
         # In `usage`, each special column says whether a row uses it: any stated number does, even 0, and else a yes.
         is_used = [pl.col(name).is_not_null() for name in stated_columns]
-        is_used += [pl.col(name).fill_null(0) != 0 for name in yes_no_columns]
+        is_used += [pl.col(name).fill_null(0) != 0 for name in yes_no_names]
         # A unit that nobody registered has no variant, and is in no group.
         usage = numbers.select(POSITION, VARIANT, PEER, *is_used).drop_nulls(VARIANT)
         rows_by_formula = usage.partition_by(VARIANT, *stated_columns, as_dict=True)
@@ -324,7 +319,7 @@ class Scorer:
             if isinstance(error, Diagnostic):
                 # A no under a waiver, exemption or rejection says nothing, and so does no harm.
                 cells = pl.col(name)
-                is_filled = cells != 0 if meaning.kind in MARK_KINDS else cells.is_not_null()
+                is_filled = cells != 0 if meaning.kind in YES_NO_KINDS else cells.is_not_null()
                 for position in group.table.filter(is_filled)[POSITION]:
                     yield position, name, error
 

@@ -1,6 +1,5 @@
-"""A *situation*: what follows from the registration and the marks of a unit, whatever its figures are.
+"""The situation of a unit, from its registration and the names of its special rows, such as `waiver:LINE`.
 
-*Marks* are the names of its special rows, such as `waiver:LINE` or `points:2.1`.
 A large table has few such situations. The scoring of single units answers for each of them once, so that the
 rules of periods, posts, juries and exemptions are not written a second time.
 """
@@ -28,7 +27,7 @@ from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.gaps import live_lines, unclassified_reason
 
-NO_REASON = "—"  # a table need not say why a mark holds
+NO_REASON = "—"  # a table need not say why a special row holds
 
 
 def report_of(unit: str, cells: Mapping[str, Fraction]) -> Report:
@@ -40,7 +39,7 @@ def report_of(unit: str, cells: Mapping[str, Fraction]) -> Report:
         return {n.removeprefix(prefix): value for n, value in cells.items() if n.startswith(prefix)}
 
     def holding(kind: Kind) -> list[str]:
-        """Return what the marks of one kind say yes to."""
+        """Return what the special rows of one kind say yes to."""
         return [key for key, value in under(kind).items() if value]
 
     return Report(
@@ -55,10 +54,10 @@ def report_of(unit: str, cells: Mapping[str, Fraction]) -> Report:
 
 
 class Situation:
-    """A unit that has some marks, and reported every figure."""
+    """A unit that has some special rows, and reported every figure."""
 
     def __init__(
-        self, covenant: Covenant, registration: Registration, marks: Iterable[str]
+        self, covenant: Covenant, registration: Registration, special_rows: Iterable[str]
     ) -> None:
         """Ask the scoring of single units what applies to a unit with this *registration* and these special rows.
 
@@ -69,8 +68,10 @@ class Situation:
             for period in covenant.period_ids
             for name in (*covenant.measures, *BUILT_IN_MEASURES)
         }
-        # In this made-up report every figure is 1 and every mark is yes.
-        report = report_of(registration.unit, dict.fromkeys([*self._measures, *marks], Fraction(1)))
+        # In this made-up report every figure is 1 and every special row is yes.
+        report = report_of(
+            registration.unit, dict.fromkeys([*self._measures, *special_rows], Fraction(1))
+        )
         bloc = Bloc(covenant, (registration,), (report,))
         self.evidence = evidence_of(bloc, DEFAULT_STAGE).of(registration.unit)
         self._switches: dict[str, bool] = {}

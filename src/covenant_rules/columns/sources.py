@@ -1,8 +1,7 @@
 """Frames and files as rows of polars, where they have their header on top and nothing else around them.
 
-A small file is held whole, and a large one is scanned lazily. `NotPlainError` leaves a file of another shape
-to the *readers of a folder*, the slower code by which `load` reads reports. A line of a CSV file is *regular* if it
-has as many cells as the header, and no quotes. A *bad* row does not fit the header, and its unit gets no score.
+A small file is held whole, and a large one is scanned lazily. A row that does not fit the header is bad.
+A line of a CSV file is *regular* if it has as many cells as the header, and no quotes.
 """
 
 from __future__ import annotations
@@ -68,7 +67,7 @@ UNREADABLE = (
     csv.Error,
     ValueError,
 )
-ARROW_FILE = b"ARROW1"  # a stream has no such mark
+ARROW_FILE = b"ARROW1"  # a stream has no such prefix
 QUOTED = '"[^"]*"'
 # Up to here a table is held whole, and read a second time where that may save a refused row.
 # 3,321 communes x 100 figures x 2 stages, one a row, are 3.3 million cells.
@@ -99,7 +98,7 @@ class Source:
         bad: the rows of a CSV file that do not fit its header.
         warnings: what was left out of them.
         has_stray_quotes: whether a quote stands inside a cell of such a row, so that only a folder can read it.
-        delimiter: what parts the cells of a CSV file.
+        delimiter: what separates the cells of a CSV file.
         joined_files: the files that it was joined from, if any.
     """
 
@@ -133,7 +132,7 @@ class Source:
         return next((file for file in reversed(self.joined_files) if file.start <= row), None)
 
     def column(self, expression: pl.Expr) -> pl.Series:
-        """Return one column of all rows, also of a file that is otherwise read in parts."""
+        """Return one column of all rows, also of a file that is otherwise read in chunks."""
         return self.rows.lazy().select(expression).collect().to_series()
 
 
@@ -502,7 +501,7 @@ def _rows_of_wrong_length(
     width = len(names)
     bad: dict[int, tuple[BadCell, ...]] = {}
     for row, text in texts.items():
-        # A delimiter inside quotes parts no cells, so quoted text is masked first.
+        # A delimiter inside quotes separates no cells, so quoted text is masked first.
         values = re.sub(QUOTED, "_", text).split(delimiter)
         # Blank cells may be too many, and a note may be missing.
         has_extra_values = bool("".join(values[width:]).strip())

@@ -1,7 +1,7 @@
 """Scores on Spark: the scorer of one machine, run on every partition of a cluster.
 
 All units of a bloc are brought together, so points, ranks and types are those of `covenant_rules.score`.
-A *long* table has a row for each unit and measure. `numbered` renames the columns of a frame to `c0`, `c1`, ….
+`numbered` renames the columns of a frame to `c0`, `c1`, ….
 Every machine of the cluster needs the extra `spark` and the plugins of the covenant; see docs/large-tables.md.
 """
 

@@ -1,8 +1,4 @@
-"""Lists of tasks on Spark: each partition sums those of its units, as one machine does.
-
-A table of tasks has a row for each piece of work, and only the sums of each unit's list are figures. These are added
-to a table in *long* form, which has a row for each unit and measure.
-"""
+"""Lists of tasks on Spark: each partition sums those of its units into a long table, as one machine does."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Names compared a whole column at a time.
 
-A *bare* name has small ASCII letters, single spaces and no marks: "Đà Nẵng" is `da nang`. A *key* is coarser still,
+A *bare* name has small ASCII letters, single spaces and no accents: "Đà Nẵng" is `da nang`. A *key* is coarser still,
 without spaces and with `i` for `y`, so that all spellings of a name share it. Different names may share one too, so
 keys only pick suspects, and `name_key` judges them. For speed, names are joined by `END` and rewritten as one text.
 """
@@ -31,12 +31,12 @@ _AS_KEY = _AS_BARE.replace(b"y", b"i")
 _NOT_IN_KEYS = b" '\"+<>=%" + _BLANKS + _INVISIBLE
 _AFTER_LATIN = 0x1F00
 _NO_LETTER = b"\xff"
-_COMBINING_MARKS = "\u0300-\u0323"  # a range with all those of Vietnamese
+_COMBINING_ACCENTS = "\u0300-\u0323"  # a range with all those of Vietnamese
 _TONES = "\u0300\u0301\u0303\u0309\u0323"
 
 
 def bare_names(names: pl.Series) -> pl.Series:
-    """Return names in small ASCII letters, with single spaces and without marks.
+    """Return names in small ASCII letters, with single spaces and without accents.
 
     >>> bare_names(pl.Series([" TỔNG  cộng", "Đà Nẵng"])).to_list()
     ['tong cong', 'da nang']
@@ -78,10 +78,10 @@ def _has_own_key_for_each_name(names: pl.Series, keys: pl.Series) -> bool:
 
 
 def _accents(name: pl.Expr) -> tuple[pl.Expr, pl.Expr]:
-    """Return the tones of a name, and its other marks; its spellings agree in both, wherever the marks stand."""
-    marks = name.str.normalize("NFKD").str.replace_all(f"[^{_COMBINING_MARKS}]", "")
-    tones = marks.str.replace_all(f"[^{_TONES}]", "")
-    others = marks.str.replace_all(f"[{_TONES}]", "")
+    """Return the tones of a name, and its other accents; its spellings agree in both, wherever the accents stand."""
+    accents = name.str.normalize("NFKD").str.replace_all(f"[^{_COMBINING_ACCENTS}]", "")
+    tones = accents.str.replace_all(f"[^{_TONES}]", "")
+    others = accents.str.replace_all(f"[{_TONES}]", "")
     return tones.alias("tones"), others.alias("others")
 
 
@@ -140,7 +140,7 @@ def _looked_up(text: str) -> bytes:
 def _latin_letters() -> Ints:
     """Return the ASCII byte of each code point up to the Vietnamese letters: that of `ẵ` is `a`.
 
-    A mark has no letter, and gets an invisible byte. A character of several letters gets `_NO_LETTER`,
+    An accent has no letter, and gets an invisible byte. A character of several letters gets `_NO_LETTER`,
     and so does the last entry, which stands for all higher code points.
     """
     readings = _in_ascii(END.join(map(chr, range(1, _AFTER_LATIN)))).split(END.encode())
@@ -149,7 +149,7 @@ def _latin_letters() -> Ints:
 
 
 def _in_ascii(text: str) -> bytes:
-    """Return *text* in small letters without marks, and drop what has no ASCII form: "Đà" is `da`."""
+    """Return *text* in small letters without accents, and drop what has no ASCII form: "Đà" is `da`."""
     text = unicodedata.normalize("NFKD", text).casefold()
     for characters, reading in _READ_AS.items():
         for character in characters:

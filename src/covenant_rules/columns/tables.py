@@ -1,10 +1,4 @@
-"""Tables of figures in one form: a row for each unit, whatever frame or file they come from.
-
-That form is *wide*, with a column for each measure. A *long* table has the measure's name under `measure` and its
-figure under `value`, and is pivoted here.
-`ROW` numbers the rows of the source from 0; a *bad* one is refused. A `Finding` is a row, a column and a diagnostic.
-`NotPlainError` leaves a table to the *readers of a folder*, the slower code by which `load` reads reports.
-"""
+"""Tables of figures in one form: a row for each unit, whatever frame or file they come from."""
 
 from __future__ import annotations
 
@@ -15,10 +9,9 @@ import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
-from covenant_rules.columns.arrays import Ints, Mask
-from covenant_rules.columns.cells import THREE_DIGITS, BadCell, Finding
+from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.cells import THREE_DIGITS, Finding
 from covenant_rules.columns.names import (
-    MARK_KINDS,
     ColumnMeaning,
     Kind,
     KnownColumns,
@@ -26,6 +19,7 @@ from covenant_rules.columns.names import (
     read_header,
 )
 from covenant_rules.columns.outcome import warn_of_absent_units
+from covenant_rules.columns.pivot import pivot
 from covenant_rules.columns.ranking import NO_BLOC_NUMBER, BlocNumbers
 from covenant_rules.columns.sources import (
     ROW,
@@ -40,7 +34,6 @@ from covenant_rules.columns.sources import (
 from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.columns.unit_registry import UNIT_ID, UnitRegistry
 from covenant_rules.files.reports.corrected_stages import NOTHING_TO_CORRECT
-from covenant_rules.files.reports.mark_reader import REPORTED_TWICE
 from covenant_rules.files.tabular.cells import (
     AGREED,
     BLOC,
@@ -141,21 +134,21 @@ class Table:
         if MEASURE not in self.header:  # make the text columns of a wide table long
             text_columns = pl.selectors.string() & pl.selectors.by_name(*self.meanings)
             rows = rows.select(text_columns).unpivot(variable_name=MEASURE, value_name=VALUE)
-        with_mark = rows.filter(pl.col(VALUE).str.contains("[.,]"))
-        examples = with_mark.select(MEASURE, _simplified_number(pl.col(VALUE))).unique()
-        marks = {
+        with_separator = rows.filter(pl.col(VALUE).str.contains("[.,]"))
+        examples = with_separator.select(MEASURE, _simplified_number(pl.col(VALUE))).unique()
+        decimal_marks = {
             shown_decimal_mark(text, self.meanings[name].quantity)
             for name, text in examples.collect().iter_rows()
             if name in self.meanings and self.meanings[name].kind is Kind.MEASURE
         } - {None}
-        return marks.pop() if len(marks) == 1 else None
+        return decimal_marks.pop() if len(decimal_marks) == 1 else None
 
 
 def _simplified_number(text: pl.Expr) -> pl.Expr:
     """Return a simpler number that shows the same decimal mark, so that few distinct ones need parsing.
 
     `95,5` and `87,3` both become `11,1`, and `66.666667` becomes `11.1111`. A number such as `2.500` stays as it is,
-    since only its size can tell whether the dot parts thousands.
+    since only its size can tell whether the dot separates thousands.
     """
     with_four_decimals = text.str.replace("^(-?[0-9]{1,9}[.,][0-9]{4})[0-9]{1,24}$", "$1")
     in_ones = with_four_decimals.str.replace_all("[2-9]", "1")
@@ -165,8 +158,7 @@ def _simplified_number(text: pl.Expr) -> pl.Expr:
 def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table:
     """Return the rows of one stage as a table with a row for each unit and a column for each measure.
 
-    That is the one form which the scorer reads. A long table, which has a row for each unit and measure, is pivoted.
-    The cells stay as they were written.
+    That is the one form which the scorer reads. A long table is pivoted. The cells stay as they were written.
 
     Raises:
         NotPlainError: only the readers of a folder can read it, as when its header has an unknown name.
@@ -187,7 +179,7 @@ def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table
     wide: pl.DataFrame | pl.LazyFrame = rows
     bad = tidy.bad
     if MEASURE in header:  # a long table, whose measures become columns only now
-        wide, bad = _pivot(rows.collect(), tidy, registry.known_columns)
+        wide, bad = pivot(rows.collect(), tidy, registry.known_columns)
         known = registry.known_columns.meanings
         meanings = {name: known[name] for name in wide.columns if name in known}
     elif isinstance(tidy.rows, pl.DataFrame):  # what was in memory stays there
@@ -202,7 +194,7 @@ def table_of(source: Source, registry: UnitRegistry, stage: str | None) -> Table
 def _source_warnings(
     source: Source, header: Sequence[str], at_stage: pl.LazyFrame, registry: UnitRegistry
 ) -> Iterator[Diagnostic]:
-    """Yield the warnings about what *source* lacks: skipped parts, digits of floats, and units *at_stage*."""
+    """Yield the warnings about what *source* lacks: skipped cells, digits of floats, and units *at_stage*."""
     yield from source.warnings
     yield from _lost_digits(source, header)
     # Without registrations, only the rows of other stages can show that a unit is missing from this one.
@@ -438,184 +430,3 @@ def _filled_cells(rows: pl.LazyFrame) -> pl.LazyFrame:
     if MEASURE not in text.collect_schema().names():
         text = text.unpivot(index=UNIT, variable_name=MEASURE, value_name=VALUE)
     return text.filter(pl.col(VALUE).str.strip_chars() != "").select(UNIT, MEASURE)
-
-
-def _pivot(
-    rows: pl.DataFrame, source: Source, known_columns: KnownColumns
-) -> tuple[pl.DataFrame, Bad]:
-    """Return a long table in wide form, its units in the order in which they first appear, and its refused cells.
-
-    A row is refused if its measure is unknown, or if its unit has that figure already.
-
-    Raises:
-        NotPlainError: a special row has a note but no value, or two files give the same figure.
-    """
-    # Units and measures are numbered; `unit_of` and `measure_of` have the numbers of each row.
-    is_units_first_row, unit_of = _units_of(rows)
-    units = rows.select(ROW, UNIT, BLOC).filter(is_units_first_row)
-    measure_names, measure_of = _measures_of(rows)
-    has_figure = _rows_with_figures(rows, measure_names, measure_of)
-    measures = pl.Series(measure_of[has_figure]).unique(maintain_order=True)
-    errors = _unknown_measures(measures, measure_names, known_columns)
-    known_measures = [measure for measure in measures if measure not in errors]
-
-    refusals = _rows_refused_in_source(rows, source)
-    is_unknown = has_figure & np.isin(measure_of, list(errors))
-    for position in np.flatnonzero(is_unknown).tolist():
-        measure = int(measure_of[position])
-        cell = BadCell(rows[ROW][position] + 1, MEASURE, measure_names[measure], errors[measure])
-        refusals.append((position, (cell,)))
-
-    # `positions[m, u]` is the row that gives the m-th known measure of unit u.
-    is_accepted = has_figure & ~is_unknown
-    positions, repeats = _first_positions(
-        is_accepted,
-        measure_of,
-        unit_of,
-        known_measures,
-        name_count=len(measure_names),
-        unit_count=len(units),
-    )
-    for first, repeat in repeats:
-        cell = _reported_twice(rows, source, measure_names[int(measure_of[repeat])], first, repeat)
-        refusals.append((repeat, (cell,)))
-
-    columns = _wide_columns(rows, positions, [measure_names[measure] for measure in known_measures])
-    return units.hstack(columns), _refusals_by_unit(refusals, units[ROW], unit_of)
-
-
-def _unknown_measures(
-    measures: Iterable[int], names: pl.Series, known_columns: KnownColumns
-) -> dict[int, Diagnostic]:
-    """Return the error for each of the numbered *measures* whose name means nothing."""
-    meanings = {measure: known_columns.meaning_of(names[measure]) for measure in measures}
-    return {measure: error for measure, error in meanings.items() if isinstance(error, Diagnostic)}
-
-
-def _rows_refused_in_source(
-    rows: pl.DataFrame, source: Source
-) -> list[tuple[int, tuple[BadCell, ...]]]:
-    """Return the position of each of *rows* that was refused when *source* was read, with its refused cells."""
-    # Several rows may have one `ROW`, and only the first gets its cells.
-    unclaimed = dict(source.bad)
-    positions = rows[ROW].is_in(list(source.bad)).arg_true()
-    return [(position, unclaimed.pop(rows[ROW][position], ())) for position in positions]
-
-
-def _first_positions(
-    is_accepted: Mask,
-    measure_of: Ints,
-    unit_of: Ints,
-    measures: Sequence[int],
-    *,
-    name_count: int,
-    unit_count: int,
-) -> tuple[Ints, list[tuple[int, int]]]:
-    """Return which accepted row of a long table fills each cell of the wide one, and the rows that repeat a cell.
-
-    *measure_of* and *unit_of* number the measure and the unit of each row. `positions[m, u]` is the first row that
-    gives `measures[m]` of unit u, or the number of rows if none does. A repeat is a pair of that row and a later one.
-    """
-    accepted = np.flatnonzero(is_accepted).astype(np.uint32)
-    column_of = np.zeros(name_count, np.uint32)
-    column_of[measures] = np.arange(len(measures))
-    cells = (column_of[measure_of[accepted]], unit_of[accepted])
-    positions = np.full((len(measures), unit_count), len(is_accepted), np.uint32)
-    np.minimum.at(positions, cells, accepted)
-    first_rows = positions[cells]
-    is_repeat = first_rows != accepted
-    repeats = zip(first_rows[is_repeat].tolist(), accepted[is_repeat].tolist(), strict=True)
-    return positions, list(repeats)
-
-
-def _reported_twice(
-    rows: pl.DataFrame, source: Source, measure: str, first: int, position: int
-) -> BadCell:
-    """Return the refused cell of the row *position*, which gives the figure that the row *first* gave already."""
-    if source.joined_file_of(rows[ROW][first]) is not source.joined_file_of(rows[ROW][position]):
-        raise NotPlainError  # they are in different files, and the readers of a folder name both
-    error = diagnostic(REPORTED_TWICE, unit=rows[UNIT][position], measure=measure)
-    return BadCell(rows[ROW][position] + 1, measure, rows[VALUE][position], error)
-
-
-def _refusals_by_unit(
-    refusals: Sequence[tuple[int, tuple[BadCell, ...]]], first_rows: pl.Series, unit_of: Ints
-) -> Bad:
-    """Gather the refused cells of a long table under the first row of their unit, which is its row in the wide one."""
-    by_row: dict[int, list[BadCell]] = {}
-    for position, cells in refusals:
-        by_row.setdefault(first_rows[int(unit_of[position])], []).extend(cells)
-    return {row: tuple(cells) for row, cells in by_row.items()}
-
-
-def _rows_with_figures(rows: pl.DataFrame, names: pl.Series, measure_of: Ints) -> Mask:
-    """Return the rows of a long table that have a value and are no self-score; *measure_of* indexes *names* by row.
-
-    Raises:
-        NotPlainError: a waiver, exemption or rejection has a reason in its note, but neither yes nor no.
-    """
-    is_blank = rows.select(as_text(VALUE).str.strip_chars() == "").to_series().to_numpy()
-    if NOTE in rows:
-        is_mark = names.str.contains(f"^({'|'.join(MARK_KINDS)}):").to_numpy()[measure_of]
-        has_note = rows.select(as_text(NOTE) != "").to_series().to_numpy()
-        if (is_mark & is_blank & has_note).any():
-            raise NotPlainError
-    is_self_score = names.str.starts_with(f"{SELF_SCORE}:").to_numpy()[measure_of]
-    counts: Mask = ~is_blank & ~is_self_score
-    return counts
-
-
-def _wide_columns(rows: pl.DataFrame, positions: Ints, measures: Sequence[str]) -> list[pl.Series]:
-    """Return two columns for each of *measures*: its values, and under `#row:MEASURE` the rows that they came from.
-
-    `positions[m, u]` is where the long table has measure m of unit u, or `len(rows)` if nowhere.
-    """
-    long = rows.select(VALUE, ROW)
-    # A last row of nulls serves the empty cells.
-    long = pl.concat([long, long.clear(1)], rechunk=True)
-    values, lines = (column.gather(positions.ravel()) for column in long)
-    _, unit_count = positions.shape
-    columns = []
-    for index, measure in enumerate(measures):
-        start = index * unit_count
-        columns.append(values.slice(start, unit_count).alias(measure))
-        columns.append(lines.slice(start, unit_count).alias(f"{ROW}:{measure}"))
-    return columns
-
-
-def _units_of(rows: pl.DataFrame) -> tuple[Mask, Ints]:
-    """Return the rows of a long table in which a unit first appears, and the number of each row's unit.
-
-    >>> is_first, unit_of = _units_of(pl.DataFrame({UNIT: ["b", "b", "a", "b"], BLOC: "-"}))
-    >>> is_first.tolist(), unit_of.tolist()
-    ([True, False, True, False], [0, 0, 1, 0])
-    """
-    # The rows of a unit mostly follow each other, so the work is done once for each such run: here `b`, `a`, `b`.
-    runs, run_lengths = _runs_of_units(rows)
-    # A unit is known by the row in which it first appears, here 0, 2, 0. Numbering those rows numbers the units.
-    first_row_of_run = runs.select(pl.col(ROW).first().over(UNIT, BLOC)).to_series().to_numpy()
-    first_rows, unit_of_run = np.unique(first_row_of_run, return_inverse=True)
-    is_first = np.zeros(len(rows), bool)
-    is_first[first_rows] = True
-    return is_first, np.repeat(unit_of_run.astype(np.uint32), run_lengths)
-
-
-def _runs_of_units(rows: pl.DataFrame) -> tuple[pl.DataFrame, Ints]:
-    """Return the unit, bloc and starting `ROW` of each run of adjacent rows of one unit, and the runs' lengths."""
-    changes = [pl.col(name).ne_missing(pl.col(name).shift()) for name in (UNIT, BLOC)]
-    starts_run = rows.select(pl.any_horizontal(changes)).to_series().to_numpy(writable=True)
-    starts_run[:1] = True
-    starts = np.flatnonzero(starts_run)
-    runs = rows.select(UNIT, BLOC).filter(starts_run).with_columns(pl.Series(ROW, starts))
-    return runs, np.diff(starts, append=len(rows))
-
-
-def _measures_of(rows: pl.DataFrame) -> tuple[pl.Series, Ints]:
-    """Return the distinct names of measures in a long table, and the number of each row's."""
-    written = rows.select(as_text(MEASURE)).to_series()
-    spellings = written.unique()
-    cleaned = spellings.str.strip_chars().str.normalize("NFC")
-    names = cleaned.unique()
-    # A cast to an enum gives each text its index: from a row to its spelling, and from that to its name.
-    numbers = cleaned.cast(pl.Enum(names)).to_physical().to_numpy()
-    return names, numbers[written.cast(pl.Enum(spellings)).to_physical().to_numpy()]

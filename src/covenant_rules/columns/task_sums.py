@@ -1,10 +1,6 @@
 """Lists of tasks as rows of a long table, for frames, folders and Spark alike.
 
-A table of tasks has a row for each piece of work. A *list* is the tasks of one unit, stage and period under one of the
-covenant's lists. Its sums become figures such as `LIST.done`, each on a row of a *long* table.
-
-Columns sum the lists. A unit with anything *odd* in them is read *singly*, by the slower readers of a folder, which
-word the diagnostics. `ROW` numbers the rows of all files through, from 0.
+A unit with anything odd in them is read *singly*, by the readers of a folder, which word the diagnostics.
 """
 
 from __future__ import annotations
@@ -90,7 +86,7 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
 
 
 def _with_odd_units(lists: pl.DataFrame, vocabulary: Vocabulary) -> pl.DataFrame:
-    """Mark all lists of a unit as `IS_ODD` if any needs the slow readers, since these take a unit whole.
+    """Flag all lists of a unit as `IS_ODD` if any needs the slow readers, since these take a unit whole.
 
     Beside those marked already, that is a list which stands twice, in two files or under two spellings, and one whose
     id or period the covenant does not have.
@@ -113,7 +109,7 @@ def _with_odd_units(lists: pl.DataFrame, vocabulary: Vocabulary) -> pl.DataFrame
 
 def _long_rows(lists: pl.DataFrame) -> pl.DataFrame:
     """Return a row for each sum of each list; `done` of the list `work` in `q1` is the measure `work.done@q1`."""
-    parts = []
+    frames = []
     lists_and_periods = lists.select(LIST, PERIOD).unique().rows()
     list_and_period = lists.select(pl.concat_str(LIST, PERIOD, separator="@")).to_series()
     for sum_name in SUMS:
@@ -126,8 +122,8 @@ def _long_rows(lists: pl.DataFrame) -> pl.DataFrame:
         numerators = lists[sum_name].to_numpy()
         sums = exact_column(numerators, bottoms=10**DEFAULT_DECIMALS, decimals=DEFAULT_DECIMALS)
         figures = {MEASURE: measures, VALUE: sums.cast(pl.String)}
-        parts.append(lists.select(ROW, UNIT, STAGE, BLOC, **figures))
-    return pl.concat(parts).cast(pl.Schema(SCHEMA))
+        frames.append(lists.select(ROW, UNIT, STAGE, BLOC, **figures))
+    return pl.concat(frames).cast(pl.Schema(SCHEMA))
 
 
 def sums_read_singly(

@@ -1,11 +1,9 @@
 """A table of tasks read as columns: the sums of each list, and whether anything in it is odd.
 
-A *task* is a row with a coefficient and four counts: assigned, done, with defects, and late. A *list* is the tasks of
-one unit, stage and period under one of the covenant's lists, whose *rules* say what a fault costs. Its `SUMS` are
-weighted by the coefficients. A column is known by its *role*, such as `unit` or `period`.
+A task has a coefficient and four counts: assigned, done, with defects, and late. A list's `rules` say what a fault
+costs, and its `SUMS` are weighted by the coefficients. A column is known by its *role*, such as `unit` or `period`.
 
-An *odd* list is left to the *readers of a folder*, the slower code by which `load` reads reports. These also say what
-the header, each unit, each period and each list mean.
+An odd list is left to the readers of a folder. These also say what the header and each unit, period and list mean.
 """
 
 from __future__ import annotations
@@ -109,13 +107,13 @@ class TaskTable:
         It has their ids, the `UNIT_AS_WRITTEN`, the `ROW` of the first task and the `LAST_ROW`. Its `SUMS` are
         numerators over `10**DEFAULT_DECIMALS`, and mean nothing where `IS_ODD` holds.
         """
-        parts = []
+        frames = []
         hashes = []
         for chunk in chunks_of(self.source.rows, CHUNK):
             tasks = self._tasks(chunk)
             hashes.append(tasks.select(TASK_HASH).collect().to_series().to_numpy())
-            parts.append(self._sum_by_list(tasks))
-        lists = self._sum_by_list(pl.concat(parts).lazy())  # a list may lie in several chunks
+            frames.append(self._sum_by_list(tasks))
+        lists = self._sum_by_list(pl.concat(frames).lazy())  # a list may lie in several chunks
         # A task that stands twice makes its list odd. Equal tasks have equal hashes.
         repeated = _repeated_values(np.concatenate(hashes))
         if len(repeated):
@@ -133,8 +131,7 @@ class TaskTable:
     def _read_tasks(self, chunk: pl.DataFrame) -> pl.DataFrame:
         """Return the name and the numbers of each task, whether it is odd, and a hash by which to find duplicates.
 
-        A task is odd, and so left to the slow readers, if its name is suspect or one of its numbers is missing or
-        unreadable.
+        A task is odd if its name is suspect or one of its numbers is missing or unreadable.
         """
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
         # No decimal mark is borrowed from other rows.
@@ -169,7 +166,7 @@ class TaskTable:
         return tasks.lazy().select(*kept_columns, size.alias(SUM_BOUND), **weighted)
 
     def _by_rules(self, rows: pl.DataFrame) -> Iterator[tuple[TaskList, pl.DataFrame]]:
-        """Split *rows* by the covenant's list that they name, and yield each part with the rules of that list."""
+        """Split *rows* by the covenant's list that they name, and yield each frame with the rules of that list."""
         rules_by_id = self._vocabulary.covenant.tasks
         first_rules = next(iter(rules_by_id.values()))
         if LIST not in rows or len(rules_by_id) == 1:
@@ -202,7 +199,7 @@ class TaskTable:
         A list whose sum would need more decimals, or may have overflowed, is marked as odd, and so left to the slow
         readers.
         """
-        parts = []
+        frames = []
         for rules, own in self._by_rules(lists):
             # The sums are still too large by this factor, which kept them whole: where a defect costs 25 %, a task
             # counted as 100, and one with a defect as 75. At 25/2 %, they counted as 200 and 175.
@@ -212,8 +209,8 @@ class TaskTable:
             is_too_large = pl.col(SUM_BOUND) > min(MOST_SUMMED, most_without_overflow)
             needs_more_decimals = pl.any_horizontal(pl.col(*SUMS) % factor != 0)
             is_odd = pl.col(IS_ODD) | is_too_large | needs_more_decimals
-            parts.append(own.with_columns(is_odd, pl.col(*SUMS) // factor).drop(SUM_BOUND))
-        return pl.concat(parts).sort(ROW)
+            frames.append(own.with_columns(is_odd, pl.col(*SUMS) // factor).drop(SUM_BOUND))
+        return pl.concat(frames).sort(ROW)
 
     def _with_ids(self, lists: pl.DataFrame) -> pl.DataFrame:
         """Return *lists* with ids in place of the units, stages, blocs, periods and lists as they were written.

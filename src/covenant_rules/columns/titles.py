@@ -1,7 +1,7 @@
 """Titles in the header of a large table, which would otherwise be scored unit by unit.
 
-Columns need ids in the header, such as `unit` for "Đơn vị". The *readers of a folder*, the slower code by which `load`
-reads reports, decide what each title means. Only a table with nothing else to interpret is renamed.
+Columns need ids in the header, such as `unit` for "Đơn vị". The readers of a folder decide what each title means.
+Only a table with nothing else to interpret is renamed.
 """
 
 from __future__ import annotations

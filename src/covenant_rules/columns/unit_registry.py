@@ -1,10 +1,7 @@
 """The registrations of a bloc as a table. It is made once for a covenant and its registrations.
 
 Each row of a large table must be matched with what its unit registered, without a loop in Python.
-
-A *variant* is the covenant with one choice of indicators in its slots. Registrations that differ only in name and
-targets are scored alike, and the first of them is the *peer* that stands for all.
-A *situation* is what follows from a peer and the special rows of a report, whatever the figures are.
+Registrations that differ only in name and targets are scored alike. The first is the *peer* that stands for all.
 """
 
 from __future__ import annotations
@@ -124,14 +121,14 @@ class UnitRegistry:
         cleaned = units.str.strip_chars().str.normalize("NFC").to_frame(UNIT_ID)
         return cleaned.join(self.table, on=UNIT_ID, how="left", maintain_order="left")
 
-    def situation(self, peer: int, marks: tuple[str, ...] = ()) -> Situation:
-        """Return the situation of the units that registered like *peer* and have the special rows *marks*."""
-        situation = self._situations.get((peer, marks))
+    def situation(self, peer: int, special_rows: tuple[str, ...] = ()) -> Situation:
+        """Return the situation of the units that registered like *peer* and have these *special_rows*."""
+        situation = self._situations.get((peer, special_rows))
         if situation is None:
             if len(self._situations) >= MAX_SITUATIONS:
                 self._situations.clear()
-            situation = Situation(self.bloc.covenant, self.members[peer], marks)
-            self._situations[peer, marks] = situation
+            situation = Situation(self.bloc.covenant, self.members[peer], special_rows)
+            self._situations[peer, special_rows] = situation
         return situation
 
 

@@ -1,4 +1,4 @@
-"""Columns in which some rows are *wide*: they need more than 64 bits. Only those are computed with Python's integers.
+"""Columns in which some rows hold wide numbers. Only those rows are computed with Python's integers.
 
 The column 5, 2**70, 7 is held as `narrow` 5, 1, 7, `is_wide` no, yes, no, and `wide` 2**70.
 """
@@ -86,12 +86,12 @@ def concatenated(blocks: Sequence[Column]) -> Column:
     # A single block of machine integers needs no joining.
     if not others and isinstance(first, np.ndarray) and first.dtype != object:
         return first.astype(np.int64, copy=False)
-    parts = [partly_wide(block) for block in blocks]
-    narrow = np.concatenate([part.narrow for part in parts])
-    if not any(len(part.wide) for part in parts):
+    pieces = [partly_wide(block) for block in blocks]
+    narrow = np.concatenate([piece.narrow for piece in pieces])
+    if not any(len(piece.wide) for piece in pieces):
         return narrow
-    is_wide = np.concatenate([part.is_wide for part in parts])
-    column = PartlyWide(narrow, is_wide, np.concatenate([part.wide for part in parts]))
+    is_wide = np.concatenate([piece.is_wide for piece in pieces])
+    column = PartlyWide(narrow, is_wide, np.concatenate([piece.wide for piece in pieces]))
     try:  # rows that were computed as wide may fit after all
         column.wide.astype(np.int64)
     except OverflowError:

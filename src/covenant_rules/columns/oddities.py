@@ -1,8 +1,7 @@
 """Extra columns and odd rows of a table, such as a phone number, a total, or a unit named by its title.
 
-Columns pick the suspect rows. The *readers of a folder*, the slower code by which `load` reads reports, get only a
-*sample* of the header and those rows. What they skip is left out with their warnings, so that the rest of the table
-stays in columns, whatever its size. `ROW` numbers the rows from 0.
+Columns pick the suspect rows. The readers of a folder get only a *sample* of the header and those rows. What they skip
+is left out with their warnings, so that the rest of the table stays in columns, whatever its size.
 """
 
 from __future__ import annotations
@@ -40,7 +39,7 @@ MAX_ODD_ROWS = 100_000  # more are no exceptions, and too many to hold as cells
 OF_ALL_ROWS = (BLANK_STAGE, NO_ROWS)  # `table_of` finds these warnings in the whole table
 
 
-def without_odd_parts(source: Source, registry: UnitRegistry) -> Source:
+def without_oddities(source: Source, registry: UnitRegistry) -> Source:
     """Return *source* without what a folder would skip, and with the ids of registered units.
 
     Real tables have rows of totals, headings, signatures and extra columns. Only the slow readers of a folder can
@@ -52,7 +51,7 @@ def without_odd_parts(source: Source, registry: UnitRegistry) -> Source:
     # The columns that are no figure, target or special row of this covenant.
     others = [name for name in source.header if name not in registry.known_columns.meanings]
     unit_columns = [name for name in others if column_role(name) in (UNIT, PERSON)]
-    # Without units or rows there is nothing to judge; later steps report that.
+    # Without units or rows there is nothing to judge; that is reported later.
     if not unit_columns or not source.count:
         return source
     # A row is suspect if its name is not registered, or, without registrations, if it does not look like a unit.
