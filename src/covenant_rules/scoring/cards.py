@@ -1,13 +1,10 @@
 """The scorecard of each unit: its total, tie-breakers, vetoes and status.
 
-The covenant that a unit signed is one formula, which `whole.py` builds. Each line's rule turns figures into points.
-A rule is a Python function, such as those of `rules/core.py`, which loading has already turned into `line.formula`.
-Lines add up to criteria, criteria to contents (the covenant's sections), and contents to the total, unless the
+Each line's rule is a Python function, such as those of `rules/core.py`, which loading has turned into `line.formula`.
+Lines add up to criteria, criteria to contents, and contents to the total, unless the
 covenant asks for a mean or the best. Penalties are subtracted, and the covenant's caps and rounding apply.
-A card holds the value of that formula for the unit's evidence: its figures, targets and exemptions.
 
-Every number is an `Interval`. Its `exact` is the number, or None while a missing figure leaves a range.
-Such a unit is pending; it is not classified only if the covenant says so of that very figure.
+A unit whose missing figure leaves a range is pending; it is not classified only if the covenant says so of that figure.
 """
 
 from __future__ import annotations

@@ -2,7 +2,6 @@
 
 It adds nothing while the content or criterion around it is exempt or has stated points. Where that holds all year, it
 shows what its figures would have earned. `stated` holds the ids that have stated points, as `ID` or `ID@PERIOD`.
-A *condition* is a formula that is 1 or 0 for a unit.
 """
 
 from __future__ import annotations

@@ -30,9 +30,9 @@ def full_points(node: Content | Criterion, rounding: Rounding) -> Node:
         return _rounded(standard, rounding)
     # The criteria or lines inside it are rounded. They need not make up its standard: a cap may cut them, and a slot
     # may have none yet.
-    parts_make_up_standard = tree.apply(Op.EQUAL, _of_parts(node, rounding=None), standard)
+    children_make_up_standard = tree.apply(Op.EQUAL, _of_children(node, rounding=None), standard)
     return tree.when(
-        parts_make_up_standard, _of_parts(node, rounding), _rounded(standard, rounding)
+        children_make_up_standard, _of_children(node, rounding), _rounded(standard, rounding)
     )
 
 
@@ -40,7 +40,7 @@ def _rounded(points: Node, rounding: Rounding) -> Node:
     return tree.rounded(points, rounding.decimals, rounding.mode)
 
 
-def _of_parts(node: Content | Criterion, rounding: Rounding | None) -> Node:
+def _of_children(node: Content | Criterion, rounding: Rounding | None) -> Node:
     """Return the combined standard points of the criteria or scoring lines of *node*; exact without *rounding*."""
     if isinstance(node, Criterion):
         scoring_lines = [item for item in node.items if item.effect is Effect.AWARD]

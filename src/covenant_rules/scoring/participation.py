@@ -1,6 +1,6 @@
 """What a unit takes part in: the periods that count for it, and the criteria that apply in each.
 
-A *mark* says what a special row of a report is about: `2.1` for the whole year, `2.1@t3` for one period, or `@t3` for
+The key of a special row says what it is about: `2.1` for the whole year, `2.1@t3` for one period, or `@t3` for
 that period itself. The period is None where the year is scored as one.
 Where people compete, a *post* is a person's job, and the covenant's `posts` lists the contents and criteria of each.
 """
@@ -21,9 +21,9 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 
-def is_marked(marks: Container[str], name: str, period: str | None) -> bool:
-    """Say whether *marks*, the keys of special rows, hold `name` or `name@period`."""
-    return name in marks or (period is not None and f"{name}@{period}" in marks)
+def is_marked(keys: Container[str], name: str, period: str | None) -> bool:
+    """Say whether the *keys* of special rows hold `name` or `name@period`."""
+    return name in keys or (period is not None and f"{name}@{period}" in keys)
 
 
 def post_exemptions(covenant: Covenant, registration: Registration) -> frozenset[str]:
@@ -36,15 +36,15 @@ def _post_exemptions(
     covenant: Covenant, posts: tuple[tuple[str | None, str], ...]
 ) -> frozenset[str]:
     """Return `post_exemptions` for a person with these *posts*, each given as a period and the post held in it."""
-    marks = set()
+    keys = set()
     for period, post in posts:
         # An unknown post exempts from nothing; `lacks_post` finds that.
         if post not in covenant.posts:
             continue
         own_nodes = covenant.posts[post]
         for nodes in covenant.posts.values():
-            marks |= {id_at_period(node, period) for node in nodes if node not in own_nodes}
-    return frozenset(marks)
+            keys |= {id_at_period(node, period) for node in nodes if node not in own_nodes}
+    return frozenset(keys)
 
 
 @frozen(eq=False)
@@ -54,8 +54,8 @@ class Participation:
     Attributes:
         covenant: the shared covenant, whose lines lack the numbers and titles in which units differ.
         active: the days on which it existed.
-        exempt: the marks of what does not apply, by a report or by a post.
-        stated: the marks of what has stated or agreed points.
+        exempt: the keys of what does not apply, by a report or by a post.
+        stated: the keys of what has stated or agreed points.
     """
 
     covenant: Covenant
@@ -161,20 +161,20 @@ class Participation:
     @cached_property
     def scored_from_figures(self) -> Mapping[str | None, tuple[Criterion, ...]]:
         """For each period that counts, the criteria that are scored from figures: neither exempt nor stated."""
-        marks = self.exempt | self.stated
+        keys = self.exempt | self.stated
         periods = self.counted_periods
         if undone("nothing-to-assess"):
             # Old records scored a unit for which no period counts as if all did.
             periods = periods or self.covenant.period_ids
-        if not marks:
+        if not keys:
             return dict.fromkeys(periods, tuple(self.covenant.criteria))
         return {
             period: tuple(
                 criterion
                 for content in self.covenant.contents
-                if not is_marked(marks, content.id, period)
+                if not is_marked(keys, content.id, period)
                 for criterion in content.criteria
-                if not is_marked(marks, criterion.id, period)
+                if not is_marked(keys, criterion.id, period)
             )
             for period in periods
         }
@@ -221,8 +221,8 @@ class Participation:
     @cached_property
     def stated_nodes(self) -> frozenset[str]:
         """The ids of the contents and criteria that have stated points, for the year or a period that counts."""
-        marks = (mark for mark in self.stated if not mark.endswith(self.uncounted_period_suffixes))
-        return frozenset(mark.partition("@")[0] for mark in marks)
+        keys = (key for key in self.stated if not key.endswith(self.uncounted_period_suffixes))
+        return frozenset(key.partition("@")[0] for key in keys)
 
     @cached_property
     def lacks_post(self) -> bool:
@@ -248,11 +248,11 @@ class Participation:
         # In old records a criterion kept its points in such periods.
         if undone("criteria-follow-their-content"):
             return {}
-        marks = self.exempt | self.stated
+        keys = self.exempt | self.stated
         overridden: dict[str, list[str | None]] = {}
         for content in self.covenant.contents:
             periods = [
-                period for period in self.counted_periods if is_marked(marks, content.id, period)
+                period for period in self.counted_periods if is_marked(keys, content.id, period)
             ]
             if 0 < len(periods) < len(self.counted_periods):
                 overridden |= {criterion.id: periods for criterion in content.criteria}
@@ -304,7 +304,7 @@ def _lines_by_measure(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
 def _cached_participation(
     covenant: Covenant, active: Dates, exempt: frozenset[str], stated: frozenset[str]
 ) -> Participation:
-    """Return one object for all units with these dates and marks, so that they share what is cached for it."""
+    """Return one object for all units with these dates and special rows, so that they share what is cached for it."""
     return Participation(covenant, active, exempt, stated)
 
 

@@ -1,9 +1,4 @@
-"""How the points of lines, criteria and contents are combined, capped, and scaled up after exemptions.
-
-Every function builds a formula, a `Node`, and computes nothing. So a choice that depends on the unit is written
-`tree.when(condition, then, otherwise)`, where a condition is a formula that is 1 or 0. `Parts` are the formulas of one
-criterion or content: its award (what its scoring lines earn), bonus, penalty and points, and whether it applies.
-"""
+"""How the points of lines, criteria and contents are combined, capped, and scaled up after exemptions."""
 
 from __future__ import annotations
 

@@ -2,7 +2,6 @@
 
 They come from evaluating its formula with a range for each unknown variable. `known` maps the names of variables to
 their values or ranges, and the `hull` of some ranges is the narrowest range that holds them all.
-`evidence.shared_covenant` is the covenant that a unit signed, with its indicators in the slots.
 """
 
 from __future__ import annotations

@@ -6,7 +6,7 @@ Totals of 90, 90 and 80 rank 1, 1, 3 by the method `competition`, and 1, 1, 2 by
 While any unit of a bloc lacks a number that ranks need, nobody there has a rank yet, not even a sure leader.
 Each gets its best and worst possible one.
 
-Units are sorted by their *key*: the total and then each tie-breaker, where higher is better. A unit's *bounds* are the
+Units are sorted by a `key` of the total and then each tie-breaker, where higher is better. A unit's *bounds* are the
 worst and the best key that it may end with, `(low, high)`; they are equal once it is *finished*.
 """
 
@@ -138,7 +138,7 @@ def decided_places(
             broken_by = _broken_by(key, same_total, ranking) if len(same_total) > 1 else None
             if len(tied) == 1:
                 places[tied[0]] = Place(rank=place, best=place, worst=place, broken_by=broken_by)
-            elif ranking.listed_last:  # the order of registration parts them
+            elif ranking.listed_last:  # the order of registration separates them
                 for own, unit in enumerate(tied, start=place):
                     places[unit] = Place(rank=own, best=own, worst=own, broken_by=LISTED)
             else:
@@ -163,7 +163,7 @@ def _ordered_alike(numbers: Sequence[Pair]) -> list[int]:
 
 
 def _broken_by(key: Key, same_total: Sequence[Key], ranking: Ranking) -> str | None:
-    """Return the first tie-breaker that parts *key* from another unit with the same total.
+    """Return the first tie-breaker that separates *key* from another unit with the same total.
 
     *same_total* is sorted, so its first and last keys are the earliest to differ from *key*.
     """

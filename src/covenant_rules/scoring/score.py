@@ -1,11 +1,6 @@
 """Scoring a bloc: the place to start reading.
 
-A bloc holds a covenant, the registrations of its units, and their reports. A report belongs to a stage, which is a
-round of reporting such as the self-score or the appraisal. `unit_totals` in `cards.py` computes each unit's points,
-and `ranking.py` its rank. Several blocs under one covenant can be loaded as one `Bloc`; each is then ranked apart,
-by `card.bloc`.
-
-Read `undone(name)` as false. It restores a mended fault of that name, and only while an old record is verified.
+Several blocs under one covenant can be loaded as one `Bloc`; each is then ranked apart, by `card.bloc`.
 """
 
 from __future__ import annotations

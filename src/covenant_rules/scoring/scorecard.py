@@ -158,17 +158,17 @@ class Scorecard(_LazyDetails):
         if node in self.criteria:
             return self.criteria[node]
         # It is a heading, or else unknown.
-        parts = [self.criteria[criterion.id] for criterion in criteria_of(self.filled, node)]
-        if not parts:
+        scores = [self.criteria[criterion.id] for criterion in criteria_of(self.filled, node)]
+        if not scores:
             error = KeyError(node)
             error.add_note(f"the ids are: {', '.join([*self.contents, *self.criteria])}")
             raise error
         return Earned(
-            points=reduce(add, (part.points for part in parts)),
-            bonus=reduce(add, (part.bonus for part in parts)),
-            penalty=reduce(add, (part.penalty for part in parts)),
-            stated=all(part.stated for part in parts),
-            applies=any(part.applies for part in parts),
+            points=reduce(add, (score.points for score in scores)),
+            bonus=reduce(add, (score.bonus for score in scores)),
+            penalty=reduce(add, (score.penalty for score in scores)),
+            stated=all(score.stated for score in scores),
+            applies=any(score.applies for score in scores),
         )
 
     @property

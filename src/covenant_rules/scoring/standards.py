@@ -1,12 +1,11 @@
-"""How much of the standard points of each part applies to a unit, as formulas over its exemptions.
+"""How much of the standard points of each node applies to a unit, as formulas over its exemptions.
 
-A part is a content, a criterion, or under `TOTAL` the whole covenant. Its portion is what a unit that meets every
+The `node_id` of the whole covenant is `TOTAL`. A node's *portion* is what a unit that meets every
 standard would get in it, over what it would get without any exemption. It is computed by the arithmetic that
 adds up the points, so the two cannot differ in what they leave out or scale up.
 
 A unit that is exempt from 20 of a content's 100 points has a portion of 4/5 there if they are dropped, and of 1 if
-the rest is rescaled. A part's `not_applicable` says which, and is None where the covenant allows no exemption.
-A *condition* is a formula that is 1 or 0. `tree.ratio(a, b, c)` is a / b, or c where b is 0.
+the rest is rescaled. `tree.ratio(a, b, c)` is a / b, or c where b is 0.
 """
 
 from __future__ import annotations
@@ -49,7 +48,7 @@ class PeriodFormula:
 
 @frozen(eq=False)
 class Standards:
-    """The formulas of the standard points that remain after exemptions; those parts in *stated* have stated points."""
+    """The formulas of the standard points that remain after exemptions; the nodes in *stated* have stated points."""
 
     covenant: Covenant
     stated: frozenset[str]
@@ -68,27 +67,27 @@ class Standards:
     def _nodes(self) -> Mapping[str, Content | Criterion]:
         return self.covenant.nodes
 
-    def declared(self, part: str) -> Node:
+    def declared(self, node_id: str) -> Node:
         """Return the standard points that the covenant states; a scenario may vary them."""
-        if part == TOTAL:
+        if node_id == TOTAL:
             standards = [_at_standard(content) for content in self.covenant.contents]
             return combined(standards, self.covenant.combine).points
-        return tree.amount(self._nodes[part].points)
+        return tree.amount(self._nodes[node_id].points)
 
-    def applies(self, part: str) -> Node:
-        """Return the condition that something of a part applies in a period that counts."""
+    def applies(self, node_id: str) -> Node:
+        """Return the condition that something of a node applies in a period that counts."""
         in_periods = [
-            tree.all_of(formula.counts_for_unit, self._applies(part, period))
+            tree.all_of(formula.counts_for_unit, self._applies(node_id, period))
             for period, formula in self.periods.items()
         ]
         return tree.any_of(*in_periods)
 
-    def portion(self, part: str) -> Node:
-        """Return the formula for the fraction of a part's standard points that remains after exemptions."""
-        portions = [self._portion(part, period) for period in self.periods]
-        node = self._nodes.get(part)
+    def portion(self, node_id: str) -> Node:
+        """Return the formula for the fraction of a node's standard points that remains after exemptions."""
+        portions = [self._portion(node_id, period) for period in self.periods]
+        node = self._nodes.get(node_id)
         if isinstance(node, Criterion):
-            content = self._nodes[self.parents[part]]
+            content = self._nodes[self.parents[node_id]]
             # A criterion has no standard in the periods in which its content is exempt or has stated points.
             periods = {period: formula.counts_for_unit for period, formula in self.periods.items()}
             counts_by_period = counts_inside([content], self.stated, periods)
@@ -104,20 +103,20 @@ class Standards:
         # The year's portion is the weighted mean of those of its periods.
         return mean(portions, [formula.weight for formula in self.periods.values()])
 
-    def comparable_points(self, part: str, points: Mapping[str, Node]) -> Node:
-        """Return a part's *points* scaled up to its whole standard: 40 of the 50 that apply count as 80 of 100.
+    def comparable_points(self, node_id: str, points: Mapping[str, Node]) -> Node:
+        """Return a node's *points* scaled up to its whole standard: 40 of the 50 that apply count as 80 of 100.
 
-        Where nothing of it applies, the part gets its share of the comparable points of the part around it.
+        Where nothing of it applies, the node gets its share of the comparable points of the node around it.
         """
-        portion = self.portion(part)
+        portion = self.portion(node_id)
         if portion == ONE:
-            return points[part]
+            return points[node_id]
         if_removed: Node = ZERO
-        parent = self.parents.get(part)
+        parent = self.parents.get(node_id)
         if parent is not None:
-            share = tree.ratio(self.declared(part), self.declared(parent), ZERO)
+            share = tree.ratio(self.declared(node_id), self.declared(parent), ZERO)
             if_removed = tree.multiply(share, self.comparable_points(parent, points))
-        return tree.ratio(points[part], portion, if_removed)
+        return tree.ratio(points[node_id], portion, if_removed)
 
     def _applies_in_some_period(self, node: Content | Criterion) -> Node:
         """Return the condition that *node* applies in at least one period that counts for the unit."""
@@ -129,34 +128,38 @@ class Standards:
         ]
         return tree.any_of(*in_periods)
 
-    def _applies(self, part: str, period: str | None) -> Node:
-        """Return the condition that something of a part applies in *period*."""
-        if part == TOTAL:
+    def _applies(self, node_id: str, period: str | None) -> Node:
+        """Return the condition that something of a node applies in *period*."""
+        if node_id == TOTAL:
             return ONE
         nodes = self.periods[period].nodes
-        node = self._nodes[part]
+        node = self._nodes[node_id]
         if isinstance(node, Criterion):
-            return tree.all_of(nodes[self.parents[part]].applies, nodes[part].applies)
+            return tree.all_of(nodes[self.parents[node_id]].applies, nodes[node_id].applies)
         # A content applies if it has stated points, or if both it and one of its criteria apply.
-        if is_marked(self.stated, part, period):
+        if is_marked(self.stated, node_id, period):
             return ONE
         any_criterion = tree.any_of(*(nodes[criterion.id].applies for criterion in node.criteria))
-        return tree.all_of(nodes[part].applies, any_criterion)
+        return tree.all_of(nodes[node_id].applies, any_criterion)
 
-    def _portion(self, part: str, period: str | None) -> Node:
-        """Return the fraction of a part's standard points that remains in *period*."""
-        if part == TOTAL:
+    def _portion(self, node_id: str, period: str | None) -> Node:
+        """Return the fraction of a node's standard points that remains in *period*."""
+        if node_id == TOTAL:
             return self._of_children(TOTAL, self.covenant.contents, self.covenant.combine, period)
-        node = self._nodes[part]
+        node = self._nodes[node_id]
         portion: Node = ONE
-        if isinstance(node, Content) and not is_marked(self.stated, part, period):
-            portion = self._of_children(part, node.criteria, node.combine, period)
+        if isinstance(node, Content) and not is_marked(self.stated, node_id, period):
+            portion = self._of_children(node_id, node.criteria, node.combine, period)
         # `full` and `zero` give points for the whole standard.
         if_exempt = ONE if node.not_applicable in KEEPS_STANDARD_POINTS else ZERO
-        return tree.when(self.periods[period].nodes[part].applies, portion, if_exempt)
+        return tree.when(self.periods[period].nodes[node_id].applies, portion, if_exempt)
 
     def _of_children(
-        self, part: str, nodes: Sequence[Content | Criterion], combine: Combine, period: str | None
+        self,
+        node_id: str,
+        nodes: Sequence[Content | Criterion],
+        combine: Combine,
+        period: str | None,
     ) -> Node:
         """Return the fraction of standard points that remains of a content or the total, from those of its *nodes*."""
         formula = self.periods[period]
@@ -173,9 +176,9 @@ class Standards:
             complete.append(child)
             remaining.append(evolve(child, parts=parts))
         rescaled = tree.multiply(
-            combined(remaining, combine).points, formula.scalings.get(part, ONE)
+            combined(remaining, combine).points, formula.scalings.get(node_id, ONE)
         )
-        # A part of bonuses and penalties alone has no standard to divide by, and takes its children's best portion.
+        # A node of bonuses and penalties alone has no standard to divide by, and takes its children's best portion.
         return tree.ratio(rescaled, combined(complete, combine).points, tree.maximum(*portions))
 
 

@@ -1,4 +1,11 @@
-"""Quicker ways to the numbers of `cards.unit_totals`. No result depends on them, so a reader may skip them all."""
+"""Quicker ways to the numbers of `cards.unit_totals`. No result depends on them, so a reader may skip them all.
+
+Start at `quick_totals` below. It tries `slot_numbers.py`, for a unit with rare indicators, and then
+`generated_code.py`, which runs the function from `straight_line.py`. `plain_units.py` spares building a unit's
+evidence, and `computed_card.py` serves repeated calls of `evaluate`.
+
+A number is a `Pair` of numerator and denominator, or None if it is not known.
+"""
 
 from __future__ import annotations
 

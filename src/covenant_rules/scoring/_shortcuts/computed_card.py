@@ -1,7 +1,7 @@
 """A scorecard from numbers that generated code has computed, for repeated calls of `evaluate`.
 
-The numbers are the total, the unrounded total, and then points, bonus and penalty of each content in turn. Each is a
-`Pair` of numerator and denominator, or None if it was not computed. Any other field needs the ordinary scoring.
+The numbers are the total, the unrounded total, and then points, bonus and penalty of each content in turn. One that was
+not computed is None. Any other field needs the ordinary scoring.
 """
 
 from __future__ import annotations

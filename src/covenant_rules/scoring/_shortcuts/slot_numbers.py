@@ -3,8 +3,7 @@
 That formula has variables for the award, the bonus and the penalty of each empty slot. A unit whose indicators few
 others chose puts its numbers there, so its own formula of the whole covenant is built only for its details.
 
-A number is a `Pair` of numerator and denominator, or None while a figure is missing. Computing some formulas gives a
-list of the numbers of all their nodes, and `calculation.results` are the positions of the formulas themselves.
+Computing formulas gives the numbers of all their nodes; `calculation.results` are the positions of the formulas' own.
 """
 
 from __future__ import annotations
