@@ -63,8 +63,8 @@ class Chain:
         award = "" if isinstance(rule, ClassRule) else rule.id
         people = isinstance(rule, AwardRule) and rule.to_people
         column = self.column(condition, award, people=people, holds=True)
-        subjects = self.evaluator.facts.subjects(people=people)
-        by_durable = {who for who, value in zip(subjects, column, strict=True) if value >= PASSES}
+        entrants = self.evaluator.facts.entrants(people=people)
+        by_durable = {who for who, value in zip(entrants, column, strict=True) if value >= PASSES}
         by_evaluator = self.evaluator.truth(condition, award, people=people).possible
         if by_durable != by_evaluator:
             durable = ", ".join(sorted(by_durable)) or "—"
@@ -86,7 +86,7 @@ class Chain:
         *award* is the one being decided, since ranks may move up after a withdrawal from it.
         """
         facts = self.evaluator.facts
-        subjects = facts.subjects(people=people)
+        entrants = facts.entrants(people=people)
         if people and is_unit_level_condition(condition):
             condition = OfUnit(condition)  # a person's points or class are those of their unit
         match condition:
@@ -94,30 +94,30 @@ class Chain:
                 return self.column(inner, award, people=people, holds=not holds)
             case OfUnit(inner):
                 column = self.column(inner, award, people=False, holds=holds)
-                by_unit = dict(zip(facts.subjects(people=False), column, strict=True))
-                return [by_unit[facts.units[who]] for who in subjects]
+                by_unit = dict(zip(facts.entrants(people=False), column, strict=True))
+                return [by_unit[facts.units[who]] for who in entrants]
             case Marked("holds"):  # a condition that the policy defines under a name
                 definition = expand_named_conditions(facts.policy, condition)
                 return self.column(definition, award="", people=people, holds=holds)
             case Marked("veto"):
                 definition = veto_condition(facts.policy, condition, people=people)
                 return self.column(definition, award="", people=people, holds=holds)
-            case AllOf(parts) | AnyOf(parts):
-                columns = [self.column(part, award, people=people, holds=holds) for part in parts]
-                # For "all of" to hold, every part must hold; for "any of" to fail, every part must fail.
+            case AllOf(tests) | AnyOf(tests):
+                columns = [self.column(test, award, people=people, holds=holds) for test in tests]
+                # For "all of" to hold, every test must hold; for "any of" to fail, every test must fail.
                 needs_all = isinstance(condition, AllOf) is holds
-                return _combine(columns, len(subjects), needs_all=needs_all)
+                return _combine(columns, len(entrants), needs_all=needs_all)
             case Measured(_, band):
-                return _band_column(band, facts.column(condition, award), subjects, holds=holds)
+                return _band_column(band, facts.column(condition, award), entrants, holds=holds)
         # What is on record, such as a violation or an earlier award, is taken from the evaluator.
         recorded = self.evaluator.truth(condition, award, people=people)
         if holds:
-            return [PASSES if who in recorded.possible else FAILS for who in subjects]
-        return [FAILS if who in recorded.sure else PASSES for who in subjects]
+            return [PASSES if who in recorded.possible else FAILS for who in entrants]
+        return [FAILS if who in recorded.sure else PASSES for who in entrants]
 
 
 def _band_column(
-    band: Band, values: Mapping[str, Interval], subjects: Sequence[str], *, holds: bool
+    band: Band, values: Mapping[str, Interval], entrants: Sequence[str], *, holds: bool
 ) -> Column:
     """Return the column of the test "the value may lie in *band*", or without *holds* of "it may lie outside".
 
@@ -127,16 +127,16 @@ def _band_column(
     # Split each band into its one-sided limits, leaving out a side that is open.
     limits = [
         limit
-        for part in bands
-        for limit in (evolve(part, high=None), evolve(part, low=None))
+        for side in bands
+        for limit in (evolve(side, high=None), evolve(side, low=None))
         if limit.limits
     ]
     without_number = FAILS if holds else PASSES  # who has no number lies outside every band
     columns = [
-        [_test_limit(values[who], limit) if who in values else without_number for who in subjects]
+        [_test_limit(values[who], limit) if who in values else without_number for who in entrants]
         for limit in limits
     ]
-    return _combine(columns, len(subjects), needs_all=holds)
+    return _combine(columns, len(entrants), needs_all=holds)
 
 
 def _combine(columns: Sequence[Column], row_count: int, *, needs_all: bool) -> Column:
@@ -152,7 +152,7 @@ def _combine(columns: Sequence[Column], row_count: int, *, needs_all: bool) -> C
     # A row becomes a fact such as {"f0": 0, "f1": -1}, and each column has a test of its field.
     tests = [{"$gte": {f"f{n}": PASSES}} for n in range(len(columns))]
     rows = list(zip(*columns, strict=True))
-    distinct = list(dict.fromkeys(rows))  # subjects that are alike share one fact
+    distinct = list(dict.fromkeys(rows))  # entrants that are alike share one fact
     facts = [{f"f{n}": value for n, value in enumerate(row)} for row in distinct]
     # "And" is one rule with all tests; "or" is one rule for each test.
     rules = [tests] if needs_all else [[test] for test in tests]

@@ -1,8 +1,7 @@
 """Find who competes with whom for the places of a quota.
 
-A *part* is a set of units or people with places of its own. Each bloc is a part, unless the quota says
-`within: all`. With `within: group` or `within: unit`, each group or unit of a bloc is one.
-A group's members are listed in `awards.yaml`, or come from *linked* results, which may still be undecided.
+Each bloc is a pool, unless the quota says `within: all`. With `within: group` or `within: unit`, each group or unit of
+a bloc is one. A group's members are listed in `awards.yaml`, or come from linked results, which may still be undecided.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from covenant_rules.model.policy import ALL, Order, Policy, Quota
 from covenant_rules.text.semantics import undone
 
 
-class Part(NamedTuple):
+class Pool(NamedTuple):
     """Those who compete for the same places; *name* is their group or unit, if they have one."""
 
     bloc: str | None
@@ -35,16 +34,16 @@ class Division:
     Attributes:
         within: `group` or `unit`; empty where a bloc is not divided.
         except_groups: the groups that do not divide it.
-        part_of: the part of every unit and person.
-        overlaps: for those in several groups, all the parts that they might count in.
-        awaited: the parts whose members wait for a source.
+        pool_of: the pool of every unit and person.
+        overlaps: for those in several groups, all the pools that they might count in.
+        awaited: the pools whose members wait for a source.
     """
 
     within: str
     except_groups: frozenset[str]
-    part_of: Mapping[str, Part]
-    overlaps: Mapping[str, list[Part]]
-    awaited: AbstractSet[Part]
+    pool_of: Mapping[str, Pool]
+    overlaps: Mapping[str, list[Pool]]
+    awaited: AbstractSet[Pool]
 
 
 def groups_of(policy: Policy, quota: Quota, links: Links) -> dict[str, list[str]]:
@@ -86,21 +85,21 @@ def divide(facts: Facts, quota: Quota) -> Division:
     is_by_group = within == "group"
     groups = groups_of(facts.policy, quota, facts.standings.bloc.links) if is_by_group else {}
 
-    part_of = {}
+    pool_of = {}
     overlaps = {}
     for who, unit in facts.units.items():  # each person with their unit, and each unit with itself
         bloc = None if across_blocs else facts.results[unit].card.bloc
         names = [unit] if within == "unit" else _group_names(groups, who, unit)
-        part_of[who] = Part(bloc, names[0])
+        pool_of[who] = Pool(bloc, names[0])
         if len(names) > 1:
-            overlaps[who] = [Part(bloc, name) for name in names]
+            overlaps[who] = [Pool(bloc, name) for name in names]
 
     return Division(
         within="" if within == ALL else within,  # `all` joins the blocs, and so divides none
         except_groups=frozenset(quota.except_groups),
-        part_of=part_of,
+        pool_of=pool_of,
         overlaps=overlaps,
-        awaited=_awaited_parts(facts, quota, groups, part_of) if is_by_group else set(),
+        awaited=_awaited_pools(facts, quota, groups, pool_of) if is_by_group else set(),
     )
 
 
@@ -109,17 +108,17 @@ def _group_names(groups: Mapping[str, list[str]], who: str, unit: str) -> list[s
     return groups.get(who) or groups.get(unit) or [""]
 
 
-def _awaited_parts(
-    facts: Facts, quota: Quota, known_groups: Mapping[str, list[str]], part_of: Mapping[str, Part]
-) -> set[Part]:
-    """Return the parts whose members are not known, since a linked result may still put a unit into a group.
+def _awaited_pools(
+    facts: Facts, quota: Quota, known_groups: Mapping[str, list[str]], pool_of: Mapping[str, Pool]
+) -> set[Pool]:
+    """Return the pools whose members are not known, since a linked result may still put a unit into a group.
 
-    A unit without a group that may join "north" leaves two parts open: "north", and "" for those without a group.
+    A unit without a group that may join "north" leaves two pools open: "north", and "" for those without a group.
     """
     undecided_groups: dict[str, list[str]] = {}
     for unit, name in _linked_members(facts.standings.bloc.links, quota, MAYBE):
         undecided_groups.setdefault(unit, []).append(name)
-    awaited: set[Part] = set()
+    awaited: set[Pool] = set()
     for who, unit in facts.units.items():  # each person with their unit, and each unit with itself
         is_person_with_own_group = who != unit and who in known_groups
         if unit not in undecided_groups or is_person_with_own_group:
@@ -127,5 +126,5 @@ def _awaited_parts(
         # Its present group is among these. If that is the only one, the result changes nothing.
         possible_groups = {*_group_names(known_groups, who, unit), *undecided_groups[unit]}
         if len(possible_groups) > 1 and unit not in facts.numbers.unassessed_units:
-            awaited |= {Part(part_of[who].bloc, name) for name in possible_groups}
+            awaited |= {Pool(pool_of[who].bloc, name) for name in possible_groups}
     return awaited

@@ -1,7 +1,6 @@
 """Find whether a condition is about units or people, and keep a veto from those whom it is not about.
 
-A `Measured` condition tests a number, such as points. A `Marked` one asks for a fact of some sort by its names,
-such as the `class` `good`; the sort `holds` refers to a condition that the policy defines under a name.
+The sort `holds` refers to a condition that the policy defines under a name.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ from covenant_rules.model.policy import Policy, To
 from covenant_rules.text.semantics import undone
 
 EVERYBODY = frozenset(To)
-EXEMPT = "exempt"  # the sort of the fact that nothing of a part applies to a unit
+EXEMPT = "exempt"  # the sort of the fact that nothing of a node applies to a unit
 
 
 def is_unit_level_condition(condition: Condition) -> bool:
@@ -50,15 +49,15 @@ def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:
         case Marked("group" | "registered" | "reported" as kind, names):
             lists = {"group": year.groups, "registered": year.registered, "reported": year.reports}
             members = lists[kind] or {}
-            return _subjects_in(policy, [members.get(name, ()) for name in names])
+            return _entrants_in(policy, [members.get(name, ()) for name in names])
         case Marked("passed", names):  # the candidates of each ballot tell
             results = (year.ballots.get(name) for name in names)
             candidates = [(result.votes or result.stated) if result else () for result in results]
-            return _subjects_in(policy, candidates)
+            return _entrants_in(policy, candidates)
     return EVERYBODY
 
 
-def _subjects_in(policy: Policy, lists: Sequence[Iterable[str]]) -> frozenset[To]:
+def _entrants_in(policy: Policy, lists: Sequence[Iterable[str]]) -> frozenset[To]:
     """Return whether *lists* of ids hold units, people, or both."""
     if not all(lists):  # an empty list may be meant for either
         return EVERYBODY
@@ -66,7 +65,7 @@ def _subjects_in(policy: Policy, lists: Sequence[Iterable[str]]) -> frozenset[To
     return frozenset(To.PEOPLE if who in people else To.UNITS for names in lists for who in names)
 
 
-def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
+def without_exempt_nodes(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
     """Return *veto* rewritten so that it does not strike a unit for a content or criterion from which it is exempt.
 
     "Under 50 % in Party building" becomes "that, and not exempt from Party building". *negated* says that this piece
@@ -74,23 +73,23 @@ def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = Fal
     """
     match veto:
         case Not(inner):
-            return Not(without_exempt_parts(policy, inner, negated=not negated))
+            return Not(without_exempt_nodes(policy, inner, negated=not negated))
         case OfUnit(inner):
-            return OfUnit(without_exempt_parts(policy, inner, negated=negated))
-        case AllOf(parts) | AnyOf(parts):
-            rewritten = (without_exempt_parts(policy, part, negated=negated) for part in parts)
+            return OfUnit(without_exempt_nodes(policy, inner, negated=negated))
+        case AllOf(tests) | AnyOf(tests):
+            rewritten = (without_exempt_nodes(policy, test, negated=negated) for test in tests)
             return type(veto)(tuple(rewritten))
         case Marked("holds", names):  # named conditions are replaced by their definitions
             named = tuple(AllOf(rule.when) for rule in policy.conditions if rule.id in names)
-            return without_exempt_parts(policy, AnyOf(named), negated=negated)
-        case Measured("points" | "percent", _, str(part)):
-            exempt = Marked(EXEMPT, (part,))
+            return without_exempt_nodes(policy, AnyOf(named), negated=negated)
+        case Measured("points" | "percent", _, str(node_id)):
+            exempt = Marked(EXEMPT, (node_id,))
             # For an exempt unit the limit counts as missed, or under a `not` as met, so it does not strike.
             return AnyOf((veto, exempt)) if negated else AllOf((veto, Not(exempt)))
     return veto
 
 
-def personal_part(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
+def personal_veto(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
     """Return *veto* for people, without the conditions that only a unit can meet.
 
     Vetoes are held against everybody, and what they say about units must strike no person:
@@ -98,12 +97,12 @@ def personal_part(policy: Policy, veto: Condition, *, negated: bool = False) -> 
     """
     match veto:
         case Not(inner):
-            return Not(personal_part(policy, inner, negated=not negated))
-        case AllOf(parts) | AnyOf(parts):
-            return type(veto)(tuple(personal_part(policy, part, negated=negated) for part in parts))
+            return Not(personal_veto(policy, inner, negated=not negated))
+        case AllOf(tests) | AnyOf(tests):
+            return type(veto)(tuple(personal_veto(policy, test, negated=negated) for test in tests))
         case Marked("holds", names):
             named = tuple(AllOf(rule.when) for rule in policy.conditions if rule.id in names)
-            return personal_part(policy, AnyOf(named), negated=negated)
+            return personal_veto(policy, AnyOf(named), negated=negated)
     if To.PEOPLE in possible_subjects(policy, veto):
         return veto
     # It must not strike: `AnyOf(())` never holds, and `AllOf(())` always does, which the `not` reverses.
