@@ -139,7 +139,7 @@ def _named_as_given(line: Line) -> Iterator[str]:
 
 
 def _is_given_name(name: str) -> bool:
-    """Say whether the last word of *name* marks a benchmark, as in `revenue_plan` or `cases.before`."""
+    """Say whether the last word of *name* shows a benchmark, as in `revenue_plan` or `cases.before`."""
     return name.replace(".", "_").rpartition("_")[2] in GIVEN_NAMES
 
 

@@ -1,8 +1,4 @@
-"""Finds what a unit must report to get more points in one criterion, for the advice in its account.
-
-`UnitValues` are the values of the criterion's formulas for one unit, perhaps after some changes.
-In a covenant with periods, a figure is named `measure@period`.
-"""
+"""Finds what a unit must report to get more points in one criterion, for the advice in its account."""
 
 from __future__ import annotations
 

@@ -3,12 +3,8 @@
 The formulas are one `Calculation`, in which every node has a *place*: its index in a list of `Numbers`.
 A number there is a pair of numerator and denominator, or None while a figure is missing, which is a *gap*.
 
-- The *roots* are the formulas that advice is about. The first is the points.
 - A *check* is a limit or step that a report must keep, such as a part that may not exceed its whole.
-- A *turn* is where a formula bends or jumps, as where `rate` passes 90 in `min(rate, 90)`.
 - An *aggregate* is a number over the whole bloc, such as a mean. Its symbol is `bloc:KIND:MEASURE`.
-
-In a covenant with periods, a figure is named `measure@period`.
 """
 
 from __future__ import annotations
@@ -77,7 +73,7 @@ class VariedFigure:
     """What a search needs to know of one figure, and the places of all that depends on it.
 
     Attributes:
-        calculation: the steps that must be computed again.
+        calculation: the operations that must be computed again.
         aggregates: the place, the kind and the measure of each aggregate of the bloc.
         conditions: the places of the comparisons and tables, and of the measure itself if it is an answer.
         grain: the distance between the values that a report may give, or None for any value.
@@ -213,8 +209,8 @@ class SharedFormulas:
 
     @cached_property
     def _operations(self) -> Mapping[int, Any]:
-        """Each step of the calculation, by the place that it fills."""
-        return {step[0]: step for step in self.calculation.steps}
+        """Each operation of the calculation, by the place that it fills."""
+        return {operation[0]: operation for operation in self.calculation.steps}
 
     @cached_property
     def _users(self) -> Mapping[int, set[int]]:
@@ -408,7 +404,7 @@ class UnitValues:
 
         Those points would not follow a change of the figure, so its gain cannot be computed.
         """
-        stated = {mark.partition("@")[0] for mark in self.evidence.report.stated}
+        stated = {key.partition("@")[0] for key in self.evidence.report.stated}
         if not stated:
             return False
         return any(
@@ -442,10 +438,10 @@ class UnitValues:
             numbers[figure.place] = None
             for place, _, _ in figure.aggregates:
                 numbers[place] = None
-            for step in figure.calculation.steps:
-                numbers[step[0]] = None  # a step begins with the place that it fills
+            for operation in figure.calculation.steps:
+                numbers[operation[0]] = None  # an operation begins with the place that it fills
         # Computing again restores what is known even so, such as an if-then-else that takes its other branch.
-        # For a single measure, it is enough to redo the steps that depend on it.
+        # For a single measure, it is enough to redo the operations that depend on it.
         is_single = len(figures) == 1
         calculation = figures[0].calculation if is_single else self.formulas.calculation
         calculation.run(numbers, has_gaps=True)
@@ -494,7 +490,7 @@ class UnitValues:
                     numbers[place] = None if exact is None else exact.as_integer_ratio()
         # An aggregate may come to depend on a unit that has not reported.
         has_gaps = self._has_gaps or bool(figure.aggregates)
-        if has_gaps:  # a step that stays unknown must not keep its old number
+        if has_gaps:  # an operation that stays unknown must not keep its old number
             for place, *_ in figure.calculation.steps:
                 numbers[place] = None
         figure.calculation.run(numbers, has_gaps=has_gaps)

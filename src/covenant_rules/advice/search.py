@@ -3,9 +3,7 @@
 No formula is rearranged. Values are tried in the covenant's own formulas, first at a few stops, and then between
 those by bisection. So all that is found has been scored.
 
-- The *roots* are the values that advice is about, the points first.
 - The *grain* is the distance between the values of a figure. A *position* counts grains: at 0.1, 92.5 is 925.
-- A *turn* is a pair of values in a formula, such as a rate and its target, which bends or jumps where they meet.
 - An *edge* is a position beside a turn. The *stops* are the edges, the ends of the range and the reported value.
 - A value is *advisable* unless it gains in the wrong way, for example by putting off a deadline.
 - An *undeclared* figure has no declared measure, and so takes 15 decimals. Advice for it moves in coarser *strides*.
@@ -31,7 +29,7 @@ UNDECLARED_GRAIN = Fraction(1, 10**RELIABLE_FLOAT_DIGITS)  # of a figure without
 # Every so many positions, an undeclared figure has a value with few decimals.
 PLAIN_VALUE_POSITIONS = 10 ** (RELIABLE_FLOAT_DIGITS - PLAIN_DECIMALS)
 FAR = 10**6  # times its own size is how far a figure without a limit is moved
-NEAR = 16  # a change by up to this part of a figure is tried before larger ones
+NEAR = 16  # a change by up to this fraction of a figure is tried before larger ones
 LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
 INTERPOLATIONS = 3  # find the edge of a straight line; any other edge is bisected
 MOST_BOUNDS = 80  # that the search for several changes together works out
