@@ -1,7 +1,6 @@
 """Assumptions: the numbers of a covenant, a registration or a report that scenarios change, and their checks.
 
-A number of the covenant that scenarios change stands in its formula as a symbol, `?0` for the first assumption.
-So a covenant is read once for all scenarios, and each of them is a handful of values.
+Such a number is a symbol of the formula. So a covenant is read once, and each scenario is a handful of values.
 
 An assumption has a `kind`, the id `where` it applies, perhaps the `name` of a setting, target or cap, and `values`.
 In a table, a *band* is the points of the row that holds the value `at`, and a *threshold* is the limit `at` between
@@ -59,7 +58,7 @@ class Assumed(StrEnum):
     BAND = "band"  # the points of the row of a table
     THRESHOLD = "threshold"  # a limit between rows of a table
     CAP = "cap"  # one of the limits of a content or criterion
-    WEIGHT = "weight"  # a factor on a content or criterion; its weight where parts are averaged
+    WEIGHT = "weight"  # a factor on a content or criterion; its weight where nodes are averaged
     TARGET = "target"  # what a unit registered, or every unit
     EVIDENCE = "evidence"  # what a unit reported
 
@@ -102,8 +101,8 @@ class Assumption:
     def title(self) -> str:
         """A short name, the same for the same number: the head of its column in tables."""
         at = "" if self.at is None else str(self.at)
-        parts = (str(self.kind), self.unit or "", self.where, self.name, at)
-        return " ".join(part for part in parts if part)
+        fragments = (str(self.kind), self.unit or "", self.where, self.name, at)
+        return " ".join(fragment for fragment in fragments if fragment)
 
     @property
     def range(self) -> Interval:
@@ -218,16 +217,16 @@ def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> Assum
     The `target` of criterion `1.1` becomes that of `1.1/1` and of `1.1/2`, if the covenant writes one number in both.
     A line that leaves the number to each unit's registration is changed only by an assumption that names this line.
     """
-    symbol_by_subject = {}  # by the id of the line or criterion, and the name of the setting
+    symbol_by_setting = {}  # by the id of the line or criterion, and the name of the setting
     restated = {}
     for assumption, symbol in assumed.items():
         if assumption.kind in (Assumed.SETTING, Assumed.TARGET):
-            symbol_by_subject[assumption.where, assumption.name] = symbol
+            symbol_by_setting[assumption.where, assumption.name] = symbol
         else:
             restated[assumption] = symbol
     written_in_covenant = {line.id: line.settings for line in covenant.lines}
-    for (line_id, setting), symbol in settings_by_line(covenant, symbol_by_subject).items():
-        is_named_directly = (line_id, setting) in symbol_by_subject
+    for (line_id, setting), symbol in settings_by_line(covenant, symbol_by_setting).items():
+        is_named_directly = (line_id, setting) in symbol_by_setting
         if setting in written_in_covenant[line_id] or is_named_directly:
             # The key only says which number is meant, so it needs no values.
             restated[Assumption(Assumed.SETTING, line_id, values=(), name=setting)] = symbol
@@ -237,7 +236,7 @@ def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> Assum
 def factors(covenant: Covenant, assumed: AssumedSymbols) -> dict[str, Node]:
     """Return, by content or criterion, the assumed weights that multiply its points.
 
-    Those of averaged parts are left out, since the mean applies them itself.
+    Those of averaged nodes are left out, since the mean applies them itself.
     """
     averaged = {content.id for content in covenant.contents if covenant.combine is Combine.MEAN}
     for content in covenant.contents:
@@ -333,15 +332,15 @@ def assumption_errors(
     titles = {registration.unit: registration.title for registration in registrations}
     # Units that filled their slots alike share one covenant, which is checked only once.
     distinct = {id(covenant): covenant for covenant in (bloc.covenant, *filled.values())}
-    seen_subjects = set[Assumption]()
+    seen_keys = set[Assumption]()
     for index, assumption in enumerate(assumptions):
         unit = assumption.unit
-        subject = evolve(assumption, values=())  # which number it varies, whatever the values
+        key = evolve(assumption, values=())  # which number it varies, whatever the values
         if not assumption.values:
             yield index, "values", diagnostic("E841")
         elif unit is not None and unit not in titles:
             yield index, "unit", unknown_unit_error(unit, titles)
-        elif subject in seen_subjects:  # the same number is assumed twice
+        elif key in seen_keys:  # the same number is assumed twice
             yield index, "of", diagnostic("E842", title=assumption.title)
         else:
             # Without a unit, it is checked against the covenant as each unit has filled its slots.
@@ -353,7 +352,7 @@ def assumption_errors(
             )
             if fault is not None:
                 yield index, *fault
-        seen_subjects.add(subject)
+        seen_keys.add(key)
 
 
 def _own_fault(assumption: Assumption, covenants: Sequence[Covenant]) -> Fault | None:

@@ -1,9 +1,9 @@
 """Lists the changes between two editions of a bloc's year, by walking over their frozen values side by side.
 
 The same walk carries changes out: it builds the bloc that has only the first few of them, so that the effect of each
-can be scored. It goes in the order of the covenant: first the plain fields of a part, then its members.
+can be scored. It goes in the order of the covenant: first the plain fields of an item, then its members.
 
-A *part* is any attrs value of the year, such as a criterion, a line or a registration. Its *members* are the parts
+An *item* is any attrs value of the year, such as a criterion, a line or a registration. Its *members* are the items
 that it lists. A *filling* holds the lines with which a unit filled a slot. A line's `bound` has the value of each
 setting of its rule, and its `sources` are the figures that it takes.
 """
@@ -122,7 +122,7 @@ class _Walk:
     """Builds a bloc between two editions. It offers each change to *accepts*, and carries out those that it accepts.
 
     Attributes:
-        points_accepted: by the id of each part whose standard points differ, whether the new ones were accepted.
+        points_accepted: by the id of each item whose standard points differ, whether the new ones were accepted.
         rule_accepted: by the id of each slot whose scoring rule differs, whether the new one was accepted.
 
     In its methods, *where* is the id at which a difference is shown. *unit_prefix* is `UNIT:` inside a registration,
@@ -148,7 +148,7 @@ class _Walk:
 
         # Dropped measures stay, since lines that are not changed yet may read them.
         measures = {**old.covenant.measures, **new.covenant.measures}
-        covenant = self.part(old.covenant, evolve(new.covenant, measures=measures), where="")
+        covenant = self.item(old.covenant, evolve(new.covenant, measures=measures), where="")
 
         # Note for each slot whose scoring rule differs whether the new rule was taken just now.
         # The lines with which units filled that slot must then follow, without being listed as changes of their own.
@@ -159,10 +159,10 @@ class _Walk:
         registrations = self.members(old, new, "registrations")
         return evolve(old, covenant=covenant, reports=reports, registrations=registrations)
 
-    def part(
+    def item(
         self, old: Any, new: Any, where: str, unit_prefix: str = "", criterion: str = ""
     ) -> Any:
-        """Compare one part of the year, such as a criterion, field by field, and offer each difference as a change.
+        """Compare one item of the year, such as a criterion, field by field, and offer each difference as a change.
 
         The result is *old* with the accepted changes carried out.
         """
@@ -177,10 +177,10 @@ class _Walk:
             old_value, new_value = getattr(old, name), getattr(new, name)
             if old_value == new_value or (kind is Line and name in _FORMULA_FIELDS):
                 continue  # the fields that make a line's formula only change together, below
-            if name in _ABOUT_MEMBERS:  # a list of further parts, such as a content's criteria
+            if name in _ABOUT_MEMBERS:  # a list of further items, such as a content's criteria
                 updates[name] = self.members(old, new, name, unit_prefix, criterion)
             elif type(old_value) in (Limits, Rounding, Ranking):  # compared field by field
-                updates[name] = self.part(old_value, new_value, where)
+                updates[name] = self.item(old_value, new_value, where)
             else:
                 about, title = _field_label(kind, name)
                 updates[name] = self.choose(where, about, title, old_value, new_value)
@@ -190,7 +190,7 @@ class _Walk:
         if kind is Line and self.accepts_formula(old, new, where, unit_prefix, criterion):
             updates |= {name: getattr(new, name) for name in _FORMULA_FIELDS}
         if kind in (Line, Criterion):
-            # Emptying `made_of` turns off the check that refuses a part which was changed after loading.
+            # Emptying `made_of` turns off the check that refuses an item which was changed after loading.
             updates["made_of"] = ()
         return evolve(old, **updates)
 
@@ -215,7 +215,7 @@ class _Walk:
     def members(
         self, old: Any, new: Any, name: str, unit_prefix: str = "", criterion: str = ""
     ) -> Any:
-        """Compare the list or mapping in the field *name* of two parts, such as their `criteria`, member by member.
+        """Compare the list or mapping in the field *name* of two items, such as their `criteria`, member by member.
 
         The result holds the members in the new edition's order, with the accepted changes carried out.
         """
@@ -239,14 +239,14 @@ class _Walk:
                 # Going into a registration or a criterion, the walk remembers which one it is in.
                 inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
                 inner_criterion = key if name in ("criteria", "slots") else criterion
-                chosen[key] = self.part(before, after, where, inner_prefix, inner_criterion)
+                chosen[key] = self.item(before, after, where, inner_prefix, inner_criterion)
             else:  # it was added, removed or replaced, or is a target
                 old_text, new_text = _member_text(before, id_), _member_text(after, id_)
                 label = title or _member_label(about)
                 difference = Difference(where, about, label, old_text, new_text)
                 chosen[key] = after if self.accepts((difference,)) else before
         # None stands for a member whose removal was accepted, or whose addition was not.
-        kept = {key: part for key, part in chosen.items() if part is not None}
+        kept = {key: item for key, item in chosen.items() if item is not None}
         return kept if isinstance(getattr(old, name), Mapping) else tuple(kept.values())
 
     def filling_under_changed_rule(self, old: Any, new: Any, slot: str, unit_prefix: str) -> Any:
@@ -255,7 +255,7 @@ class _Walk:
         The new rule was offered with the covenant, so only what differs beyond it is offered here. That is done even
         while the old rule holds, so that every walk offers the same changes; but the old filling then stays.
         """
-        changed = self.part(_under_rule_of(new, old), new, unit_prefix + slot, unit_prefix, slot)
+        changed = self.item(_under_rule_of(new, old), new, unit_prefix + slot, unit_prefix, slot)
         return changed if self.rule_accepted[slot] else old
 
 
@@ -391,8 +391,8 @@ def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Tex
         case TieBreaker():
             return Text.same(value.name)
         case tuple():
-            parts = [text for text in map(value_text, value) if text is not None]
-            return Text.joined(", ", parts) if parts else Text.same("—")
+            texts = [text for text in map(value_text, value) if text is not None]
+            return Text.joined(", ", texts) if texts else Text.same("—")
         case _:
             return Text.same(str(value))
 
@@ -515,7 +515,7 @@ def with_new_inputs(old: Bloc, new: Bloc) -> Bloc:
 
 
 def _merged_reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
-    """Return the reports of the new edition, plus the old rows about measures, parts and units that it has dropped.
+    """Return the reports of the new edition, plus the old rows about measures, nodes and units that it has dropped.
 
     So the old covenant can still be scored with them, which shows the effect of the new figures alone.
     """

@@ -1,8 +1,4 @@
-"""Finds the results that lie farthest from their targets, where a typing mistake in either number shows first.
-
-A *gap* is how far a result lies from its target.
-Exact numbers are pairs of numerator and denominator here, or None where a figure is missing.
-"""
+"""Finds the results that lie farthest from their targets, where a typing mistake in either number shows first."""
 
 from __future__ import annotations
 
@@ -30,7 +26,7 @@ MAX_WITHOUT_RATIO = 2
 
 
 @frozen
-class Gap:
+class Deviation:
     """The *result* of a unit in one period, and the different *number* of its target.
 
     The *distance* is the ratio of the two, if it *has_ratio*; beside or across zero it is their difference.
@@ -45,11 +41,11 @@ class Gap:
     distance: float
 
 
-def farthest_results(units: Iterable[UnitEvidence]) -> list[Gap]:
-    """Return the few widest gaps by ratio, and then the widest of those that have none, such as a result of 0."""
-    gaps = [gap for evidence in units for gap in _widest_of_each_target(evidence)]
-    by_ratio = (gap for gap in gaps if gap.has_ratio)
-    others = (gap for gap in gaps if not gap.has_ratio)
+def farthest_results(units: Iterable[UnitEvidence]) -> list[Deviation]:
+    """Return the few widest deviations by ratio, and then the widest of those that have none, such as a result of 0."""
+    deviations = [deviation for evidence in units for deviation in _widest_of_each_target(evidence)]
+    by_ratio = (deviation for deviation in deviations if deviation.has_ratio)
+    others = (deviation for deviation in deviations if not deviation.has_ratio)
     distance = attrgetter("distance")
     return [
         *nlargest(MAX_BY_RATIO, by_ratio, key=distance),
@@ -57,21 +53,21 @@ def farthest_results(units: Iterable[UnitEvidence]) -> list[Gap]:
     ]
 
 
-def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Gap]:
-    """Return only the widest gap of each target, which its bonus and each of its periods would repeat.
+def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Deviation]:
+    """Return only the widest deviation of each target, which its bonus and each of its periods would repeat.
 
-    A ratio cannot be compared with a difference, so a target may keep one gap of each kind.
+    A ratio cannot be compared with a difference, so a target may keep one deviation of each kind.
     """
-    widest: dict[object, Gap] = {}
-    for gap in _gaps(evidence):
-        figures = frozenset(gap.target.line.measures)  # the same for a scoring line and its bonus
-        key = (figures, gap.has_ratio)
-        if key not in widest or gap.distance > widest[key].distance:
-            widest[key] = gap
+    widest: dict[object, Deviation] = {}
+    for deviation in _deviations(evidence):
+        figures = frozenset(deviation.target.line.measures)  # shared by a line and its bonus
+        key = (figures, deviation.has_ratio)
+        if key not in widest or deviation.distance > widest[key].distance:
+            widest[key] = deviation
     return widest.values()
 
 
-def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
+def _deviations(evidence: UnitEvidence) -> Iterator[Deviation]:
     """Yield how far a unit's result lies from its target, for each target and period.
 
     Left out are results that point to no typing mistake: those that equal the target, a share of nothing, and a zero
@@ -99,7 +95,7 @@ def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
         # A ratio needs two numbers of the same sign. A tenth of the target is then as far off as ten times it.
         has_ratio = result * goal > 0
         distance = max(result / goal, goal / result) if has_ratio else abs(result - goal)
-        yield Gap(evidence, target, period, exact_result, exact_goal, has_ratio, distance)
+        yield Deviation(evidence, target, period, exact_result, exact_goal, has_ratio, distance)
 
 
 @once_per_value

@@ -3,9 +3,7 @@
 Every gain has been scored. That it is the smallest, or that a figure brings no more, is claimed only where the
 total is proved to move one way with the figure, or where every value of it was tried.
 
-`UnitValues` keep each value at its *place* in a list. Their *roots* are the total before rounding and the printed
-total. A *step* is one stage on the way from a line's result to the total, such as a cap or a rounding.
-In a covenant with periods, a figure is named `measure@period`.
+A *step* of the ledger lies on the way from a line's result to the total, such as a cap or a rounding.
 """
 
 from __future__ import annotations

@@ -1,6 +1,5 @@
 """Goal seek: the cheapest changes of figures by which a unit reaches a rank, a total or a class.
 
-The *roots* of a unit's values are the total before rounding, the printed total, and for a rank the tie-breakers.
 Where classes or other units depend on a change, the whole bloc is scored anew.
 """
 

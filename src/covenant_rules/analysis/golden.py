@@ -101,18 +101,18 @@ def _share_out_turns(trials: Sequence[Trial]) -> None:
 
 
 def _titled_turns(formula: Whole, class_number: Node) -> dict[Turn, Text]:
-    """Return every turn of a covenant's *formula*, with the name of the innermost part that has it."""
+    """Return every turn of a covenant's *formula*, with the title of the innermost formula that has it."""
     # From the outside inwards, so that an inner name replaces an outer one.
-    parts = [(word("golden.class"), class_number), (word("ledger.sheet"), formula.total)]
+    titled_formulas = [(word("golden.class"), class_number), (word("ledger.sheet"), formula.total)]
     for id_, node in reversed(list(formula.nodes.items())):
-        parts.append((Text.same(id_), node.points))
+        titled_formulas.append((Text.same(id_), node.points))
     for id_, veto in formula.vetoes.items():
-        parts.append((Text.same(id_), Apply(Op.MORE, (veto, ZERO))))
+        titled_formulas.append((Text.same(id_), Apply(Op.MORE, (veto, ZERO))))
     for id_, line in formula.lines.items():
-        parts.append((Text.same(id_), line))
+        titled_formulas.append((Text.same(id_), line))
     return {
         turn: title
-        for title, root in parts
+        for title, root in titled_formulas
         for node in tree.arrange([root])
         for turn in _turns_of(node)
     }
@@ -188,7 +188,7 @@ class Trial:
     """Makes the reports of one unit.
 
     Attributes:
-        turns: every turn of its covenant, with the name of the innermost part that has it.
+        turns: every turn of its covenant, with the title of the innermost formula that has it.
         answers: what is asked of other software: the total, every line, and the class by points.
         known: the symbols of which the value is known.
         least: the least value of every symbol.
@@ -280,7 +280,7 @@ class Trial:
                 yield self._report(figures), self._description(turn, side, measure, figures)
 
     def _description(self, turn: Turn, side: int, measure: str, figures: Figures) -> Text:
-        """Return which part turns, at which limit, and by which measure."""
+        """Return which formula turns, at which limit, and by which measure."""
         (limit,) = evaluate([turn.limit], figures)
         limit_text = getattr(turn.value, "quantity", ANY).text(limit)
         return word(f"golden.{_SIDE_NAMES[side]}").filled(self.turns[turn], limit_text, measure)

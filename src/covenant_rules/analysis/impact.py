@@ -4,7 +4,7 @@ The changes are carried out one by one, in the order of the covenant, and everyt
 after each. What a change moves is the difference that it makes in this order; so the moves sum to
 the whole difference by construction, and where changes act on each other the order decides which
 of them is given their joint effect. Where that would mean to score more than `MOST_WORK` lines, some
-changes are carried out together and share one step.
+changes are carried out together and share one attribution.
 """
 
 from __future__ import annotations
@@ -152,36 +152,36 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
         reports = [evolve(report, stage=stage) for report in old.at(old_standings.stage).values()]
         start = evolve(start, reports=reports)
     current = score(start, stage=stage)
-    # This start should move nobody. If it does, that is a first step, called "other changes".
-    steps = list(_remainder(_moves(old_standings, current)))
+    # This start should move nobody. If it does, that is a first attribution, called "other changes".
+    attributions = list(_remainder(_moves(old_standings, current)))
 
-    # Carry the changes out in order, and score after each to see whom it moved. In a large bloc, several share a step.
+    # Carry the changes out in order, and score after each to see whom it moved. In a large bloc, several go together.
     all_changes = changes(start, new)
-    changes_per_step = _changes_per_step(len(all_changes), old, new)
-    unscored: CovenantChange = ()  # the differences since the last step
+    changes_per_attribution = _changes_per_attribution(len(all_changes), old, new)
+    unscored: CovenantChange = ()  # the differences since the last attribution
     for count, change in enumerate(all_changes, start=1):
         unscored += change
-        is_step_complete = count % changes_per_step == 0
-        if not is_step_complete:
+        is_complete = count % changes_per_attribution == 0
+        if not is_complete:
             continue
         standings = _scored(with_first_changes(start, new, count), stage)
         if standings is not None:  # else it takes the next change to make a valid covenant
-            steps.append(Attribution(unscored, _moves(current, standings)))
+            attributions.append(Attribution(unscored, _moves(current, standings)))
             current, unscored = standings, ()
-    # A last step takes whatever is left, so that the steps always add up to the whole difference.
-    steps += _remainder(_moves(current, new_standings), unscored)
-    return Impact(old_standings, new_standings, tuple(steps))
+    # A last attribution takes whatever is left, so that the attributions always add up to the whole difference.
+    attributions += _remainder(_moves(current, new_standings), unscored)
+    return Impact(old_standings, new_standings, tuple(attributions))
 
 
-def _changes_per_step(change_count: int, old: Bloc, new: Bloc) -> int:
-    """Return how many changes must share a step, so that about `MOST_WORK` lines are scored at most."""
+def _changes_per_attribution(change_count: int, old: Bloc, new: Bloc) -> int:
+    """Return how many changes must share an attribution, so that about `MOST_WORK` lines are scored at most."""
     line_count = max(sum(1 for _ in bloc.covenant.lines) for bloc in (old, new))
-    work_per_step = line_count * max(len(old.registrations), len(new.registrations), 1)
-    return max(1, ceil(change_count * work_per_step / MOST_WORK))
+    work_per_attribution = line_count * max(len(old.registrations), len(new.registrations), 1)
+    return max(1, ceil(change_count * work_per_attribution / MOST_WORK))
 
 
 def _remainder(moves: Mapping[str, Move], change: CovenantChange = ()) -> Iterator[Attribution]:
-    """Yield a step for the *moves* that no step explains, under a *change* that is left over or as "other changes"."""
+    """Attribute the *moves* that are still unexplained to a *change* that is left over, or to "other changes"."""
     if change or not all(move.is_nothing for move in moves.values()):
         name = word("changes.other_changes")
         yield Attribution(change or (Difference("", "other", name),), moves)

@@ -1,8 +1,7 @@
 """Reason codes: where a unit's points were lost, against the standard points and against the bloc's best.
 
 The losses against the standard add up: over all reasons of a unit they are the standard points of the
-covenant less its total before rounding. A *node* is a content or a criterion. Points are ranges, whose `exact` is
-None while a missing figure leaves them open.
+covenant less its total before rounding. Points are ranges, whose `exact` is None while a figure leaves them open.
 """
 
 from __future__ import annotations
@@ -93,13 +92,13 @@ class Peers:
         if total is None:  # while a figure is missing, the losses would not add up
             return Reasons(unit, card.stage, ())
         standard = sum((content.points for content in covenant.contents), Fraction(0))
-        of_parts = [
+        of_nodes = [
             reason for content in covenant.contents for reason in self._content(content, card)
         ]
-        # What the parts do not explain was taken by the covenant's own caps and scaling.
-        lost = standard - total - _total_lost(of_parts)
+        # What the nodes do not explain was taken by the covenant's own caps and scaling.
+        lost = standard - total - _total_lost(of_nodes)
         overall = Reason("", OVERALL, covenant.title, standard, total, lost)
-        return Reasons(unit, card.stage, (*of_parts, overall))
+        return Reasons(unit, card.stage, (*of_nodes, overall))
 
     def _content(self, content: Content, card: Scorecard) -> list[Reason]:
         """Return the reasons of the criteria of a content, and of what the content itself changes.

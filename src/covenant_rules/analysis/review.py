@@ -2,8 +2,7 @@
 
 A *view* is one column of a review: the reports of one stage, or one of two files of the same stage. A *step* leads
 from one view to the next. An *entry* is one row of a report: a figure such as `cases`, or a special row such as
-`points:1.1`, perhaps followed by `@period`. A *node* is a content or a criterion.
-*Inflation* is by how much a unit's own score exceeds that of the last view.
+`points:1.1`, perhaps with `@period`. *Inflation* is by how much a unit's own score exceeds that of the last view.
 """
 
 from __future__ import annotations
@@ -353,7 +352,7 @@ def entry_changes(covenant: Covenant, earlier: Report, later: Report) -> Iterato
     for entry in dict.fromkeys((*old, *new)):
         before, after = old.get(entry), new.get(entry)
         if before != after:
-            scope = scopes.get(_subject_of(entry), _Scope())
+            scope = scopes.get(_scope_key(entry), _Scope())
             note = later.notes.get(entry)
             yield EntryChange(
                 later.unit, entry, before, after, note, tuple(scope.nodes), tuple(scope.lines)
@@ -373,17 +372,17 @@ def _entries(report: Report) -> Mapping[str, Fraction | str]:
 
 
 MEASURE, NODE = "measure", "node"
-_SUBJECT_KINDS = {"points": NODE, "agreed": NODE, "not_applicable": NODE, "waiver": LINE}
+_KINDS_BY_PREFIX = {"points": NODE, "agreed": NODE, "not_applicable": NODE, "waiver": LINE}
 
 
-def _subject_of(entry: str) -> tuple[str, str]:
+def _scope_key(entry: str) -> tuple[str, str]:
     """Return the kind and the id of what an entry is about.
 
-    >>> _subject_of("points:1.1@h1"), _subject_of("cases")
+    >>> _scope_key("points:1.1@h1"), _scope_key("cases")
     (('node', '1.1'), ('measure', 'cases'))
     """
     prefix, _, name = entry.rpartition(":")
-    return _SUBJECT_KINDS.get(prefix, MEASURE), name.partition("@")[0]
+    return _KINDS_BY_PREFIX.get(prefix, MEASURE), name.partition("@")[0]
 
 
 @frozen
@@ -407,9 +406,9 @@ def _scopes(covenant: Covenant) -> Mapping[tuple[str, str], _Scope]:
             scopes[NODE, criterion.id].nodes.update(enclosing)
             for line in criterion.lines:
                 measures = [(MEASURE, measure) for measure in _measures_read(line, covenant)]
-                for subject in ((LINE, line.id), *measures):
-                    scopes[subject].nodes.update(enclosing)
-                    scopes[subject].lines.append(line.id)
+                for key in ((LINE, line.id), *measures):
+                    scopes[key].nodes.update(enclosing)
+                    scopes[key].lines.append(line.id)
     return scopes
 
 

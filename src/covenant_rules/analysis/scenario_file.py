@@ -1,6 +1,6 @@
 """Reads a YAML file of scenarios: what is assumed, and whether scenarios are drawn.
 
-Each class `…Shape` holds one part of the file as it is written. An entry under `assume` looks like
+Each class `…Shape` holds one section of the file as it is written. An entry under `assume` looks like
 `{setting: each, of: late, from: 1, to: 3, step: 0.5}`: one key is its kind, and the values may be listed instead.
 """
 

@@ -1,11 +1,7 @@
 """Computes the totals of a bloc's units in one scenario after another.
 
-A *scenario* gives each assumption one of its values. In formulas, the assumption number n is the symbol `?n`.
-Units that signed alike share one formula, which is cut in two. Its *fixed parts* `#0`, `#1`… are the same in every
-scenario, and are computed once for each unit. So a scenario costs only the few steps above them, the *rest*.
-
-A calculation keeps each value at a *place* in a list: a pair of numerator and denominator, or None for a *gap*
-that a missing figure leaves.
+Units that signed alike share one formula, which is cut in two. Its fixed subformulas `#0`, `#1`… are the same in every
+scenario, and are computed once for each unit. So a scenario costs only the few operations above them, the *rest*.
 """
 
 from __future__ import annotations
@@ -43,7 +39,7 @@ from covenant_rules.scoring.whole import build_whole_formula
 # The unrounded total, the rounded one, the one that ranks compare, and the tie-breakers: all exact, or all ranges.
 Totals = tuple[Pair, ...] | tuple[Interval, ...]
 COMPARED = 2  # the index in `Totals` from which they decide ranks
-_FIXED = "#"  # before the number of a fixed part; no measure has such a name
+_FIXED = "#"  # before the number of a fixed subformula; no measure has such a name
 _ASSUMED = "?"
 
 
@@ -59,8 +55,8 @@ class _SplitFormulas:
     Attributes:
         roots: the uncut formulas.
         changing_symbols: the symbols of figures and targets that scenarios change.
-        fixed: the largest parts of the formulas that they do not change.
-        rest: the formulas over those parts.
+        fixed: the largest subformulas that they do not change.
+        rest: the formulas over those subformulas.
     """
 
     roots: tuple[Node, ...]
@@ -70,21 +66,21 @@ class _SplitFormulas:
 
     @classmethod
     def of(cls, roots: tuple[Node, ...], changing: frozenset[str]) -> _SplitFormulas:
-        """Cut the formulas *roots* into the parts that no scenario changes, and the rest, so that only that is redone.
+        """Cut *roots* into the subformulas that no scenario changes, and the rest, so that only that is redone.
 
-        `a + b + c * ?0` becomes `#0 * ?0 + #1`, with the fixed parts `c` and `a + b`. Scenarios change the symbols of
+        `a + b + c * ?0` becomes `#0 * ?0 + #1`, where `c` and `a + b` are fixed. Scenarios change the symbols of
         assumptions, such as `?0`, and those named in *changing*.
         """
-        varying: dict[Node, Node] = {}  # each node that scenarios change, rebuilt over fixed parts
-        fixed_parts: dict[Node, Symbol] = {}
+        varying: dict[Node, Node] = {}  # each node that scenarios change, as it is in the rest
+        fixed_symbols: dict[Node, Symbol] = {}
 
         def stand_in(node: Node) -> Node:
-            """Return what *node* is in the rest; a fixed part gets its symbol when it is first met."""
+            """Return what *node* is in the rest; a fixed subformula gets its symbol when it is first met."""
             if node in varying:
                 return varying[node]
             if isinstance(node, Constant):
                 return node
-            return fixed_parts.setdefault(node, Symbol(f"{_FIXED}{len(fixed_parts)}"))
+            return fixed_symbols.setdefault(node, Symbol(f"{_FIXED}{len(fixed_symbols)}"))
 
         for node in tree.arrange(roots):  # arguments come before their operator
             if isinstance(node, Symbol):
@@ -92,12 +88,12 @@ class _SplitFormulas:
                     varying[node] = node
             elif isinstance(node, Apply) and any(arg in varying for arg in node.args):
                 args = node.args
-                if node.op is Op.ADD:  # all fixed terms of a sum become one part
+                if node.op is Op.ADD:  # all fixed terms of a sum become one subformula
                     fixed_sum = tree.add(*(arg for arg in args if arg not in varying))
                     args = (*(arg for arg in args if arg in varying), fixed_sum)
                 varying[node] = Apply(node.op, tuple(map(stand_in, args)), node.data)
         rest = Calculation.of([stand_in(root) for root in roots])
-        return cls(roots, changing, Formulas(fixed_parts), rest)
+        return cls(roots, changing, Formulas(fixed_symbols), rest)
 
     @cached_property
     def order(self) -> tuple[Node, ...]:
@@ -121,7 +117,7 @@ class _Unit:
         self.card = card
         self.evidence = evidence
         self.split = split
-        # The numbers from which every scenario starts: the constants, and this unit's fixed parts.
+        # The numbers from which every scenario starts: the constants, and this unit's fixed subformulas.
         self.numbers = list(split.rest.start)
         fixed_values = evaluate_with_generated_code(split.fixed, evidence).results
         for index, value in enumerate(fixed_values):
@@ -135,7 +131,7 @@ class _Unit:
         *values* are those of the assumptions, and *bloc_evidence* has the figures and targets that they assume.
         """
         split = self.split
-        numbers = self.numbers.copy()  # with the fixed parts in place
+        numbers = self.numbers.copy()  # with the fixed subformulas in place
         for place, number in split.assumed:
             numbers[place] = values[number]
         # Figures and targets that the scenario changes are read from its evidence. An unknown one stays None.
@@ -205,7 +201,7 @@ class ScenarioTotals:
             )
             self._bloc = evolve(bloc, registrations=tuple(registrations))
 
-        # One scenario is scored in full. That gives the parts of the formulas which are the same in all scenarios,
+        # One scenario is scored in full. That gives the subformulas which are the same in all scenarios,
         # and tells which units are ranked.
         first_scenario = self._assuming([assumption.values[0] for assumption in assumptions])
         evidence = evidence_of(first_scenario, stage)

@@ -1,6 +1,5 @@
 """The most points that a covenant says it gives: standard points, caps on bonuses, ceilings and its scale.
 
-The *excess* of a part is how far it may go beyond its standard points, by scoring lines (`award`) or by bonuses.
 The *scale* is the total that a covenant prints, such as 100. An amount of None has no limit.
 """
 
@@ -37,7 +36,7 @@ class Allowance:
 
 @frozen
 class _Excess:
-    """How far awards and bonuses are allowed to take a node beyond its standard points; None for any distance."""
+    """How far scoring lines (`award`) and bonuses may take a node beyond its standard points; None for any distance."""
 
     award: End
     bonus: End
@@ -138,7 +137,7 @@ def _capped(bonus: End, limits: Limits) -> End:
 
 
 def _together(combine: Combine, amounts: Sequence[End]) -> End:
-    """Return the most that parts give together: their sum, or the greatest where their best or mean is taken."""
+    """Return the most that children give together: their sum, or the greatest where their best or mean is taken."""
     return _sum(amounts) if combine is Combine.SUM else greatest([ZERO, *amounts])
 
 

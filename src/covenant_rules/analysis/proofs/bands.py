@@ -1,7 +1,6 @@
 """Finds figures for which a formula lies within a band, such as the points of a class.
 
-An extreme has the farthest `value` found, its `figures`, and a proved `bound`. A *cluster* is a group of figures
-that checks tie together, such as a part and its whole. A figure that is not given has its default value, near zero.
+A *cluster* is a group of figures that are tied together.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Constant, Node, Op
 
-FREED_CLUSTERS = 4  # around the step that jumps over a band
+FREED_CLUSTERS = 4  # around the move that jumps over a band
 
 
 def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFigures:
@@ -48,28 +47,28 @@ def _between(
 ) -> Figures | None:
     """Return figures for which *node* lies in *band*, by mixing the *worst* report with the *best*; None if that fails.
 
-    Starting from the worst report, each step copies one more group of related figures from the best.
-    Bisection finds a step at which the value reaches the band.
+    Starting from the worst report, each move copies one more group of related figures from the best.
+    Bisection finds a move at which the value reaches the band.
     """
     space = extremes.space
     clusters = space.clusters_in(node)
     band_or_above = Band(low=band.low, with_low=band.with_low)
 
-    def figures_after(steps: int) -> dict[str, Fraction]:
+    def figures_after(moves: int) -> dict[str, Fraction]:
         figures = {**space.default_values, **worst}
-        for cluster in clusters[:steps]:
+        for cluster in clusters[:moves]:
             figures |= {name: best.get(name, space.default_values[name]) for name in cluster}
         return figures
 
-    def has_arrived(steps: int) -> bool:
-        return band_or_above.holds(space.value(node, figures_after(steps)))
+    def has_arrived(moves: int) -> bool:
+        return band_or_above.holds(space.value(node, figures_after(moves)))
 
-    steps = bisect_left(range(len(clusters)), True, key=has_arrived)  # noqa: FBT003
-    figures = figures_after(steps)
+    moves = bisect_left(range(len(clusters)), True, key=has_arrived)  # noqa: FBT003
+    figures = figures_after(moves)
     if band.holds(space.value(node, figures)):
         return figures
-    # That step jumped over the band, so the solver may change the few clusters around it.
-    near = clusters[max(0, steps - FREED_CLUSTERS) : steps + 1]
+    # That move jumped over the band, so the solver may change the few clusters around it.
+    near = clusters[max(0, moves - FREED_CLUSTERS) : moves + 1]
     return space.solve_near(figures, near, *_in_band(node, band))
 
 

@@ -90,7 +90,7 @@ def other_figures(formula: Node, figure: Symbol) -> list[Symbol]:
 def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> bool:
     """Say whether *figure* is no result itself, but only changes what the figure *result* must reach.
 
-    A heavy workload may ease the target for files on time, say. Such a figure has a dip: somewhere a step towards its
+    A heavy workload may ease the target for files on time, say. Such a figure has a dip: somewhere a move towards its
     *best_end* earns fewer points. Yet on both sides of the dip the result can earn the same least and most points.
     """
     # There is one curve along the result for each value of the figure, from its worst to its best.
@@ -139,9 +139,9 @@ def _dips(
 
 def _all_move_one_way(curves: Sequence[Mapping[Fraction, Fraction]]) -> bool:
     """Say whether the points change along the *curves*, and either only rise in all of them or only fall."""
-    steps = (step for curve in curves for step in pairwise(curve.values()))
-    step_directions = {before < after for before, after in steps if before != after}
-    return len(step_directions) == 1
+    pairs = (pair for curve in curves for pair in pairwise(curve.values()))
+    pair_directions = {before < after for before, after in pairs if before != after}
+    return len(pair_directions) == 1
 
 
 def _is_context(curves: Sequence[Sequence[Fraction]], top: Fraction, *, is_first: bool) -> bool:

@@ -1,6 +1,5 @@
 """Finds out, for each line of a covenant, whether more or less of a figure is meant to be better.
 
-That is the line's *claim* on the figure, and its *sign* is 1 for more, -1 for less and 0 for neither.
 A line's *sources* are the inputs of its rule, each a figure or a formula over figures. The first is usually the
 result, and a rule may state which way that is better. A *whole* is a figure by which another is divided.
 A *yardstick* is a figure, such as a whole, against which others are measured, so that no direction is asked of it.

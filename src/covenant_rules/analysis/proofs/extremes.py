@@ -1,12 +1,10 @@
-"""Finds the greatest and the least value of a formula over all possible reports, which are its *space*.
+"""Finds the greatest and the least value of a formula over all possible reports.
 
 A formula is taken apart until the questions are small: independent terms are added up, a figure with a proved
 direction stands at its end, and a cap or a rounding is taken off. Only what remains goes to the solver.
 
-The *sign* is `UP` (1) for the greatest value and `DOWN` (-1) for the least, so `sign * a > sign * b` says that `a`
-goes farther. An `Extreme` has the farthest *value* found, its *figures*, and a proved *bound*; it is exact when the two
-meet. Checks *tie* some figures together, such as a part and its whole. A figure that is not given has its default
-value, near zero. *factors* hold each term of a sum with its multiplier, and *depth* counts the levels of recursion.
+`sign * a > sign * b` says that `a` goes farther. `factors` hold each term of a sum with its multiplier, and `depth`
+counts the levels of recursion.
 """
 
 from __future__ import annotations
@@ -88,7 +86,7 @@ def _tighter(first: Fraction | None, second: Fraction | None, sign: int) -> Frac
 
 
 class Extremes:
-    """Finds extremes in one space, and keeps those of all parts."""
+    """Finds extremes in one space, and keeps those of all subformulas."""
 
     def __init__(self, space: Space) -> None:
         self.space = space
@@ -115,18 +113,18 @@ class Extremes:
         return answer if isinstance(answer, NoFigures) else {**answer, **at_ends}
 
     def solve(self, node: Node, *wanted: Node, effort: int = VERDICT_EFFORT) -> Figures | NoFigures:
-        """Return figures for some conditions on *node*; the solver is told the proved bounds of its parts."""
+        """Return figures for some conditions on *node*; the solver is told the proved bounds of its subformulas."""
         return self.space.solve(*wanted, *self._proved_bounds(node), effort=effort)
 
     def _proved_bounds(self, node: Node) -> Iterator[Node]:
-        """Yield a condition such as `part <= 10` for each bound that is proved of a part of *node* so far."""
-        for part in tree.arrange([node]):
-            if not isinstance(part, Apply):  # the solver knows the limits of symbols and constants
+        """Yield a condition such as `a + b <= 10` for each bound proved of a subformula of *node* so far."""
+        for inner in tree.arrange([node]):
+            if not isinstance(inner, Apply):  # the solver knows the limits of symbols and constants
                 continue
             for sign in (UP, DOWN):
-                known = self._known.get((part, sign))
+                known = self._known.get((inner, sign))
                 if known is not None and known.bound is not None:
-                    yield _not_beyond(part, known.bound, sign)
+                    yield _not_beyond(inner, known.bound, sign)
 
     def _search(self, node: Node, sign: int, depth: int) -> Extreme:
         """Return the greatest value of the formula *node*, or the least for `DOWN`, trying the cheapest means first.
@@ -157,7 +155,7 @@ class Extremes:
         if len(node_ranges) * len(self.space.names_in(node)) <= MOST_CLIMBED:
             best = self._improved_by_climbing(node, best, sign)
         if not best.is_exact and depth < MOST_DEPTH:
-            best = self._improved_from_parts(node, factors, best, sign, depth)
+            best = self._improved_from_subformulas(node, factors, best, sign, depth)
         if not best.is_exact:
             best = self._improved_by_solver(node, best, sign)
         return best
@@ -168,7 +166,7 @@ class Extremes:
         """Return the best value of each figure that can be settled without a search.
 
         If more of a figure never lowers *node*, the greatest value is reached at that figure's upper limit.
-        *limits* holds the range of each part of the formula.
+        *limits* holds the range of each subformula.
         """
         ends = {}
         for name, move in directions(limits)[node].items():
@@ -204,15 +202,15 @@ class Extremes:
             tracked_groups = track_progress(groups, "reach")
         for group in tracked_groups:
             if len(group) == 1:  # a lone term is searched without its multiplier
-                part = group[0]
-                factor = factors[part]
+                addend = group[0]
+                factor = factors[addend]
             else:
-                part = sum_of(factors, group)
+                addend = sum_of(factors, group)
                 factor = Fraction(1)
-            # A part that is subtracted must go the opposite way.
-            extreme = self.of(part, sign if factor > 0 else -sign, depth)
+            # An addend that is subtracted must go the opposite way.
+            extreme = self.of(addend, sign if factor > 0 else -sign, depth)
             figures |= self._with_tied_figures(extreme.figures)
-            weighted.append((part, factor))
+            weighted.append((addend, factor))
             if extreme.bound is not None:
                 bounds.append(factor * extreme.bound)
         value = self.space.value(node, figures)
@@ -220,7 +218,7 @@ class Extremes:
             return Extreme(value, figures, None)
         # The terms leave out the sum's constant, which the bound must include.
         constant = value - sum(
-            factor * self.space.value(part, figures) for part, factor in weighted
+            factor * self.space.value(addend, figures) for addend, factor in weighted
         )
         return Extreme(value, figures, constant + sum(bounds))
 
@@ -229,7 +227,7 @@ class Extremes:
         defaults = self.space.default_values
         return {name: figures.get(name, defaults[name]) for name in self.space.tied_to(figures)}
 
-    def _improved_from_parts(
+    def _improved_from_subformulas(
         self, node: Node, factors: dict[Node, Fraction], best: Extreme, sign: int, depth: int
     ) -> Extreme:
         """Return *best*, improved by the extremes of the terms or arguments of *node*, each taken alone.

@@ -1,9 +1,6 @@
 """Answers the question whether anybody loses points by doing better, in a criterion or in the total.
 
-`Reports` stands for all reports that units with one registration can give. A line's *claim* says whether more
-(*sign* 1) or less (-1) of a figure is better. A `Step` is a pair of reports in which one figure rises. It refutes a
-claim only after a *replay*, in which the real engine scores both reports; these are then the *witnesses*.
-In a covenant with periods, a figure is named `measure@period`.
+A loss between the two reports of a `Rise` refutes a claim only once the real engine has scored both.
 """
 
 from __future__ import annotations
@@ -54,11 +51,11 @@ def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]
                 if not participation.in_force_by_name[line.id]:
                     continue
                 for measure, claim in line_claims[line.id].items():
-                    by_part = claims.setdefault(id_at_period(measure, period), {})
-                    by_part.setdefault(criterion.id, []).append(claim)
-    for by_part in claims.values():
-        by_part[None] = list(chain.from_iterable(by_part.values()))
-    return {figure: by_part for figure, by_part in claims.items() if figure in reports.figures}
+                    by_criterion = claims.setdefault(id_at_period(measure, period), {})
+                    by_criterion.setdefault(criterion.id, []).append(claim)
+    for by_criterion in claims.values():
+        by_criterion[None] = list(chain.from_iterable(by_criterion.values()))
+    return {figure: on_figure for figure, on_figure in claims.items() if figure in reports.figures}
 
 
 def improvement_answers(reports: Reports) -> Iterator[Answer]:
@@ -73,10 +70,10 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
 
     losses = Losses(reports.space, total, reports.aggregates, best_and_worst_report)
-    for figure, by_part in track_progress(claims_by_figure(reports).items(), "improvements"):
+    for figure, by_criterion in track_progress(claims_by_figure(reports).items(), "improvements"):
         period = figure.partition("@")[2] or None
         nodes = formula.periods[period].nodes
-        for criterion, claims in by_part.items():  # the criterion None is the total
+        for criterion, claims in by_criterion.items():  # the criterion None is the total
             better = claimed_direction(claims)
             if better is None:  # neither more nor less is meant to be better, so nothing is asked
                 continue
@@ -100,13 +97,13 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
                 yield undecided
 
 
-def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witness, ...] | None:
-    """Confirm a loss that the search found, by scoring both reports of *step* with the real engine.
+def _replayed(reports: Reports, node: Node, rise: Step, sign: int) -> tuple[Witness, ...] | None:
+    """Confirm a loss that the search found, by scoring both reports of *rise* with the real engine.
 
     The result is the report with the worse figure and then that with the better one, if the latter really earns fewer
-    points in *node*; else None. *sign* is 1 if more of the figure is better, and -1 if less is.
+    points in *node*; else None.
     """
-    pair = _readable_pair(reports, node, step, sign)
+    pair = _readable_pair(reports, node, rise, sign)
     worse_first = pair if sign > 0 else pair[::-1]
     # Where units are compared, the loss may show only beside certain reports of the other units.
     for other_units in peer_reports_to_try(reports, worse_first[0]):
@@ -117,12 +114,12 @@ def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witn
     return None
 
 
-def _readable_pair(reports: Reports, node: Node, step: Step, sign: int) -> Sequence[Figures]:
-    """Return the two reports of *step* with all figures that *node* needs, made as round as possible.
+def _readable_pair(reports: Reports, node: Node, rise: Step, sign: int) -> Sequence[Figures]:
+    """Return the two reports of *rise* with all figures that *node* needs, made as round as possible.
 
     The better figure must still earn fewer points in *node*.
     """
-    both = (step.figures, step.after)
+    both = (rise.figures, rise.after)
     if node is reports.formula.total:
         # The total is slow to compute. Without a test, `rounded_off` just keeps the points of each criterion.
         return rounded_off(reports, [with_all_figures(reports, values) for values in both])

@@ -1,8 +1,4 @@
-"""Answers the questions about totals: the least and the greatest, and whether they keep their limits.
-
-`Reports` stands for all reports that units with one registration can give. *Marks* are special rows in them, such as
-exemptions. A *witness* is one such report, scored by the real engine. The *sign* is `UP` (1) or `DOWN` (-1).
-"""
+"""Answers the questions about totals: the least and the greatest, and whether they keep their limits."""
 
 from __future__ import annotations
 
@@ -23,7 +19,7 @@ from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
 from covenant_rules.analysis.proofs.tidying import (
     rounded_off,
     with_all_figures,
-    without_needless_marks,
+    without_needless_special_rows,
 )
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import UNBOUNDED_FIGURE
@@ -40,14 +36,14 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
         extreme = reports.extremes.of(with_registered_values, sign)
         # The example is easier to read without exemptions and the like that do not change its total.
         keeps_value = partial(eq, extreme.value)
-        figures = without_needless_marks(reports, total, extreme.figures, keeps_value)
+        figures = without_needless_special_rows(reports, total, extreme.figures, keeps_value)
         # The search works on formulas, so its figures count only once the real engine has scored them.
         witness = _scored_witness(reports, total, figures, sign)
         is_reached = witness is not None and witness.points == extreme.bound
         yield Answer(
             question=question,
             verdict=Verdict.PROVED if is_reached else Verdict.UNDECIDED,
-            with_marks=reports.with_marks,
+            with_marks=reports.with_special_rows,
             bound=extreme.bound,
             witnesses=(witness,) if witness else (),
             # The figures whose own limits end the total, such as "at most 50 initiatives" where there is no cap.
@@ -84,7 +80,7 @@ def _limit_answer(
     *is_stated* says that the covenant sets the limit, and not the caller.
     """
     undecided = Answer(
-        question=question, limit=limit, is_stated=is_stated, with_marks=reports.with_marks
+        question=question, limit=limit, is_stated=is_stated, with_marks=reports.with_special_rows
     )
     sign = DOWN if question is Question.AT_LEAST else UP
     node = reports.formula.total
@@ -105,7 +101,7 @@ def _limit_answer(
         return passes(reports.space.value(with_registered_values, candidates[0]))
 
     # A report passes it. That is made easy to read, and refutes the limit only if the real engine agrees.
-    figures = without_needless_marks(reports, node, figures, passes)
+    figures = without_needless_special_rows(reports, node, figures, passes)
     if any(abs(value) >= UNBOUNDED_FIGURE for value in figures.values()):
         # Such a huge figure only stands for "no limit", so figures that somebody might report are shown.
         (figures,) = rounded_off(reports, [with_all_figures(reports, figures)], still_passes)

@@ -1,11 +1,8 @@
 """Finds a *loss*: two reports that differ in one figure, and between which a formula moves the wrong way.
 
-The pair is a `Step`, in which the figure rises. With the *sign* 1 the formula should then not fall, and with -1 it
-should not rise. A search gives a step, or `IMPOSSIBLE` if it is proved that there is none, or `UNKNOWN`.
-
-The *space* holds all possible reports, with the conditions that their figures must keep. An *aggregate* is a number
-over the bloc, such as a mean or a rank. It moves with the unit's own value in it.
-A figure's *grain* is the distance between its values.
+The pair is a `Rise` of that figure. With the sign 1 the formula should then not fall, and with -1 it should not grow.
+A search gives a rise, or `IMPOSSIBLE` if it is proved that there is none, or `UNKNOWN`.
+An aggregate, which may also be a rank, moves with the unit's own value in it.
 """
 
 from __future__ import annotations
@@ -34,7 +31,7 @@ from covenant_rules.formula.tree import Apply, Node, Op, Symbol
 MOST_DEPTH = 60
 FEW_SYMBOLS = 6
 MOST_HALVINGS = 40
-RAISED = "'"  # marks a symbol of the second report
+RAISED = "'"  # the suffix of a symbol of the second report
 # When one unit's figure rises, these rise by no more than it does.
 FOLLOWING = ("sum", "mean", "median", "minimum", "maximum")
 # A greater figure gives a smaller rank number where the highest comes first.
@@ -55,13 +52,13 @@ class Step:
 
 
 class Losses:
-    """Finds losses in one space, and remembers the answer for each part of a formula.
+    """Finds losses in one space, and remembers the answer for each subformula.
 
     Args:
         space: the reports.
-        root: the formula whose parts will be asked about.
+        root: the formula whose subformulas will be asked about.
         own_values: for each aggregate, the unit's own value in it as a formula; None if that is not known.
-        backgrounds: gives the reports, such as the best and the worst, amid which a step is tried as well.
+        backgrounds: gives the reports, such as the best and the worst, amid which a rise is tried as well.
     """
 
     def __init__(
@@ -79,7 +76,7 @@ class Losses:
         self._backgrounds = backgrounds
 
     def find(self, node: Node, figure: str, sign: int, depth: int = 0) -> Step | NoFigures:
-        """Return a step up in *figure* that lowers *node*, or that raises it if *sign* is negative."""
+        """Return a rise in *figure* that lowers *node*, or that raises it if *sign* is negative."""
         key = (node, figure, sign)
         if key not in self._known:
             self._known[key] = self._search(node, figure, sign, depth + 1)
@@ -101,7 +98,7 @@ class Losses:
     def _search(self, node: Node, figure: str, sign: int, depth: int) -> Step | NoFigures:
         """Return two reports between which *figure* rises and the formula *node* moves the wrong way, or why none do.
 
-        The solver is slow, so the formula's proved direction is looked at first, and then its parts one by one.
+        The solver is slow, so the formula's proved direction is looked at first, and then its subformulas one by one.
         *depth* counts the nested calls of `find`, and limits how far the formula is taken apart.
         """
         moves = self._moves(node)
@@ -119,7 +116,7 @@ class Losses:
         if isinstance(node, Apply) and node.op in RISING_OPERATORS and depth < MOST_DEPTH:
             # A cap or a rounding can lose only if one of its arguments does.
             answers = [self.find(argument, figure, sign, depth) for argument in node.args]
-            answer = self._infer_from_parts(node, answers, sign)
+            answer = self._infer_from_subformulas(node, answers, sign)
             if answer is not UNKNOWN:
                 return answer
         return self._ask_solver(node, figure, aggregates, sign)
@@ -148,7 +145,7 @@ class Losses:
             answers = [
                 self.find(term, figure, term_sign, depth) for term, term_sign in signed_terms
             ]
-            answer = self._infer_from_parts(moving_sum, answers, sign)
+            answer = self._infer_from_subformulas(moving_sum, answers, sign)
             if answer is not UNKNOWN:
                 return answer
         return self._ask_solver(moving_sum, figure, aggregates, sign)
@@ -163,29 +160,29 @@ class Losses:
         """Return those *terms* that depend on any of the symbols with these *names*."""
         return [term for term in terms if not self._moves(term).keys().isdisjoint(names)]
 
-    def _infer_from_parts(
+    def _infer_from_subformulas(
         self, whole: Node, answers: Sequence[Step | NoFigures], sign: int
     ) -> Step | NoFigures:
-        """Return what the *answers* for the parts of a formula show of the *whole*; `UNKNOWN` if they leave it open."""
+        """Return what the *answers* for the subformulas show of the *whole*; `UNKNOWN` if they leave it open."""
         if all(answer is IMPOSSIBLE for answer in answers):
-            return IMPOSSIBLE  # if no part can lose, neither can the whole
-        for step in self._in_other_reports(answers):  # a part's loss may show in the whole
-            if self.is_loss(whole, step, sign):
-                return step
+            return IMPOSSIBLE  # if no subformula can lose, neither can the whole
+        for rise in self._in_other_reports(answers):  # a subformula's loss may show in the whole
+            if self.is_loss(whole, rise, sign):
+                return rise
         return UNKNOWN
 
-    def is_loss(self, node: Node, step: Step, sign: int) -> bool:
-        """Say whether *step* lowers *node*, or raises it if *sign* is negative."""
-        change = self.space.value(node, step.after) - self.space.value(node, step.figures)
+    def is_loss(self, node: Node, rise: Step, sign: int) -> bool:
+        """Say whether *rise* lowers *node*, or raises it if *sign* is negative."""
+        change = self.space.value(node, rise.after) - self.space.value(node, rise.figures)
         return sign * change < 0
 
     def _in_other_reports(self, answers: Sequence[Step | NoFigures]) -> Iterator[Step]:
-        """Yield each step, and the same amid other figures: a cap may hide it in the plainest report."""
-        for step in answers:
-            if isinstance(step, Step):
-                yield step
+        """Yield each rise, and the same amid other figures: a cap may hide it in the plainest report."""
+        for rise in answers:
+            if isinstance(rise, Step):
+                yield rise
                 for background in self._backgrounds():
-                    yield Step({**background, **step.figures}, step.changes)
+                    yield Step({**background, **rise.figures}, rise.changes)
 
     def _ask_solver(
         self, node: Node, figure: str, aggregates: Sequence[str], sign: int
@@ -227,7 +224,7 @@ class Losses:
             return solution
         # There is a loss. Round figures read better.
         solution = self._in_round_figures(conditions) or solution
-        return self._step_from(solution, names, changing)
+        return self._rise_from(solution, names, changing)
 
     def _checks_of_second_report(self, figure: str, aggregates: Sequence[str]) -> list[Node]:
         """Return the checks on figures that a report must pass anew once *figure* and the *aggregates* have changed.
@@ -242,7 +239,7 @@ class Losses:
             if left_out.isdisjoint(self.space.names_in(condition))
         ]
 
-    def _step_from(self, solution: Figures, names: Iterable[str], changing: Iterable[str]) -> Step:
+    def _rise_from(self, solution: Figures, names: Iterable[str], changing: Iterable[str]) -> Step:
         """Return the two reports in a *solution*: the figures *names*, and the new values of those *changing*."""
         # A figure that the solver left free gets a value near zero.
         figures = {name: solution.get(name, self.space.default_values[name]) for name in names}
@@ -269,27 +266,27 @@ class Losses:
         solution = self.space.solver.solve(coarse_conditions, NARROWING_EFFORT)
         return None if isinstance(solution, NoFigures) else solution
 
-    def narrowed(self, node: Node, figure: str, step: Step, sign: int) -> Step:
-        """Return the loss *step* narrowed to two close values of *figure*, so that a reader sees where it happens.
+    def narrowed(self, node: Node, figure: str, rise: Step, sign: int) -> Step:
+        """Return the losing *rise* narrowed to two close values of *figure*, so that a reader sees where it happens.
 
         A loss somewhere between 0 and 100 may become one between 89 and 90.
         """
-        if len(step.changes) > 1:  # aggregates move too, and their values in between are not known
-            return step
+        if len(rise.changes) > 1:  # aggregates move too, and their values in between are not known
+            return rise
         quantity = self.space.symbols[figure].quantity
         coarse_grain = step_to_try(quantity)
-        step = self._halved(node, figure, step, sign, coarse_grain)
+        rise = self._halved(node, figure, rise, sign, coarse_grain)
         if quantity.grain is None or quantity.grain == coarse_grain:
-            return step  # the figure has no finer step of its own
+            return rise  # the figure has no finer step of its own
 
         # The figure allows more decimals than anybody reports. So the loss is located exactly, and then widened to
         # whole numbers, to tenths and so on, until it shows with the fewest decimals.
-        step = self._halved(node, figure, step, sign, quantity.grain)
+        rise = self._halved(node, figure, rise, sign, quantity.grain)
         grain = Fraction(1)
         while grain % quantity.grain == 0:
-            low = floor(step.figures[figure] / grain) * grain
-            high = ceil(step.changes[figure] / grain) * grain
-            wider = Step({**step.figures, figure: low}, {figure: high})
+            low = floor(rise.figures[figure] / grain) * grain
+            high = ceil(rise.changes[figure] / grain) * grain
+            wider = Step({**rise.figures, figure: low}, {figure: high})
             is_allowed = all(
                 quantity.range.contains(end[figure]) and self.space.allows(end, [figure])
                 for end in (wider.figures, wider.after)
@@ -297,26 +294,26 @@ class Losses:
             if is_allowed and self.is_loss(node, wider, sign):
                 return self._halved(node, figure, wider, sign, grain)
             grain /= 10
-        return step
+        return rise
 
-    def _halved(self, node: Node, figure: str, step: Step, sign: int, grain: Fraction) -> Step:
-        """Narrow the loss *step* by bisection, until its two values of *figure* are neighbouring multiples of *grain*.
+    def _halved(self, node: Node, figure: str, rise: Step, sign: int, grain: Fraction) -> Step:
+        """Narrow the losing *rise* by bisection, until its values of *figure* are neighbouring multiples of *grain*.
 
         It stops early if the value in the middle would make an invalid report.
         """
         for _ in range(MOST_HALVINGS):
-            low = step.figures[figure]
-            high = step.changes[figure]
+            low = rise.figures[figure]
+            high = rise.changes[figure]
             middle = floor((low + high) / 2 / grain) * grain
             if middle <= low:  # rounding down has made no headway
                 middle += grain
-            halfway = {**step.figures, figure: middle}
+            halfway = {**rise.figures, figure: middle}
             if middle >= high or not self.space.allows(halfway, [figure]):
                 break
             # If the lower half is no loss, the upper half must be one.
-            lower = Step(step.figures, {figure: middle})
-            step = lower if self.is_loss(node, lower, sign) else Step(halfway, step.changes)
-        return step
+            lower = Step(rise.figures, {figure: middle})
+            rise = lower if self.is_loss(node, lower, sign) else Step(halfway, rise.changes)
+        return rise
 
 
 def _aggregate_follows(before: Symbol, after: Symbol, own_change: Node) -> list[Node]:

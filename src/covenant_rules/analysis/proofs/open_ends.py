@@ -1,7 +1,6 @@
 """Finds the figures whose own limits end a total where no cap does.
 
 If each initiative earns 2 points without a cap, and at most 50 may be reported, the greatest total rests on that 50.
-The *sign* is 1 for the greatest total and -1 for the least.
 """
 
 from __future__ import annotations

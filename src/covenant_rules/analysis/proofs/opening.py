@@ -1,7 +1,6 @@
 """Words the opening of a proof's text: the verdict, and the figures that it does not cover.
 
-A line's *claim* says whether more or less of a figure is better. A figure is *undirected* if its claims give no
-direction that could be examined.
+A figure is *undirected* if its claims give no direction that could be examined.
 """
 
 from __future__ import annotations

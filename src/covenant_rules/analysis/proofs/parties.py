@@ -1,8 +1,7 @@
-"""Groups the units of a bloc into *parties* that registered alike, so that each proof is made once for a party.
+"""Groups the units of a bloc into parties, so that each proof is made once for a party.
 
 A party is set apart from the reports of its year. *Links* are figures that a unit takes from other results, such as
-last year's. A *witness* is a sample report, and its *peers* are the other units around it. A bloc is *open* while any
-unit may still join it. Where persons are scored, their *post* decides which criteria apply.
+last year's. A bloc is *open* while any unit may still join it. A person's *post* decides which criteria apply.
 """
 
 from __future__ import annotations

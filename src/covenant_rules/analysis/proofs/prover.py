@@ -1,10 +1,4 @@
-"""Asks all questions of a proof about one bloc, and merges the answers of its parties.
-
-A *party* is a group of units that registered alike, and `Reports` stands for all that it can report. *Marks* are
-special rows, such as exemptions. A line's *claim* says whether more or less of a figure is better.
-An `Answer` is about a `subject`, which is a criterion, a class, or None for the total. Its *witnesses* are sample
-reports, and its `bound` is a proved limit. In a covenant with periods, a figure is named `measure@period`.
-"""
+"""Asks all questions of a proof about one bloc, and merges the answers of its parties."""
 
 from __future__ import annotations
 
@@ -45,17 +39,19 @@ class Prover:
         """The parties with those figures left free: a weak last year puts nothing out of the covenant's reach."""
         return parties_of(self.bloc, with_links=False) if self.bloc.links.figures else self.parties
 
-    def reports(self, party: Party, *, with_marks: bool = False) -> Reports:
+    def reports(self, party: Party, *, with_special_rows: bool = False) -> Reports:
         """Return all reports of *party*."""
-        if (party, with_marks) not in self._reports:
-            self._reports[party, with_marks] = Reports(party, self._solver, with_marks=with_marks)
-        return self._reports[party, with_marks]
+        if (party, with_special_rows) not in self._reports:
+            self._reports[party, with_special_rows] = Reports(
+                party, self._solver, with_special_rows=with_special_rows
+            )
+        return self._reports[party, with_special_rows]
 
     def _spaces(self, party: Party) -> Iterator[Reports]:
-        """Yield the complete reports of *party*, and those with marks if the covenant allows any."""
+        """Yield the complete reports of *party*, and those with special rows if the covenant allows any."""
         yield self.reports(party)
-        if self.reports(party).allows_marks:
-            yield self.reports(party, with_marks=True)
+        if self.reports(party).allows_special_rows:
+            yield self.reports(party, with_special_rows=True)
 
     def extremes(self) -> list[Answer]:
         """Return the least and the greatest total."""
@@ -80,8 +76,8 @@ class Prover:
         """Return the measures of which the rules call neither more nor less better for the total."""
         measures = (
             figure.partition("@")[0]
-            for figure, subject, claims in self._claims()
-            if subject is None and claimed_direction(claims) is None  # None is the total
+            for figure, criterion, claims in self._claims()
+            if criterion is None and claimed_direction(claims) is None  # None is the total
         )
         return tuple(dict.fromkeys(measures))
 
@@ -94,11 +90,11 @@ class Prover:
         """
         # Each is a figure, a criterion or None for the total, and the verdict that cannot stand there.
         unfounded = set[tuple[str | None, str | None, Verdict]]()
-        for figure, subject, claims in self._claims():
+        for figure, criterion, claims in self._claims():
             if any(claim.is_guessed for claim in claims):
-                unfounded.add((figure, subject, Verdict.UNDECIDED))
+                unfounded.add((figure, criterion, Verdict.UNDECIDED))
             if not is_refutable(claims):  # a rule names another figure as its result
-                unfounded.add((figure, subject, Verdict.REFUTED))
+                unfounded.add((figure, criterion, Verdict.REFUTED))
         return [
             answer
             for answer in answers
@@ -106,11 +102,11 @@ class Prover:
         ]
 
     def _claims(self) -> Iterator[tuple[str, str | None, list[Claim]]]:
-        """Yield each figure and subject that `improvements` looks at, for the same parties, with the lines' claims."""
+        """Yield each figure and criterion that `improvements` looks at, for the same parties, with its claims."""
         for party in self.unlinked_parties:
-            for figure, by_subject in claims_by_figure(self.reports(party)).items():
-                for subject, claims in by_subject.items():
-                    yield figure, subject, claims
+            for figure, by_criterion in claims_by_figure(self.reports(party)).items():
+                for criterion, claims in by_criterion.items():
+                    yield figure, criterion, claims
 
     def supposed(self) -> tuple[str, ...]:
         """Return what some party has not registered yet."""
@@ -118,10 +114,10 @@ class Prover:
         return tuple(dict.fromkeys(names))
 
     def _extreme_answers(self, party: Party) -> Iterator[Answer]:
-        """Yield the least and the greatest total of *party*, first without marks and then with them."""
+        """Yield the least and the greatest total of *party*, first without special rows and then with them."""
         proved: dict[object, Answer] = {}
         for answer in self._in_each_space(extreme_answers, party):
-            # If marks leave the bound as it is, the witness without marks proves it here too.
+            # If special rows leave the bound as it is, the witness without special rows proves it here too.
             earlier = proved.get((answer.question, answer.bound))
             yield answer if earlier is None else evolve(earlier, with_marks=answer.with_marks)
             if answer.verdict is Verdict.PROVED:

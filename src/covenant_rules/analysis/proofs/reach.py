@@ -1,7 +1,6 @@
 """Answers the questions whether the full points of each criterion, and the points of each class, can be earned.
 
-`Reports` stands for all reports that units with one registration can give. A *witness* is one such report, scored by
-the real engine, which proves a yes. It may also *suppose* values that are not registered yet, such as a target.
+A witness proves a yes, and may suppose values for that.
 """
 
 from __future__ import annotations
@@ -79,13 +78,13 @@ def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
 
 
 def class_answers(
-    policy: Policy, without_marks: Reports, with_marks: Reports | None = None
+    policy: Policy, complete: Reports, with_special_rows: Reports | None = None
 ) -> Iterator[Answer]:
     """Yield for each class whether its points can be earned: by a plain report, or else by one with special rows."""
     for rule in policy.classes:
-        answer = _class_answer(without_marks, rule, policy)
-        if answer.verdict is not Verdict.PROVED and with_marks is not None:
-            answer = _class_answer(with_marks, rule, policy)
+        answer = _class_answer(complete, rule, policy)
+        if answer.verdict is not Verdict.PROVED and with_special_rows is not None:
+            answer = _class_answer(with_special_rows, rule, policy)
         yield answer
 
 

@@ -1,9 +1,7 @@
 """Replays the solver's solutions as real reports, which are read as a user's are and scored by the exact engine.
 
-A report with its points is a *witness*. `Reports` describes all that one *party* of like units can report.
-A solution's *values* hold figures, *marks* (special rows such as exemptions, 1 if present), values that are
-*supposed* because they are not registered yet, and *aggregates* such as the bloc's mean. To bring an aggregate about,
-the unit gets *peers*: copies of itself that all give one other report.
+A solution's `values` hold figures, special rows, supposed values and aggregates. To bring an aggregate about, the unit
+gets copies of itself as peers, which all give one other report.
 """
 
 from __future__ import annotations
@@ -16,7 +14,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.analysis.proofs.extremes import DOWN, UP
 from covenant_rules.analysis.proofs.parties import Party
-from covenant_rules.analysis.proofs.reports import Mark, Reports
+from covenant_rules.analysis.proofs.reports import Reports, SpecialRow
 from covenant_rules.analysis.proofs.results import Reported, Witness
 from covenant_rules.analysis.proofs.solver import Figures
 from covenant_rules.analysis.proofs.space import values_near
@@ -30,7 +28,7 @@ from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.frozen import FrozenDict
 
-REASON = "?"  # a mark needs one, and it changes no points
+REASON = "?"  # a special row needs one, and it changes no points
 
 
 @frozen(eq=False)
@@ -56,13 +54,13 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
     The result is None if such a report would be refused, or would leave the unit unassessed.
     """
     party = reports.party
-    # Load the figures as a user's are loaded. A mark is a special row, such as `(Mark.WAIVER, "late")`.
-    marks = [reports.marks[name] for name in reports.marks if values.get(name)]
-    missing = {subject for kind, subject in marks if kind is Mark.MISSING}
+    # Load the figures as a user's are loaded. A special row is a pair such as `(SpecialRow.WAIVER, "late")`.
+    special_rows = [reports.special_rows[name] for name in reports.special_rows if values.get(name)]
+    missing = {key for kind, key in special_rows if kind is SpecialRow.MISSING}
     figures = _as_reported(reports, values, missing)
     peer_figures = _as_reported(reports, others or {}, left_out=())
     try:
-        report = _marked(_read(reports, figures), marks)
+        report = _with_special_rows(_read(reports, figures), special_rows)
         peer_report = _read(reports, peer_figures)
     except CovenantError:
         return None
@@ -79,7 +77,7 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
     shown = Witness(
         points=Fraction(0),  # `Replay.witness` fills them in
         figures=FrozenDict(figures),
-        marks=tuple(f"{kind}:{subject}" for kind, subject in marks),
+        marks=tuple(f"{kind}:{key}" for kind, key in special_rows),
         supposed=FrozenDict({name: values[name] for name in reports.supposed if name in values}),
         others=FrozenDict(peer_figures if peers else {}),
     )
@@ -115,15 +113,15 @@ def _read(reports: Reports, figures: Mapping[str, Reported]) -> Report:
     return bloc.at(party.stage).get(unit) or Report(unit, party.stage)
 
 
-def _marked(report: Report, marks: Iterable[tuple[Mark, str]]) -> Report:
-    subjects: dict[Mark, list[str]] = {kind: [] for kind in Mark}
-    for kind, subject in marks:
-        subjects[kind].append(subject)
+def _with_special_rows(report: Report, special_rows: Iterable[tuple[SpecialRow, str]]) -> Report:
+    keys: dict[SpecialRow, list[str]] = {kind: [] for kind in SpecialRow}
+    for kind, key in special_rows:
+        keys[kind].append(key)
     return evolve(
         report,
-        not_applicable=dict.fromkeys(subjects[Mark.NOT_APPLICABLE], REASON),
-        waivers=dict.fromkeys(subjects[Mark.WAIVER], Waiver(REASON, REASON)),
-        invalid=dict.fromkeys(subjects[Mark.INVALID], REASON),
+        not_applicable=dict.fromkeys(keys[SpecialRow.NOT_APPLICABLE], REASON),
+        waivers=dict.fromkeys(keys[SpecialRow.WAIVER], Waiver(REASON, REASON)),
+        invalid=dict.fromkeys(keys[SpecialRow.INVALID], REASON),
     )
 
 

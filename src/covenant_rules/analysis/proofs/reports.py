@@ -1,12 +1,7 @@
-"""Describes all reports that one *party* of like units can give, as symbols and the conditions on them.
+"""Describes all reports that one party can give, as symbols and the conditions on them.
 
-In the covenant's formula, what the party has signed becomes a constant, and the rest are *unknowns*:
-
-- *figures*, named `measure` or `measure@period`;
-- *supposed* values, which a registration has yet to give, such as a target or one of its `BUILT_IN_MEASURES`,
-  like the days late;
-- *aggregates* over the bloc, such as `bloc:mean:late`;
-- *marks*, the special rows of a report, such as an exemption or a rejection. Each is a symbol that is 1 or 0.
+In the covenant's formula, what the party has signed becomes a constant. The rest are *unknowns*: figures, special rows,
+aggregates such as `bloc:mean:late`, and supposed values, which include `BUILT_IN_MEASURES` like the days late.
 
 `split_variable_name` splits a symbol's name into its role and its key; a plain figure has the role None.
 A line is *absent* if a missing or rejected figure makes it give and take nothing.
@@ -49,7 +44,7 @@ from covenant_rules.scoring.whole import Whole, build_whole_formula
 from covenant_rules.text.memo import once_per_value
 
 
-class Mark(StrEnum):
+class SpecialRow(StrEnum):
     """What a report may say in place of figures, and so change its points."""
 
     NOT_APPLICABLE = "not_applicable"  # of a content or criterion
@@ -67,29 +62,29 @@ def formula_of(covenant: Covenant) -> Whole:
 class Reports:
     """The reports of a party that `load` takes without doubting them.
 
-    They are complete, and have no marks unless *with_marks*.
+    They are complete, and have no special rows unless *with_special_rows*.
 
     Attributes:
         figures: the symbols that a report gives.
         supposed: the symbols that a registration still has to give: targets, the points of slots, facts.
         aggregates: the symbols that depend on the other units, each with the formula of the unit's own value, or None.
-        marks: the symbols of marks, each with its kind and what it is said of.
+        special_rows: the symbols of special rows, each with its kind and what it is said of.
     """
 
-    def __init__(self, party: Party, solver: Solver, *, with_marks: bool = False) -> None:
+    def __init__(self, party: Party, solver: Solver, *, with_special_rows: bool = False) -> None:
         self.party = party
-        self.with_marks = with_marks
+        self.with_special_rows = with_special_rows
         self.formula = formula_of(party.covenant)
         self.figures: dict[str, Symbol] = {}
         self.supposed: dict[str, Symbol] = {}
         self.aggregates: dict[str, Node | None] = {}
-        self.marks: dict[str, tuple[Mark, str]] = {}
+        self.special_rows: dict[str, tuple[SpecialRow, str]] = {}
         self._unknowns: dict[str, Symbol] = {}  # the symbols of all four kinds
         self._values: dict[str, Node] = {}  # what each symbol of the covenant's formula becomes
         self._filled_in: dict[Node, Node] = {}  # and what each of its nodes becomes
 
         # Find the unknowns. The figures come first. Putting the party's registered values into the formulas
-        # then fills `supposed`, `aggregates` and `marks` with the symbols that remain.
+        # then fills `supposed`, `aggregates` and `special_rows` with the symbols that remain.
         self._declare_figures()
         # Proofs ask about the total, the points without bonuses, and each criterion's award, bonus, penalty and points.
         without_bonus = self.formula.overall.sides.with_penalty
@@ -117,11 +112,11 @@ class Reports:
         return self._filled_in[node]
 
     @cached_property
-    def allows_marks(self) -> bool:
-        """Whether a mark could change the total: a rejection in an aggregate, a waiver, an absence or an exemption."""
+    def allows_special_rows(self) -> bool:
+        """Whether a special row could change the total: a waiver, absence, exemption or rejection in an aggregate."""
         if self._rejectable_in_aggregates:
             return True
-        return any(map(_is_set_by_mark, symbols(self.formula.total)))
+        return any(map(_is_set_by_special_row, symbols(self.formula.total)))
 
     @cached_property
     def formulas_using(self) -> Mapping[str, list[Node]]:
@@ -187,7 +182,7 @@ class Reports:
     def _value_of(self, symbol: Symbol) -> Node:
         """Return what replaces *symbol* in the formula for these units: a constant if their registration settles it.
 
-        Whatever is not settled stays an unknown for the solver, and is noted in `aggregates`, `marks` or `supposed`.
+        Whatever is not settled stays an unknown for the solver, noted in `aggregates`, `special_rows` or `supposed`.
         Reported figures never come here, since they are declared beforehand.
         """
         role, key = split_variable_name(symbol.name)
@@ -198,17 +193,17 @@ class Reports:
             return tree.any_of(*self._causes_of_absence(symbol))
 
         registered = self.party.evidence.symbol_value(role, key)  # a value, a range, or None
-        subject = key[0]  # the id of the line, criterion or figure that the symbol is about
-        if self.with_marks:
+        item_id = key[0]  # the id of the line, criterion or figure that the symbol is about
+        if self.with_special_rows:
             if role is Role.WAIVED:  # a report may waive this penalty
-                return self._add_mark(Mark.WAIVER, subject)
+                return self._add_special_row(SpecialRow.WAIVER, item_id)
             applies_as_registered = role is Role.APPLIES and registered == SWITCH_ON
-            if applies_as_registered and _is_content_or_criterion(subject):
+            if applies_as_registered and _is_content_or_criterion(item_id):
                 # It applies unless the report exempts it.
-                return tree.apply(Op.NOT, self._add_mark(Mark.NOT_APPLICABLE, subject))
+                return tree.apply(Op.NOT, self._add_special_row(SpecialRow.NOT_APPLICABLE, item_id))
         if registered is not None and registered.exact is not None:
             return Constant(registered.exact)
-        if role is None and subject.partition("@")[0] not in BUILT_IN_MEASURES:
+        if role is None and item_id.partition("@")[0] not in BUILT_IN_MEASURES:
             # A figure that was not declared is read only by lines that do not count. Any allowed value will do.
             return Constant(nearest_allowed(symbol.quantity, 0))
         return self._add_supposed(symbol, registered or symbol.quantity.range)
@@ -219,9 +214,9 @@ class Reports:
         self.supposed[symbol.name] = self._add_unknown(Symbol(symbol.name, quantity))
         return self.supposed[symbol.name]
 
-    def _add_mark(self, kind: Mark, subject: str) -> Symbol:
-        name = f"{kind} {subject}"
-        self.marks[name] = (kind, subject)
+    def _add_special_row(self, kind: SpecialRow, item_id: str) -> Symbol:
+        name = f"{kind} {item_id}"
+        self.special_rows[name] = (kind, item_id)
         return self._add_unknown(Symbol(name, SWITCH))
 
     def _causes_of_absence(self, absent: Symbol) -> Iterator[Node]:
@@ -229,29 +224,29 @@ class Reports:
 
         The symbol *absent* names the line, as `absent:LINE` or `absent:LINE@period`, and the caller replaces it by
         "any of these causes". They are a fact that is never registered, and a figure that is missing or rejected.
-        Each is also noted in `supposed` or `marks`.
+        Each is also noted in `supposed` or `special_rows`.
         """
         _, (line_in_period,) = split_variable_name(absent.name)
         line_id, _, period = line_in_period.partition("@")
         evidence = self.party.evidence
         line = evidence.participation.lines[line_id]
-        # The registration may lack a fact, such as its date. That is no mark, so this cause is named as *absent* is.
+        # The registration may lack a fact, like its date. That is no special row, so the cause is named as *absent* is.
         lacks_fact = any(
             name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in line.measures
         )
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._add_unknown(absent)
             yield absent
-        if not self.with_marks:  # only complete reports are meant, so no figure is lacking
+        if not self.with_special_rows:  # only complete reports are meant, so no figure is lacking
             return
         for measure in line.measures:
             figure = id_at_period(measure, period or None)
-            for kind, absent_lines in self._absent_lines_by_mark(figure).items():
+            for kind, absent_lines in self._absent_lines_by_special_row(figure).items():
                 if line.id in absent_lines:
-                    yield self._add_mark(kind, figure)
+                    yield self._add_special_row(kind, figure)
 
-    def _absent_lines_by_mark(self, figure: str) -> dict[Mark, set[str]]:
-        """Return the marks that a report may put on *figure*, each with the ids of the lines that it makes absent.
+    def _absent_lines_by_special_row(self, figure: str) -> dict[SpecialRow, set[str]]:
+        """Return the special rows that *figure* may have, each with the ids of the lines that it makes absent.
 
         The figure may be missing, or rejected (`INVALID`). A line is then absent if it counts that as zero.
         A line that would be pending instead is not listed, and so is examined with every value of the figure.
@@ -261,13 +256,13 @@ class Reports:
         missing = {line.id for line in lines if line.when_missing is Unknown.ZERO}
         rejected = {line.id for line in lines if _when_rejected(line) is Unknown.ZERO}
         if figure in self.party.evidence.linked:  # from another year, so a report cannot omit it
-            return {Mark.INVALID: rejected}
+            return {SpecialRow.INVALID: rejected}
         if figure not in self.figures:  # the unit does not report it at all
             return {}
         # Rejecting differs from omitting only if it hits other lines, or takes the unit out of a mean or a rank.
         if rejected == missing and figure not in self._rejectable_in_aggregates:
-            return {Mark.MISSING: missing}  # a second mark would change nothing
-        return {Mark.MISSING: missing, Mark.INVALID: rejected}
+            return {SpecialRow.MISSING: missing}  # a second special row would change nothing
+        return {SpecialRow.MISSING: missing, SpecialRow.INVALID: rejected}
 
     @cached_property
     def _rejectable_in_aggregates(self) -> set[str]:
@@ -320,7 +315,7 @@ class Reports:
     def _something_is_assessed(self) -> Iterator[Node]:
         """Yield that exemptions leave something to assess in each period; else the period would not count."""
         covenant = self.party.covenant
-        if not self.with_marks:  # these reports have no exemptions
+        if not self.with_special_rows:  # these reports have no exemptions
             return
         for period in self.party.evidence.participation.counted_periods:
             nodes = self.formula.periods[period].nodes
@@ -379,14 +374,14 @@ class Reports:
         return None
 
     def _rejections(self, figure: str) -> list[Node]:
-        """Return the marks that reject *figure*, or a figure behind it, and so take the unit out of its aggregates."""
-        if not self.with_marks:
+        """Return the special rows that reject *figure* or one behind it, and so take the unit out of its aggregates."""
+        if not self.with_special_rows:
             return []
         measure, _, period = figure.partition("@")
         behind = underlying_measures(measure, self.party.covenant)
         names = (id_at_period(source, period or None) for source in behind)
         return [
-            self._add_mark(Mark.INVALID, name)
+            self._add_special_row(SpecialRow.INVALID, name)
             for name in names
             if name in self._rejectable_in_aggregates
         ]
@@ -423,8 +418,8 @@ def _reads_aggregate_of(line: Line, figure: str, covenant: Covenant) -> bool:
     return any(measure in underlying_measures(name, covenant) for name in aggregated)
 
 
-def _is_set_by_mark(symbol: Symbol) -> bool:
-    """Say whether a mark can switch *symbol*, as a waiver does `waived:1.2/1` and an exemption `applies:1.2`."""
+def _is_set_by_special_row(symbol: Symbol) -> bool:
+    """Say whether a special row can switch *symbol*, as a waiver does `waived:1.2/1` and an exemption `applies:1.2`."""
     role, key = split_variable_name(symbol.name)
     if role is Role.APPLIES:
         return _is_content_or_criterion(key[0])
@@ -435,9 +430,9 @@ def _when_rejected(line: Line) -> Unknown:
     return line.when_invalid or line.when_missing
 
 
-def _is_content_or_criterion(subject: str) -> bool:
-    """Say whether *subject* is a content or criterion, and not a period like `@h1`, which a registration decides."""
-    return not subject.startswith("@")
+def _is_content_or_criterion(item_id: str) -> bool:
+    """Say whether *item_id* is a content or criterion, and not a period like `@h1`, which a registration decides."""
+    return not item_id.startswith("@")
 
 
 def measures_read_by(line: Line, covenant: Covenant) -> list[str]:

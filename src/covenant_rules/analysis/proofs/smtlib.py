@@ -5,7 +5,7 @@ same shape ask the same question.
 
 Solvers are quick at linear questions. So a factor with only a few possible values, its *cases*, is multiplied case by
 case. What is still too hard becomes a *free value*: a new unknown, of which little more than its range is stated.
-A *switch* is a variable that is 0 or 1. A figure's *grain* is the distance between its values.
+A *switch* is a variable that is 0 or 1.
 """
 
 from __future__ import annotations
@@ -186,8 +186,8 @@ class _Writer:
             left, right = (self.numbers[arg] for arg in node.args)
             self._define_condition(node, f"({_COMPARISONS[node.op]} {left} {right})")
         elif node.op in _CONNECTIVES:
-            parts = " ".join(map(self.truth, node.args))
-            self._define_condition(node, f"({_CONNECTIVES[node.op]} {parts})")
+            operands = " ".join(map(self.truth, node.args))
+            self._define_condition(node, f"({_CONNECTIVES[node.op]} {operands})")
         else:
             self.numbers[node] = self._declare_name(self._operator(node))
             self._note_cases(node)

@@ -1,9 +1,8 @@
 """Asks the solver Z3 whether conditions can hold together, and checks every solution in exact arithmetic.
 
-An answer is figures, or `IMPOSSIBLE`, which is a proof, or `UNKNOWN`. The *effort* limits Z3's steps.
+An answer is figures, or `IMPOSSIBLE`, which is a proof, or `UNKNOWN`. The *effort* limits Z3's work.
 A *script* is a question in Z3's language, at one of three precisions: rough, linear or exact. The first two allow
 more than the truth. So their "impossible" is still a proof, but their solutions may fail the check.
-A figure's *grain* is the distance between its values, and Z3 counts such a figure in grains.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, evaluate, symbols
 
-# Efforts are in Z3's own steps, never in seconds: a verdict is the same on a slow machine and on a fast one.
+# Efforts are in Z3's own units of work, never in seconds: a verdict is the same on a slow machine and on a fast one.
 VERDICT_EFFORT = 4_000_000
 NARROWING_EFFORT = 800_000
 # After so many failures with one effort, a covenant has shown that it is hard, and gets only a share of it.

@@ -1,7 +1,6 @@
 """The space of reports: the values that figures may take, and the conditions that tie some together.
 
-A figure's *grain* is the distance between its values; None if it may have any. A *plain* value is easy to read:
-it has few digits and is small.
+A *plain* value is easy to read: it has few digits and is small.
 """
 
 from __future__ import annotations
@@ -131,7 +130,7 @@ class Space:
         """Return the names of the symbols under *node*."""
         if node not in self._names:
             below = arrange([node])
-            self._names[node] = tuple(part.name for part in below if isinstance(part, Symbol))
+            self._names[node] = tuple(leaf.name for leaf in below if isinstance(leaf, Symbol))
         return self._names[node]
 
     def tied_to(self, names: Iterable[str]) -> tuple[str, ...]:

@@ -1,8 +1,6 @@
 """Words the close of a proof's text: what is proved, the direction of each figure, and which reports are meant.
 
-*Marks* are special rows, such as exemptions, and some questions are asked both with and without them.
-A line's `Claim` says whether more (sign 1) or less (-1) of a figure is better, or gives a `reason` why neither is.
-A *signed covenant* is the covenant with its slots as some unit filled them. `phrase` gives a sentence of the catalogue.
+A claim without a direction has a `reason`. A *signed covenant* is the covenant with its slots as some unit filled them.
 """
 
 from __future__ import annotations
@@ -35,7 +33,7 @@ def proved_claims(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
         if Verdict.PROVED not in verdicts:
             continue
         claim = phrase(f"every_{question}")
-        # Directions are examined only without marks, which is worth saying where the covenant allows any.
+        # Directions are examined only without special rows, which is worth saying where the covenant allows any.
         if question is Question.BETTER and any(answer.with_marks for answer in answers):
             claim = phrase("without_marks", sentence=claim)
         if verdicts != {Verdict.PROVED}:  # the exceptions stand earlier in the text
@@ -55,21 +53,21 @@ def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
         for answer in answers
         if answer.question in LIMITS and answer.verdict is Verdict.PROVED
     ]
-    proved_with_marks = {
+    proved_with_special_rows = {
         (answer.question, answer.limit, answer.units) for answer in proved if answer.with_marks
     }
     claims = []
     for answer in proved:
         claim = phrase(str(answer.question), limit=number(answer.limit))
-        if (answer.question, answer.limit, answer.units) in proved_with_marks:
+        if (answer.question, answer.limit, answer.units) in proved_with_special_rows:
             claim = phrase("with_marks", sentence=claim)
-        elif any(other.with_marks for other in answers):  # marks are possible, but not covered
+        elif any(other.with_marks for other in answers):  # special rows occur, but are not covered
             claim = phrase("without_marks", sentence=claim)
         if len(answer.units) < len(assessed):  # it holds only for some units
             units = listed([titles[unit] for unit in answer.units])
             claim = phrase("for_units", sentence=claim, units=units)
         claims.append(claim)
-    # A limit that is proved both with marks and without gives the same sentence twice.
+    # A limit that is proved both with special rows and without gives the same sentence twice.
     yield from dict.fromkeys(claims)
 
 
@@ -82,12 +80,12 @@ def directions(answers: Sequence[Answer], undirected: Sequence[str], bloc: Bloc)
     covenants = covenant_by_measure(bloc)
     disputed = _disputed(_signed_covenants(bloc))
 
-    for heading, by_measure in sorted(_subjects_by_heading(answers, covenants).items()):
+    for heading, by_measure in sorted(_criteria_by_heading(answers, covenants).items()):
         yield phrase(heading)
-        for measure, subjects in by_measure.items():
+        for measure, criteria in by_measure.items():
             title = figure_title(measure, covenants[measure])
-            if None not in subjects:  # it has this direction in some criteria, but not in the total
-                title = phrase("only_within", figure=title, criteria=", ".join(map(str, subjects)))
+            if None not in criteria:  # it has this direction in some criteria, but not in the total
+                title = phrase("only_within", figure=title, criteria=", ".join(map(str, criteria)))
             yield indented(title)
 
     if disputed:
@@ -133,7 +131,7 @@ def is_plain_divisor(claims: Mapping[str, Claim]) -> bool:
     return all(claim.reason is NoDirection.DIVISOR for claim in claims.values())
 
 
-def _subjects_by_heading(
+def _criteria_by_heading(
     answers: Sequence[Answer], covenants: Mapping[str, Covenant]
 ) -> dict[str, dict[str, list[str | None]]]:
     """Return, by heading and measure, the criteria in which a direction was asked about; None is the total.
@@ -146,9 +144,9 @@ def _subjects_by_heading(
             continue
         measure = answer.figure.partition("@")[0]  # without its period
         heading = _heading_key(answer.better, measure, covenants[measure])
-        subjects = by_heading.setdefault(heading, {}).setdefault(measure, [])
-        if answer.subject not in subjects:
-            subjects.append(answer.subject)
+        criteria = by_heading.setdefault(heading, {}).setdefault(measure, [])
+        if answer.subject not in criteria:
+            criteria.append(answer.subject)
     return by_heading
 
 

@@ -1,8 +1,4 @@
-"""Makes the sample reports of a proof easy to read: round figures, and no special row that is not needed.
-
-The *space* holds all possible reports. Its default values are near zero, and checks *tie* some figures together, such
-as a part and its whole. A *mark* is a special row, such as an exemption, as a value of 1 or 0.
-"""
+"""Makes the sample reports of a proof easy to read: round figures, and no special row that is not needed."""
 
 from __future__ import annotations
 
@@ -36,11 +32,11 @@ def with_needed_figures(reports: Reports, node: Node, values: Figures) -> dict[s
     return {name: values.get(name, space.default_values[name]) for name in space.tied_to(names)}
 
 
-def without_needless_marks(
+def without_needless_special_rows(
     reports: Reports, node: Node, values: Figures, suffices: Callable[[Fraction], bool]
 ) -> Figures:
-    """Return *values* without each mark that can go while the value of the formula *node* still *suffices*."""
-    for name in reports.marks:
+    """Return *values* without each special row that can go while the value of the formula *node* still *suffices*."""
+    for name in reports.special_rows:
         if values.get(name):
             unmarked = {**values, name: Fraction(0)}
             if suffices(reports.space.value(reports.with_registered_values(node), unmarked)):
@@ -61,10 +57,10 @@ def rounded_off(
     space = reports.space
     tidy = [dict(values) for values in samples]
     for name, original in samples[0].items():
-        # A zero is round already, a mark is only yes or no, and a difference between the samples is what they show.
+        # A zero is round already, a special row is yes or no, and a difference between the samples is what they show.
         if (
             not original
-            or name in reports.marks
+            or name in reports.special_rows
             or any(sample[name] != original for sample in samples)
         ):
             continue

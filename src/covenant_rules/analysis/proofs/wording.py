@@ -1,10 +1,4 @@
-"""Words the answers of a proof in plain sentences, for somebody who is about to sign the covenant.
-
-An answer's `subject` is a criterion, a class, or None for the total. Its *witnesses* are sample reports, and its
-`bound` is a proved limit. The *extremes* are the least and the greatest total. *Marks* are special rows, such as
-exemptions. *Supposed* values are not registered yet. A line's *claim* says whether more or less of a figure is better.
-`phrase` gives a sentence of the catalogue, and a figure in one period is named `measure@period`.
-"""
+"""Words the answers of a proof in plain sentences, for somebody who is about to sign the covenant."""
 
 from __future__ import annotations
 
@@ -76,13 +70,13 @@ def _distinct_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
     decided, and has the same bound as the first for all its units.
     """
     extremes = [answer for answer in answers if answer.question in EXTREMES]
-    units_without_marks: dict[object, set[str]] = {}
+    units_without_special_rows: dict[object, set[str]] = {}
     for answer in extremes:
         if not answer.with_marks:
             key = (answer.question, answer.bound)
-            units_without_marks.setdefault(key, set()).update(answer.units)
+            units_without_special_rows.setdefault(key, set()).update(answer.units)
     for answer in extremes:
-        units = units_without_marks.get((answer.question, answer.bound))
+        units = units_without_special_rows.get((answer.question, answer.bound))
         is_repeated = answer.with_marks and units is not None and units.issuperset(answer.units)
         if not is_repeated or answer.verdict is Verdict.UNDECIDED:
             yield answer
@@ -208,28 +202,28 @@ def _extreme(answer: Answer) -> Text:
     if answer.verdict is Verdict.PROVED:
         return phrase("extreme", name=name, points=number(answer.bound))
     # It lies between the farthest total that a report was found to reach and the proved bound.
-    parts = [phrase("extreme_undecided", name=name)]
+    fragments = [phrase("extreme_undecided", name=name)]
     if answer.witnesses:
-        parts.append(phrase("extreme_found", points=number(answer.witnesses[0].points)))
+        fragments.append(phrase("extreme_found", points=number(answer.witnesses[0].points)))
     if answer.bound is None or abs(answer.bound) >= UNBOUNDED_POINTS:
-        parts.append(phrase("extreme_unlimited"))
+        fragments.append(phrase("extreme_unlimited"))
     else:
-        parts.append(phrase("extreme_bound", points=number(answer.bound)))
-    return Text.joined("; ", parts)
+        fragments.append(phrase("extreme_bound", points=number(answer.bound)))
+    return Text.joined("; ", fragments)
 
 
 def _improvement(answer: Answer, covenant: Covenant) -> Text:
     """Word that doing better in a figure never loses points; or, if refuted, between which two values it does."""
     assert answer.figure is not None
     figure = figure_title(answer.figure, covenant)
-    part = phrase("the_total") if answer.subject is None else _node_title(answer.subject, covenant)
+    title = phrase("the_total") if answer.subject is None else _node_title(answer.subject, covenant)
     if answer.verdict is not Verdict.REFUTED:
-        return phrase(f"better_{answer.better}", figure=figure, part=part)
+        return phrase(f"better_{answer.better}", figure=figure, part=title)
     worse, better = answer.witnesses
     return phrase(
         "not_better",
         figure=figure,
-        part=part,
+        part=title,
         worse=_value(answer.figure, worse.figures[answer.figure], covenant),
         better=_value(answer.figure, better.figures[answer.figure], covenant),
         loss=points(worse.points - better.points),
@@ -243,12 +237,12 @@ def _reach(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
     assert answer.subject is not None
     if answer.question is Question.CLASS:
         assert bloc.awards is not None
-        part = bloc.awards.title(answer.subject)
+        title = bloc.awards.title(answer.subject)
     else:
-        part = _node_title(answer.subject, covenant)
+        title = _node_title(answer.subject, covenant)
     negation = "not_" if answer.verdict is Verdict.REFUTED else ""
     standard = None if answer.limit is None else points(answer.limit)
-    sentence = phrase(f"{negation}{answer.question}", part=part, limit=standard)
+    sentence = phrase(f"{negation}{answer.question}", part=title, limit=standard)
     if answer.bound is None:
         return sentence
     return phrase("at_best", sentence=sentence, points=number(answer.bound))
@@ -262,9 +256,9 @@ def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) ->
     """
     figures = {name: value for name, value in witness.figures.items() if name != changing}
     yield from _figure_lines(figures, covenant)
-    for mark in witness.marks:
-        kind, _, subject = mark.partition(":")  # as in `waiver:late`
-        yield phrase(f"mark_{kind}", subject=_subject_title(subject, covenant))
+    for special_row in witness.marks:
+        kind, _, key = special_row.partition(":")  # as in `waiver:late`
+        yield phrase(f"mark_{kind}", subject=_title_of_key(key, covenant))
     for name, value in witness.supposed.items():
         title = _supposed_title(name, covenant, in_full=True)
         yield phrase("if", name=title, value=_supposed_value(name, value, covenant))
@@ -311,11 +305,11 @@ def _node_title(node: str, covenant: Covenant) -> Text:
     return phrase("node", id=node, title=covenant.nodes[node].title)
 
 
-def _subject_title(subject: str, covenant: Covenant) -> Text:
+def _title_of_key(key: str, covenant: Covenant) -> Text:
     """Return the title of a figure, a criterion or a line, perhaps in one period."""
-    name = subject.partition("@")[0]
+    name = key.partition("@")[0]
     titled = {**{line.id: line for line in covenant.lines}, **covenant.nodes, **covenant.measures}
-    return phrase("named", title=titled[name].title, id=subject)
+    return phrase("named", title=titled[name].title, id=key)
 
 
 def _supposed_title(name: str, covenant: Covenant, *, in_full: bool = False) -> Text:
