@@ -116,7 +116,7 @@ def impact_data(impact: Impact) -> dict[str, Any]:
         "old": _edition(impact.old),
         "new": _edition(impact.new),
         "stage": impact.new.stage,
-        "changes": [_step(step) for step in impact.steps],
+        "changes": [_attribution(attribution) for attribution in impact.steps],
         "units": {
             unit: {
                 "title": to_plain_data(title),
@@ -131,13 +131,15 @@ def impact_data(impact: Impact) -> dict[str, Any]:
     }
 
 
-def _step(step: Attribution) -> dict[str, Any]:
+def _attribution(attribution: Attribution) -> dict[str, Any]:
     """Return one change between two editions, with the units that it moves."""
     return {
         "details": [
-            to_plain_data(difference, "values", about="kind") for difference in step.change
+            to_plain_data(difference, "values", about="kind") for difference in attribution.change
         ],
-        "moves": {unit: _move(move) for unit, move in step.moves.items() if not move.is_nothing},
+        "moves": {
+            unit: _move(move) for unit, move in attribution.moves.items() if not move.is_nothing
+        },
     }
 
 

@@ -18,15 +18,15 @@ if TYPE_CHECKING:
 
 
 def standings_table(standings: Standings, language: Language) -> str:
-    """Return the total of each unit, followed by the parts that add up to it."""
+    """Return the total of each unit, followed by the series that add up to it."""
     standings = sort_best_first(standings)
     table = ranking_table(standings)
     total = [series for series in table.series if series.kind == RowKind.TOTAL]
-    # The bonus and the penalty are inside the other parts already, and would seem to be added again.
-    parts = [
+    # The bonus and the penalty are inside the other series already, and would seem to be added again.
+    addends = [
         series for series in table.series if series.kind not in (RowKind.TOTAL, INCLUDED_IN_TOTAL)
     ]
-    printed_series = [*total, *parts]
+    printed_series = [*total, *addends]
 
     head = [
         say("standings.unit", language),

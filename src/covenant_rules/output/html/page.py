@@ -99,14 +99,13 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     # A bloc whose half-year has too few figures is not ranked. It shows its progress instead of a table,
     # and its units and people, the `reviewed`, get no rank or class.
     blocs = standings_by_bloc(standings)
-    unranked = {name: part for name, part in blocs.items() if is_progress_review(part)}
-    reviewed = {who for part in unranked.values() for who in units_and_people(part)}
+    unranked = {name: of_bloc for name, of_bloc in blocs.items() if is_progress_review(of_bloc)}
+    reviewed = {who for of_bloc in unranked.values() for who in units_and_people(of_bloc)}
     verdicts = _printed_verdicts(conclusions, reviewed) if conclusions else []
     is_all_unranked = bool(unranked) and len(unranked) == len(blocs)
 
-    stages = (
-        None  # their points side by side, if there are several; a review would have only ranges
-    )
+    # The stages' points side by side, if there are several; a review would have only ranges.
+    stages = None
     if len(bloc.stages) > 1 and not unranked:
         stages = ReviewWording(review_for_stage(bloc, standings.stage))
 
@@ -114,9 +113,13 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     only_card = None if scope.unit is None else standings[scope.unit].card
     listed = {} if scope.unit else blocs
     tables = [
-        (name, part, ranking_table(part)) for name, part in listed.items() if name not in unranked
+        (name, of_bloc, ranking_table(of_bloc))
+        for name, of_bloc in listed.items()
+        if name not in unranked
     ]
-    progress = [bloc_progress(name, part) for name, part in listed.items() if name in unranked]
+    progress = [
+        bloc_progress(name, of_bloc) for name, of_bloc in listed.items() if name in unranked
+    ]
 
     # A large bloc's page has no accounts, but a note on where they are.
     is_large = scope.unit is None and len(standings) > MAX_ACCOUNTS
@@ -124,7 +127,7 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     accounts_apart = word("standings.accounts_apart").filled(MAX_ACCOUNTS) if is_large else None
 
     template = environment(standings).get_template("page.html.jinja")
-    parts = template.generate(
+    fragments = template.generate(
         standings=standings,
         covenant=standings.covenant,
         language=language,
@@ -145,7 +148,7 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
         **_award_fields(conclusions, reviewed),
     )
     page = BytesIO()
-    page.writelines(map(str.encode, parts))
+    page.writelines(map(str.encode, fragments))
     return page.getvalue()
 
 
@@ -186,7 +189,7 @@ def _unit_sections(
     bloc = standings.bloc
     covenant = standings.covenant
     reviews = {review.unit: review for review in stages.printed_review.units} if stages else {}
-    verdicts_of = _verdicts_by_subject(verdicts)
+    verdicts_of = _verdicts_by_entrant(verdicts)
     reports = bloc.at(standings.stage)
     peers = Peers(result.card for result in standings)
     accounts = Accounts(bloc, standings.stage)
@@ -217,7 +220,7 @@ def _unit_sections(
         }
 
 
-def _verdicts_by_subject(verdicts: Sequence[Verdict]) -> defaultdict[str, list[Verdict]]:
+def _verdicts_by_entrant(verdicts: Sequence[Verdict]) -> defaultdict[str, list[Verdict]]:
     """Return the verdicts on each unit or person: first what it gets, then what is undecided, then what is refused."""
     verdicts_of = defaultdict[str, list[Verdict]](list)
     for verdict in sorted(verdicts, key=lambda verdict: ORDER.index(verdict.state)):

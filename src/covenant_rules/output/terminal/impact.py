@@ -1,6 +1,6 @@
 """The impact of a new edition of a covenant on the results, for a terminal of 80 columns.
 
-The impact has a *step* for each change between the editions. A *move* is what a step, or all steps together,
+The impact has an *attribution* for each change between the editions. A *move* is what one, or all together,
 do to one unit: the `low` and the `high` end of its total rise or fall, and it gains or loses `places`.
 """
 
@@ -37,13 +37,13 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
     if not impact.steps:
         print_lines(console, language, _say("same"))
     # Each change gets a number, with the units that it moves indented under it.
-    for number, step in enumerate(impact.steps, start=1):
+    for number, attribution in enumerate(impact.steps, start=1):
         prefix = f"({number}) "
-        for difference in step.change:
+        for difference in attribution.change:
             line = Text.same(prefix + "{}").filled(wording.difference(difference))
             print_lines(console, language, line)
-            prefix = " " * len(prefix)  # further differences of the step stand under the first
-        for text in _moved(step, impact):
+            prefix = " " * len(prefix)  # further differences of the change stand under the first
+        for text in _moved(attribution, impact):
             print_lines(console, language, text, indent=5)
     # The outcome of all changes together.
     heads = [_say(name) for name in ("unit", "old", "new", "moved", "ranks")]
@@ -55,16 +55,16 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
         print_lines(console, language, _say("order"))
 
 
-def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
-    """Yield a line such as "An Bình: +2.00 points, +2 places" for each unit that a step moves, or "moves nobody"."""
-    moved = {unit: move for unit, move in step.moves.items() if not move.is_nothing}
+def _moved(attribution: Attribution, impact: Impact) -> Iterator[Text]:
+    """Yield a line such as "An Bình: +2.00 points, +2 places" for each unit that a change moves, or "moves nobody"."""
+    moved = {unit: move for unit, move in attribution.moves.items() if not move.is_nothing}
     if not moved:
         yield _say("nobody")
     for unit, move in moved.items():
-        parts = [_say("points", _points(move, impact))] if move.low or move.high else []
+        fragments = [_say("points", _points(move, impact))] if move.low or move.high else []
         if move.places:
-            parts.append(_say("rank", f"{move.places:+d}".replace("-", "−")))
-        yield Text.same("{}: {}").filled(impact.units[unit], Text.joined(", ", parts))
+            fragments.append(_say("rank", f"{move.places:+d}".replace("-", "−")))
+        yield Text.same("{}: {}").filled(impact.units[unit], Text.joined(", ", fragments))
 
 
 def _rounding(impact: Impact) -> Rounding:

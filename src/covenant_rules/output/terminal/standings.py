@@ -37,7 +37,7 @@ from covenant_rules.text.stages import stage_name
 if TYPE_CHECKING:
     from covenant_rules.scoring.standing import Standings
 
-PARTS = (RowKind.CONTENT, RowKind.STEP)
+ADDENDS = (RowKind.CONTENT, RowKind.STEP)
 LEAST_NAME = 14  # columns for the name of a unit
 BETWEEN = 3  # columns between two cells
 MAX_LAID_OUT = 60  # units; rich measures and wraps every cell, which costs more than scoring it
@@ -56,7 +56,7 @@ class Column:
         """The columns that it takes: its heading may break between words, its amounts may not."""
         words = (
             *self.head.split(" "),
-            *(part for cell in set(self.cells) for part in cell.split("\n")),
+            *(line for cell in set(self.cells) for line in cell.split("\n")),
         )
         return max(map(cell_len, words))
 
@@ -111,10 +111,10 @@ class StandingsTable:
             self._head("rank"), tuple(result.position.shown for result in self.standings)
         )
         contents = [
-            self._column(points, series) for series in points.series if series.kind in PARTS
+            self._column(points, series) for series in points.series if series.kind in ADDENDS
         ]
         totals = [
-            self._column(points, series) for series in points.series if series.kind not in PARTS
+            self._column(points, series) for series in points.series if series.kind not in ADDENDS
         ]
         by_period = periods_table(self.standings)
         periods = []

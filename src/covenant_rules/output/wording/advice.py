@@ -50,11 +50,11 @@ def render_sections(sections: Iterable[Section], style: str, language: Language)
         heading_form, line_form = "\n## {}\n\n", "- {}\n"
     else:
         heading_form, line_form = "\n{}\n", "    {}\n"
-    parts = []
+    fragments = []
     for section in sections:
-        parts.append(heading_form.format(section.heading.in_(language)))
-        parts += [line_form.format(line.in_(language)) for line in section.lines]
-    return "".join(parts)
+        fragments.append(heading_form.format(section.heading.in_(language)))
+        fragments += [line_form.format(line.in_(language)) for line in section.lines]
+    return "".join(fragments)
 
 
 def gains_section(analysis: Gains, card: Scorecard) -> Section:

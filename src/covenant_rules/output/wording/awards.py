@@ -1,7 +1,6 @@
 """The classes and awards of a year as lines of text: who is proposed for what, and why somebody is not.
 
-A *verdict* is the decision on one class or award for one unit or person: given, refused or open (undecided).
-`Grounds` puts its reasons into words. Those who could expect an award but do not get it are *passed over*.
+Those who could expect an award but do not get it are *passed over*.
 """
 
 from __future__ import annotations

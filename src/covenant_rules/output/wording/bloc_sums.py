@@ -1,10 +1,6 @@
 """The figures of several units added up for a report, beside their plans and last year's figures.
 
-An *outcome* is what one line of a criterion measures for one unit. Its `indicator` says how: the formula of the
-`result`, a `share` if that is a part in per cent of a whole, and the `reference` that it is compared with.
-The `basis` says whether that reference is a target, a plan or an earlier figure.
-
-Each outcome gives *addends*. Those with the same *subject*, such as revenue beside its plan, make one `Sum`.
+Each outcome gives *addends*, and those with the same topic make one `Sum`.
 A figure's *pooling* says whether papers print that as a sum or as a mean; it is None if neither makes sense.
 """
 

@@ -69,24 +69,24 @@ class ChangeWording:
             place = self._location(unit, item)
         else:
             place = _say("sheet")  # "the whole covenant"
-        subject = _subject_of(difference)
+        label = _label_of(difference)
         if difference.old is None and difference.new is None:
-            return _say("plain", place, subject)  # there are no values to show
+            return _say("plain", place, label)  # there are no values to show
         # A whole content, criterion, line or registration that only one edition has.
         if difference.about in _WHOLE_ITEMS and (difference.old is None or difference.new is None):
             member = Text.same("“{}”").filled(difference.old or difference.new)
-            return _say("removed" if difference.new is None else "added", place, subject, member)
+            return _say("removed" if difference.new is None else "added", place, label, member)
         # `values` has both sides as data, while `old` and `new` are their texts for JSON.
         old_value, new_value = difference.values
         old = self._value(difference.about, old_value, difference.old, unit)
         new = self._value(difference.about, new_value, difference.new, unit)
-        return _say("value", place, subject, old, new)
+        return _say("value", place, label, old, new)
 
     def assumption(self, assumption: Assumption) -> Text:
         """Return what a scenario varies, as "PLACE, WHAT: from LOWEST to HIGHEST"."""
         covenant = self.blocs[0].covenant
         place = self._location(assumption.unit or "", assumption.where)
-        subject = _varied_number(covenant, assumption)
+        label = _varied_number(covenant, assumption)
         quantity = ANY
         measure_id, _, _period = assumption.where.partition("@")
         measure = covenant.measures.get(measure_id)
@@ -96,7 +96,7 @@ class ChangeWording:
         values = _figure(lowest, quantity)
         if highest != lowest:
             values = word("amounts.from_to").filled(values, _figure(highest, quantity))
-        return Text.same("{}, {}: {}").filled(place, subject, values)
+        return Text.same("{}, {}: {}").filled(place, label, values)
 
     def _covenants(self, unit: str) -> Iterator[Covenant]:
         """Yield the covenants in which to look an item up: those that *unit* signed in each edition.
@@ -149,7 +149,7 @@ class ChangeWording:
         return Text.same(name)
 
 
-def _subject_of(difference: Difference) -> Text:
+def _label_of(difference: Difference) -> Text:
     """Return the name of what differs, after its kind where the name alone is unclear: "setting: a step"."""
     kind = _say(f"about_{difference.about}")
     if difference.about not in _KINDS_BEFORE_NAME:
@@ -163,20 +163,20 @@ def _subject_of(difference: Difference) -> Text:
 
 def _varied_number(covenant: Covenant, assumption: Assumption) -> Text:
     """Return the kind of number that a scenario varies, with its name in quotes where one is needed."""
-    subject = word(f"advice.kind_{assumption.kind}")
+    label = word(f"advice.kind_{assumption.kind}")
     if assumption.kind == "cap":  # each cap has words of its own
-        subject = word(f"caps.{assumption.name}")
+        label = word(f"caps.{assumption.name}")
     # A setting or a target is named too, unless that would read "target “target”".
     elif assumption.name and assumption.name != assumption.kind:
         name = _in_words(_CATALOGUE_GROUPS["setting"], Text.same(assumption.name))
-        subject = Text.same("{} “{}”").filled(subject, name)
+        label = Text.same("{} “{}”").filled(label, name)
     if assumption.at is not None:
         # A band of a table, or its limit, is named by a value of the figure that the line looks up.
         lines = (line for line in covenant.lines if line.id == assumption.where)
         quantities = (source.quantity for line in lines for source in line.sources.values())
         at = _figure(assumption.at, next(quantities, ANY))
-        subject = Text.same("{} “{}”").filled(subject, at)
-    return subject
+        label = Text.same("{} “{}”").filled(label, at)
+    return label
 
 
 def _figure(value: Fraction, quantity: Quantity) -> Text:

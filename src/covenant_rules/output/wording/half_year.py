@@ -1,6 +1,6 @@
 """Whether a half-year ranks its units or only reviews their progress, and which decisions it prints.
 
-A half-year of a bloc is a *review of progress* if some criterion is open for more than half of the units that have
+A half-year of a bloc is a review of progress if some criterion is open for more than half of the units that have
 reported, as the Party's grade is in June. Totals are not looked at, or one figure would change the shape of the papers.
 """
 

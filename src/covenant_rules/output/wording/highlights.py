@@ -1,9 +1,7 @@
 """What a report that is read aloud says of single units: who did best, and how many targets each met.
 
-An *outcome* is what one line of a criterion measures for one unit: a `result`, and perhaps a `reference`.
-A *goal* is an outcome whose reference is to be met; its `verdict` is None while a figure is missing.
-A *ceiling* is a target where less is better, and an indicator's `direction` is then -1 instead of 1.
-An outcome lacks *cases* if it is a rate of nothing, as 0/0 is.
+A goal's `verdict` says whether it is met, and is None while a figure is missing. An indicator's `direction` is -1 for a
+ceiling, instead of 1. An outcome lacks *cases* if it is a rate of nothing, as 0/0 is.
 """
 
 from __future__ import annotations

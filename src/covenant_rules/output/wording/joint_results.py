@@ -1,9 +1,7 @@
 """The results of several blocs together, for a summary: each target with its sum, or with how many units met it.
 
 A *target* is here a criterion that has something to meet. Units of any bloc share it if its title and figures agree.
-It is a list of *entries*, one for each unit, whose *outcomes* are the results that the criterion's lines measure.
-The *subject* of a sum is what is added, such as revenue beside its plan. A unit goes by a *key*, which is
-the same in every bloc in which it sits.
+It is a list of *entries*, each with the outcomes of one unit. A unit's *key* is the same in every bloc where it sits.
 """
 
 from __future__ import annotations

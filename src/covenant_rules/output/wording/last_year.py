@@ -1,10 +1,7 @@
 """Last year's figures, with which a paper compares this year's.
 
 A unit may report last year's value of a measure `x` now, as its *baseline* `x_before`. Otherwise the value is taken
-from last year's reports of its *predecessors*: the unit itself, or the units from which it was merged.
-
-An *outcome* is what one line of a criterion measures: a `result`, the `figures` behind it, and a `reference`.
-Its indicator has a `share`, a part and a whole, if the result is a rate.
+from last year's reports of its predecessors.
 A *change* is an outcome whose reference is the earlier value of its result, so that its basis is `BEFORE`.
 """
 
@@ -38,8 +35,8 @@ from covenant_rules.text.stages import find_stage, is_half_year
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 from covenant_rules.wording.indicators import PLAN_NAMES, Basis, Indicator
 
-# One part of an id that `import` makes from the number of a row, such as `II.3.a-1` or `muc-2`.
-_PART_OF_NUMBER = re.compile(
+# One segment of an id that `import` makes from the number of a row, such as `II.3.a-1` or `muc-2`.
+_NUMBER_SEGMENT = re.compile(
     r"(?:[ivx]+|[a-z]|dd|ee|oo|ow|uw|muc)?(?:\d+(?:[a-z]|dd)?)?", re.IGNORECASE
 )
 
@@ -132,7 +129,7 @@ class LastYear:
 
     def _name_then(self, former: Member, measure: Measure) -> str | None:
         """Return the id under which a predecessor reported a measure last year."""
-        is_row_number = all(map(_PART_OF_NUMBER.fullmatch, re.split("[.-]", measure.id)))
+        is_row_number = all(map(_NUMBER_SEGMENT.fullmatch, re.split("[.-]", measure.id)))
         if is_row_number:  # an imported id such as `II.3.a-1` changes when rows move
             return self._partners[former.bloc].get(measure.id)
         return reported_as(former.standings, former.unit, measure.id)
@@ -192,9 +189,9 @@ class LastYear:
                 changes += self._unscored_changes(unit, outcome, period)
         seen = set()
         for change in changes:
-            subject = change.indicator.share or change.indicator.result
-            if subject not in seen and change.result is not None and change.reference is not None:
-                seen.add(subject)
+            key = change.indicator.share or change.indicator.result
+            if key not in seen and change.result is not None and change.reference is not None:
+                seen.add(key)
                 yield change
 
     def _unscored_changes(

@@ -1,10 +1,7 @@
 """The sentences of a report about a whole bloc: how many units met each target, their sums, and their results.
 
-A *node* is a content or a criterion. `card.filled` is the covenant as one unit signed it, with its own targets.
-An *outcome* is what one line of a criterion measures for one unit, and a *goal* is an outcome with a target to meet.
-A *ceiling* is a target where less is better. A *mark* is a criterion whose points are given by judgement.
+`card.filled` is the covenant as one unit signed it, with its own targets. A *mark* is points given by judgement.
 A unit that is exempt from part of a node is scored on the remaining *portion* of its standard points.
-A *review of progress* is a half-year with too few figures to rank the units.
 """
 
 from __future__ import annotations

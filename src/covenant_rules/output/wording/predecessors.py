@@ -1,7 +1,6 @@
 """Which units of last year each unit continues, so that papers can compare their figures.
 
-A unit's *predecessors* are the unit itself as it was last year, perhaps under another id or in another bloc,
-and the units that were merged into it since. A *member* is a unit in one bloc and one year.
+A unit may have had another id or bloc last year.
 `same` maps each member of this year to the member of last year that is the same unit.
 """
 
@@ -67,15 +66,15 @@ def predecessors_of(blocs: Sequence[TwoYears]) -> list[Predecessors]:
     """
     now, before, same = _members(blocs)
     mergers = _Mergers(_with_moves(same, now, before), before)
-    parts_of = {member: mergers.parts_of(member) for member in now}
+    origins_of = {member: mergers.origins_of(member) for member in now}
     # A former unit that several units claim was divided among them.
-    successor_counts = Counter(part for parts in parts_of.values() for part in parts)
+    successor_counts = Counter(origin for origins in origins_of.values() for origin in origins)
     predecessors: list[dict[str, list[Member]]] = [{} for _ in blocs]
-    for member, parts in parts_of.items():
-        only_its_own = [part for part in parts if part is not None and successor_counts[part] == 1]
+    for member, origins in origins_of.items():
+        only_its_own = [old for old in origins if old is not None and successor_counts[old] == 1]
         # A registration may also say itself that it took over only a share of a former unit.
         took_all_whole = all(share == WHOLE_SHARE for share in member.registration.shares.values())
-        if parts and len(only_its_own) == len(parts) and took_all_whole:
+        if origins and len(only_its_own) == len(origins) and took_all_whole:
             predecessors[member.bloc][member.unit] = only_its_own
     return list(predecessors)
 
@@ -138,17 +137,19 @@ class _Mergers:
         for member in before:
             self._by_id[member.unit].append(member)
 
-    def parts_of(self, member: Member) -> list[Member | None]:
+    def origins_of(self, member: Member) -> list[Member | None]:
         """Return what *member* was last year: itself, and the units merged into it since. None is one not found."""
-        parts: list[Member | None] = []
+        origins: list[Member | None] = []
         merged_earlier: Sequence[str] = ()
         if member in self._same:
-            parts.append(self._same[member])
+            origins.append(self._same[member])
             merged_earlier = self._same[member].registration.merged_from
         # A merger that last year's registration lists already is inside that year's figures.
         formers = member.registration.merged_from
-        parts += [self._find(former, member) for former in formers if former not in merged_earlier]
-        return list(dict.fromkeys(parts))
+        origins += [
+            self._find(former, member) for former in formers if former not in merged_earlier
+        ]
+        return list(dict.fromkeys(origins))
 
     def _find(self, former: str, successor: Member) -> Member | None:
         """Return last year's member that `merged_from` calls *former*; None unless exactly one fits.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
-from covenant_rules.analysis.farthest_results import Gap, farthest_results
+from covenant_rules.analysis.farthest_results import Deviation, farthest_results
 from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
@@ -55,11 +55,11 @@ def _lines(standings: Standings, language: Language) -> Iterator[str]:
         yield say("targets.units_read_at", language, stage_name(standings.stage), *numbers)
     yield from lacking_figures([standings], language)
     yield from _lacking(standings, "targets.lack_targets", (Role.TARGET, Role.SLOT), language)
-    gaps = farthest_results(units)
-    if gaps:
+    deviations = farthest_results(units)
+    if deviations:
         yield say("targets.farthest", language)
-    for gap in gaps:
-        yield _gap_text(gap, language)
+    for deviation in deviations:
+        yield _deviation_text(deviation, language)
 
 
 def lacking_figures(blocs: Iterable[Standings], language: Language) -> Iterator[str]:
@@ -97,21 +97,21 @@ def _lacking(
         yield say(key, language, "; ".join(names))
 
 
-def _gap_text(gap: Gap, language: Language) -> str:
+def _deviation_text(deviation: Deviation, language: Language) -> str:
     """Return a result beside its target or ceiling: "- An Bình: New jobs: 15,400, target 1,600"."""
-    covenant = gap.evidence.shared_covenant
+    covenant = deviation.evidence.shared_covenant
     figure = title_with_period(
-        covenant, describe_target(gap.target, covenant).figure, gap.period or ""
+        covenant, describe_target(deviation.target, covenant).figure, deviation.period or ""
     )
-    # A gap holds its numbers as pairs of numerator and denominator.
-    target = Fraction(*gap.number)
+    # A deviation holds its numbers as pairs of numerator and denominator.
+    target = Fraction(*deviation.number)
     # Rounding must not make the result look equal to its target, or to zero.
-    result = round_without_crossing(Fraction(*gap.result), target, Fraction(0))
+    result = round_without_crossing(Fraction(*deviation.result), target, Fraction(0))
     return say(
-        "targets.beside_ceiling" if gap.target.direction < 0 else "targets.beside_target",
+        "targets.beside_ceiling" if deviation.target.direction < 0 else "targets.beside_target",
         language,
-        gap.evidence.registration.title,
+        deviation.evidence.registration.title,
         upper_first(figure.in_(language)),
-        format_figure(result, gap.target.quantity, language),
-        format_figure(target, gap.target.quantity, language),
+        format_figure(result, deviation.target.quantity, language),
+        format_figure(target, deviation.target.quantity, language),
     )

@@ -143,11 +143,11 @@ class ReviewWording:
         is_figure = not separator
         is_rejection = kind == "invalid"
         if is_figure:
-            subject = measure_title(covenant, change.entry)
+            label = measure_title(covenant, change.entry)
         elif is_rejection:
-            subject = review_text(kind, measure_title(covenant, name))
+            label = review_text(kind, measure_title(covenant, name))
         else:  # another special row, which names its own content, criterion or line
-            subject = review_text(kind, item_title([covenant], name))
+            label = review_text(kind, item_title([covenant], name))
         # A figure's title does not say where it counts, so its criteria are named first.
         criteria = [criterion.id for criterion in covenant.criteria if criterion.id in change.nodes]
         place = Text.same("")
@@ -157,7 +157,7 @@ class ReviewWording:
         after = self._value(covenant, change, change.after)
         # The value of some special rows is their reason, which is not repeated as a note.
         note = f" — {change.note}" if change.note and change.note != change.after else ""
-        return Text.same("{}{}: {} → {}{}").filled(place, subject, before, after, note)
+        return Text.same("{}{}: {} → {}{}").filled(place, label, before, after, note)
 
     def _value(self, covenant: Covenant, change: EntryChange, value: Fraction | str | None) -> Text:
         """Return the value of an entry: words as they are, a figure with its unit, or else points."""

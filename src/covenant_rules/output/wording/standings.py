@@ -127,10 +127,10 @@ def check_code(standings: Standings) -> str:
     sources = standings.bloc.sources
     if not sources:
         return standings.receipt.reports[7:19]  # after "sha256:"
-    parts = [standings.receipt.reports]
+    digests = [standings.receipt.reports]
     for name in sorted(sources):
-        parts += [sources[name].receipt.covenant, check_code(sources[name])]
-    return sha256(" ".join(parts).encode()).hexdigest()[:12]
+        digests += [sources[name].receipt.covenant, check_code(sources[name])]
+    return sha256(" ".join(digests).encode()).hexdigest()[:12]
 
 
 def _status_and_vetoes(standings: Standings, card: Scorecard) -> Iterator[Text]:

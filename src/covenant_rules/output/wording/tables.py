@@ -1,7 +1,6 @@
 """Tables of points that add up as printed; terminal, page, workbook and Word draw the same ones.
 
-A *series* is a column with one cell for each unit. A *step* is what stands between the sum of the parts and
-their total, such as a cap, a rescaling or rounding. It gets a series of its own, so that each row adds up.
+A *step* of the ledger, such as a cap, a rescaling or rounding, gets a column of its own, so that each row adds up.
 """
 
 from __future__ import annotations
@@ -60,7 +59,7 @@ class Cell:
 
 @frozen
 class Series:
-    """One cell for each unit: a part, a step, the sum, or what the sum includes.
+    """A column with one cell for each unit: a node, a step, the sum, or what the sum includes.
 
     *head* is short enough for a column, and *title* says it in full. *step* is the kind of a step.
     """
@@ -93,7 +92,7 @@ class PointsTable:
         return max([self.least_decimals, *needed])
 
     def texts(self, series: Series, language: Language) -> list[str]:
-        """Return the cells of *series*; marks stand first, so that digits stay under one another."""
+        """Return the cells of *series*; signs stand first, so that digits stay under one another."""
         texts = []
         for cell in series.cells:
             if cell.points is None:

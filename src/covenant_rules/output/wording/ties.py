@@ -50,15 +50,15 @@ def _parted(standings: Standings) -> Iterator[tuple[tuple[str, str], Text]]:
 
 def breaker_title(name: str, covenant: Covenant) -> Text:
     """Return a tie-breaker in words: `penalty` is "the penalty", and `penalty 1.2` is "the penalty of “TITLE”"."""
-    kind, _, subject_id = name.partition(" ")
-    if not subject_id:
+    kind, _, item_id = name.partition(" ")
+    if not item_id:
         return word(f"standings.by_{kind}")
-    subject = (
-        all_measures_of(covenant).get(subject_id)
+    item = (
+        all_measures_of(covenant).get(item_id)
         if kind in MEASURE_TIE_BREAKERS
-        else covenant.nodes.get(subject_id)
+        else covenant.nodes.get(item_id)
     )
-    return word(f"standings.by_{kind}_of").filled(subject_id if subject is None else subject.title)
+    return word(f"standings.by_{kind}_of").filled(item_id if item is None else item.title)
 
 
 def _cause(ahead: Result, behind: Result, covenant: Covenant) -> Text:
