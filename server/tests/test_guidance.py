@@ -12,7 +12,7 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Membership, Publication, Sheet, Signature
 from covenant_rules_server.state import results
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.storage import backups
@@ -29,10 +29,10 @@ def next_step(person):
 @pytest.mark.parametrize(
     ("text", "key"),
     [
-        ("points:1@t12", Key(Mark.POINTS, "1", period="t12")),
-        ("not_applicable:@t5", Key(Mark.NOT_APPLICABLE, "", period="t5")),
-        ("slot:1.3:way", Key(Mark.SLOT, "1.3", "way")),
-        ("police.solved_cases", Key(Mark.MEASURE, "police.solved_cases")),
+        ("points:1@t12", Key(Prefix.POINTS, "1", period="t12")),
+        ("not_applicable:@t5", Key(Prefix.NOT_APPLICABLE, "", period="t5")),
+        ("slot:1.3:way", Key(Prefix.SLOT, "1.3", "way")),
+        ("police.solved_cases", Key(Prefix.MEASURE, "police.solved_cases")),
     ],
 )
 def test_a_key_is_taken_apart_and_put_together(text, key):

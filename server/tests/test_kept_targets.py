@@ -5,7 +5,7 @@ import json
 import pytest
 
 from covenant_rules_server.services.editions import draft_of
-from covenant_rules_server.state.levels import printed_levels
+from covenant_rules_server.state.target_values import printed_targets
 
 from .people import upload
 from .test_meanings import HOURS, open_table
@@ -31,7 +31,7 @@ def test_targets_follow_what_the_head_answers():
         files = {"covenant": upload("covenant.yaml", covenant), "registrations": upload("units.yaml", registrations)}
         head.change("setup/upload", files, answers)
         rules = draft_of(bloc.year).rules
-        return [printed_levels(rules, unit) for unit in rules.titles]
+        return [printed_targets(rules, unit) for unit in rules.titles]
 
     kept = [{LEVEL: "200", SLOT: "7"}, {LEVEL: "80", SLOT: "7"}]
     named = draft_of(bloc.year).rules.definition("registrations")

@@ -26,7 +26,7 @@ from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.documents.in_memory import Text
 from covenant_rules.files.loader import with_cells
-from covenant_rules.files.loading_steps import NO_UNITS
+from covenant_rules.files.loading_phases import NO_UNITS
 from covenant_rules.files.recent import load_covenant, load_criterion
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO, absent_zeros, without_other_units
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures

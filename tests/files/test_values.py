@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from covenant_rules.files.tabular.cells import plain_text
-from covenant_rules.files.tabular.marks import parse_mark
+from covenant_rules.files.tabular.special_answers import row_holds
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
@@ -95,5 +95,5 @@ def test_decimals_and_booleans_of_a_database_are_plain():
     [("invalid", "Không hợp lệ", "Hợp lệ"), ("not_applicable", "không thuộc diện", "áp dụng"), ("waiver", "UBND tỉnh", "không miễn")],
 )
 def test_a_word_is_not_taken_for_its_opposite(mark, yes, no):
-    assert parse_mark(mark, yes)
-    assert not parse_mark(mark, no)
+    assert row_holds(mark, yes)
+    assert not row_holds(mark, no)

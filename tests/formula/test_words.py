@@ -9,7 +9,7 @@ from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
-from covenant_rules.formula.words import Working, describe_formula, steps_of
+from covenant_rules.formula.words import Working, describe_formula, workings_of
 from covenant_rules.text.language import Text
 
 X, Y, Z = (Symbol(name) for name in "xyz")
@@ -144,24 +144,24 @@ def test_brackets_stand_where_they_are_needed(outer, inner, text):
 def steps(node, language="en", **values):
     """Return the steps, what was computed; their values are the numbers they end in."""
     numbers = {name: Fraction(value) for name, value in values.items()}
-    return [s.text for s in steps_of(node, numbers, language) if not s.given]
+    return [s.text for s in workings_of(node, numbers, language) if not s.given]
 
 
 def test_a_computation_is_told_from_the_inside_out():
     """What was looked up stands as given, then each operation with its result; the last is the value."""
     node = op(Op.MULTIPLY, number(100), op(Op.DIVIDE, X, Y))
     values = {"x": Fraction(1), "y": Fraction(8)}
-    assert steps_of(node, values, "vi") == (
+    assert workings_of(node, values, "vi") == (
         Working("x = 1", Fraction(1), given=True),
         Working("y = 8", Fraction(8), given=True),
         Working("1 / 8 = 0,125", Fraction(1, 8)),
         Working("100 × 0,125 = 12,5", Fraction(25, 2)),
     )
-    assert steps_of(op(Op.ADD, X, number(1)), {"x": Fraction(1, 2)}, "en") == (
+    assert workings_of(op(Op.ADD, X, number(1)), {"x": Fraction(1, 2)}, "en") == (
         Working("x = 0.5", Fraction(1, 2), given=True),
         Working("0.5 + 1 = 1.5", Fraction(3, 2)),
     )
-    assert steps_of(op(Op.ADD, X, number(1)), {"x": Fraction(1, 2)}, "vi") == (
+    assert workings_of(op(Op.ADD, X, number(1)), {"x": Fraction(1, 2)}, "vi") == (
         Working("x = 0,5", Fraction(1, 2), given=True),
         Working("0,5 + 1 = 1,5", Fraction(3, 2)),
     )
@@ -169,10 +169,10 @@ def test_a_computation_is_told_from_the_inside_out():
 
 def test_a_formula_that_computes_nothing_ends_in_its_number():
     """A number of the sheet is its own value; so is what a last step leaves unchanged."""
-    assert steps_of(number("7.5"), {}, "vi") == (Working("7,5", Fraction("7.5"), given=True),)
-    assert steps_of(X, {"x": Fraction(3)}, "en") == (Working("x = 3", Fraction(3), given=True),)
+    assert workings_of(number("7.5"), {}, "vi") == (Working("7,5", Fraction("7.5"), given=True),)
+    assert workings_of(X, {"x": Fraction(3)}, "en") == (Working("x = 3", Fraction(3), given=True),)
     node = op(Op.MAXIMUM, X, Y)  # the greater one was looked up before the smaller
-    assert steps_of(node, {"x": Fraction(3), "y": Fraction(2)}, "en") == (
+    assert workings_of(node, {"x": Fraction(3), "y": Fraction(2)}, "en") == (
         Working("x = 3", Fraction(3), given=True),
         Working("y = 2", Fraction(2), given=True),
         Working("3", Fraction(3), given=True),

@@ -12,7 +12,7 @@ from covenant_rules.testing import kit
 from covenant_rules.testing.checks import Check
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE
 from covenant_rules.testing.ready_fingerprints import had_ready_fingerprint
-from covenant_rules.testing.subject import Subject, subject
+from covenant_rules.testing.subject import TestedSector, subject
 from covenant_rules.text.language import Text
 
 RELEASED = json.loads(Path(__file__).with_name("released_ready.json").read_text(encoding="utf-8"))
@@ -74,7 +74,7 @@ def test_titles_and_the_order_of_keys_may_change():
 def test_a_new_definition_must_be_committed(monkeypatch):
     found = subject("police")
     others = {name: mark for name, mark in found.committed.items() if "wanted" not in name}
-    monkeypatch.setattr(Subject, "committed", others)
+    monkeypatch.setattr(TestedSector, "committed", others)
 
     assert "--commit" in message(found, "police.wanted")
 
@@ -82,7 +82,7 @@ def test_a_new_definition_must_be_committed(monkeypatch):
 def test_a_plugin_from_before_these_fingerprints_passes_and_is_told(monkeypatch):
     found = subject("police")
     of_rules = {name: mark for name, mark in found.committed.items() if "@" in name and " " not in name}
-    monkeypatch.setattr(Subject, "committed", of_rules)
+    monkeypatch.setattr(TestedSector, "committed", of_rules)
 
     assert message(found, "police.wanted") == ""
     assert "plugins check police --commit" in kit.Conformance(found, ()).closing()
@@ -93,7 +93,7 @@ def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_
     found = subject("police")
     file = tmp_path / "fingerprints.json"
     file.write_bytes(found.file.read_bytes())
-    monkeypatch.setattr(Subject, "file", file)
+    monkeypatch.setattr(TestedSector, "file", file)
 
     def planned():
         return max(check.code for check, _ in kit._binding_checks(found))

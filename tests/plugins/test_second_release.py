@@ -12,7 +12,7 @@ from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import ConformanceFailure, kit
 from covenant_rules.testing.ready_fingerprints import fingerprints_of
-from covenant_rules.testing.subject import LAST_CHECK, Subject, fingerprints
+from covenant_rules.testing.subject import LAST_CHECK, TestedSector, fingerprints
 from covenant_rules.testing.worked_cases import COVENANT
 
 FIRST = """
@@ -127,7 +127,7 @@ def release(tmp_path, monkeypatch):
         file.write_text(source, encoding="utf-8")
         author = runpy.run_path(str(file))["sector"]
         sector = load_sector(author, Origin("works", version))
-        return Subject("works", author, sector, SimpleNamespace(__file__=file), installed=True)
+        return TestedSector("works", author, sector, SimpleNamespace(__file__=file), installed=True)
 
     kit.commit(with_edits({}, "1.0"))
     return with_edits

@@ -32,7 +32,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.tree import evaluate
 from covenant_rules.model.caps import CAPS, Limits, Parts
 from covenant_rules.model.terms import Stage
-from covenant_rules.scoring.parts import limited
+from covenant_rules.scoring.combining import limited
 from covenant_rules.scoring.whole import build_whole_formula, open_symbols
 
 pytestmark = pytest.mark.slow

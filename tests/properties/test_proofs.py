@@ -17,7 +17,7 @@ from tests.support import strategies as some
 import covenant_rules as cr
 from covenant_rules.analysis.proofs.bands import figures_within
 from covenant_rules.analysis.proofs.extremes import DOWN, UP, Extremes
-from covenant_rules.analysis.proofs.losses import Losses, Step
+from covenant_rules.analysis.proofs.losses import Losses, Rise
 from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.smtlib import Precision, translate
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures, Solver
@@ -168,7 +168,7 @@ def test_losses_agree_with_brute_force(formula, condition, sign):
 
     step = Losses(space, formula, {}, list).find(formula, "a", sign)
 
-    if isinstance(step, Step):
+    if isinstance(step, Rise):
         assert falls
         assert all(space.default_values | dict(figures) in grid for figures in (step.figures, step.after))
     elif step is IMPOSSIBLE:

@@ -9,7 +9,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Constant
 from covenant_rules.model.caps import Limits, Parts, apply_caps_stepwise
 from covenant_rules.model.terms import Combine, NotApplicable
-from covenant_rules.scoring.parts import (
+from covenant_rules.scoring.combining import (
     NOTHING,
     Child,
     Removal,

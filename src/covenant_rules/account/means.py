@@ -17,8 +17,8 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, POINTS
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
 from covenant_rules.model.terms import Combine
+from covenant_rules.scoring.combining import KEEPS_STANDARD_POINTS
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.parts import KEEPS_STANDARD_POINTS
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.conditions import value_of

@@ -17,13 +17,13 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, field, frozen
 
+from covenant_rules.awards.entrants import is_unit_level_condition
 from covenant_rules.awards.evaluate import (
     Evaluator,
     expand_named_conditions,
     outside,
     veto_condition,
 )
-from covenant_rules.awards.subjects import is_unit_level_condition
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, OfUnit
 from covenant_rules.model.policy import AwardRule, ClassRule

@@ -19,7 +19,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.engine import batch
 from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.loading_steps import NO_UNITS
+from covenant_rules.files.loading_phases import NO_UNITS
 from covenant_rules.files.year_files import Files
 from covenant_rules.text.language import Language, Text, key_for_count, say
 from covenant_rules.text.progress import reporting_progress_to

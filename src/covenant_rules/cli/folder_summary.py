@@ -9,7 +9,7 @@ from fractions import Fraction
 
 from attrs import Factory, define
 
-from covenant_rules.files.loading_steps import NO_UNITS
+from covenant_rules.files.loading_phases import NO_UNITS
 from covenant_rules.folders.results import FolderRow, ScoredFolder
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.text.diagnostics import render_diagnostics

@@ -35,10 +35,14 @@ from covenant_rules.columns.integers import (
 from covenant_rules.columns.names import YES_NO_KINDS, ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.results import only
 from covenant_rules.files.reports.builder import VALUE_TOO_LONG, borrowed_mark_warning
-from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
+from covenant_rules.files.reports.special_rows import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
-from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark, withdraws_points
+from covenant_rules.files.tabular.special_answers import (
+    is_clear_answer,
+    row_holds,
+    withdraws_points,
+)
 from covenant_rules.files.tabular.values import LONG_NUMBER, may_be_thousands, parse_points
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS, TYPED_DECIMALS
 from covenant_rules.formula.quantity import DIGITS_PER_GROUP, PLAIN_DECIMALS, Unit
@@ -364,7 +368,7 @@ def _parse_cell(cell: object, meaning: ColumnMeaning, decimal_mark: str | None) 
     if isinstance(cell, str) and len(cell) > LARGEST_CELL:
         raise NumberError(diagnostic(VALUE_TOO_LONG, value=cell[:40] + "…"))
     if meaning.kind in YES_NO_KINDS:
-        return Fraction(parse_mark(meaning.kind, cell))
+        return Fraction(row_holds(meaning.kind, cell))
     if meaning.kind is Kind.STATED:
         if withdraws_points(cell):
             raise NotPlainError  # the readers of a folder know whether its stage corrects another

@@ -13,7 +13,7 @@ import numpy as np
 
 from covenant_rules.columns.arrays import Floats, Ints, Mask
 from covenant_rules.columns.wide_rows import Column
-from covenant_rules.formula.program import Code, Step
+from covenant_rules.formula.program import Code, Operation
 
 EPSILON = 2.0**-51  # four times the error of one rounding, which covers that of the bound itself
 DECISIONS = frozenset({Code.DIVIDE, Code.AT_LEAST})
@@ -34,7 +34,7 @@ class _Estimate(NamedTuple):
 
 
 def decide(
-    decision: Step, operations: Iterable[tuple[int, Step]], exact: Mapping[int, Column]
+    decision: Operation, operations: Iterable[tuple[int, Operation]], exact: Mapping[int, Column]
 ) -> tuple[Ints, Mask]:
     """Return the value of a comparison or of a division rounded down, and the rows in which floats cannot decide it.
 

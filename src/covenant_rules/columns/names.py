@@ -20,7 +20,7 @@ from covenant_rules.compiled.one_target import setting_names
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS, Setting, SettingUnit, setting_unit
 from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.files.reports.mark_reader import UNKNOWN_MEASURE
+from covenant_rules.files.reports.special_rows import UNKNOWN_MEASURE
 from covenant_rules.files.tabular.cells import (
     AGREED,
     BLOC,

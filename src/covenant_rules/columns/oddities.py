@@ -13,10 +13,11 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
-from covenant_rules.columns.sources import PARTED_NUMBER, ROW, SKIPPED, Source, as_text
+from covenant_rules.columns.sources import ROW, SKIPPED, SPLIT_NUMBER, Source, as_text
 from covenant_rules.columns.spellings import bare_names
 from covenant_rules.columns.unit_registry import UNIT_ID, UnitRegistry
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT, VALUE, row_by_row
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import (
     NON_UNIT_PATTERN,
@@ -28,7 +29,7 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS, file_cells
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT
-from covenant_rules.files.tabular.tables import Table, find_tables
+from covenant_rules.files.tabular.tables import find_tables
 from covenant_rules.files.tabular.totals import MAX_COMPARED_ROWS, Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, Severity
@@ -195,7 +196,7 @@ def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
 
 def _rows_with_split_numbers(source: Source) -> set[int]:
     """Return the rows of a CSV file that were refused since a decimal comma, as in `95,5`, may have split a number."""
-    return {row for row, (cell,) in source.bad.items() if cell.found.code == PARTED_NUMBER}
+    return {row for row, (cell,) in source.bad.items() if cell.found.code == SPLIT_NUMBER}
 
 
 def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> set[int]:
@@ -204,7 +205,7 @@ def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> s
     confirmed = {
         error.span.line - first_line
         for error in problems
-        if error.span and error.code == PARTED_NUMBER
+        if error.span and error.code == SPLIT_NUMBER
     }
     return _rows_with_split_numbers(source) - confirmed
 

@@ -11,7 +11,7 @@ from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.names import YES_NO_KINDS, KnownColumns, NotPlainError
 from covenant_rules.columns.sources import ROW, Bad, Source, as_text
-from covenant_rules.files.reports.mark_reader import REPORTED_TWICE
+from covenant_rules.files.reports.special_rows import REPORTED_TWICE
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, SELF_SCORE, UNIT, VALUE
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 

@@ -29,7 +29,7 @@ from covenant_rules.columns.wide_rows import (
     partly_wide,
     rows_of,
 )
-from covenant_rules.formula.program import Code, Program, Step
+from covenant_rules.formula.program import Code, Operation, Program
 
 BLOCK = 2**15  # rows whose operations stay in the cache of the processor
 WIDE = 2**63
@@ -37,7 +37,7 @@ SURELY_NARROW = WIDE - 2**16  # a float of that size errs by less than 2**13 aft
 _KINDS = ((np.int8, 2**7), (np.int16, 2**15), (np.int32, 2**31), (np.int64, WIDE))
 _GROWING = frozenset({Code.ADD, Code.SUBTRACT, Code.MULTIPLY})
 
-_STEPS: Mapping[Code, Callable[..., Any]] = {
+_FUNCTIONS: Mapping[Code, Callable[..., Any]] = {
     Code.ADD: operator.add,
     Code.SUBTRACT: operator.sub,
     Code.MULTIPLY: operator.mul,
@@ -62,9 +62,9 @@ class _Job:
     """
 
     number: int
-    operation: Step
+    operation: Operation
     kind: type
-    estimated_before: Sequence[tuple[int, Step]]
+    estimated_before: Sequence[tuple[int, Operation]]
     arguments: frozenset[int]
     last_read: frozenset[int]
 
@@ -80,7 +80,7 @@ class ColumnProgram:
         self._outputs = [n for n in results if program.bounds[n][0] != program.bounds[n][1]]
         self._constants: dict[int, Column] = {
             number: np.array([operation.data], _kind(self._sizes[number]))
-            for number, operation in program.steps.items()
+            for number, operation in program.operations.items()
             if operation.code is Code.CONSTANT
         }
         self._jobs = self._schedule()
@@ -143,7 +143,7 @@ class ColumnProgram:
         Each job also lists the values that can be freed after it. For that the operations are walked backwards, so that
         the first one seen to read a value is the last that needs it.
         """
-        operations = self.program.steps
+        operations = self.program.operations
         estimated = self._operations_to_estimate()
         read_later = {*self._outputs, *self.program.required}
         jobs = []
@@ -177,7 +177,7 @@ class ColumnProgram:
         # Walking backwards, gather the operations whose exact value some later one needs.
         exact = {*self._outputs, *self.program.required}
         estimated = set()
-        for number, operation in reversed([*self.program.steps.items()]):
+        for number, operation in reversed([*self.program.operations.items()]):
             is_wide = self._sizes[number] >= WIDE
             if is_wide and operation.code in ARITHMETIC and number not in exact:
                 estimated.add(number)
@@ -199,12 +199,12 @@ def _broadcast(column: Column, rows: int) -> Column:
     return column if len(column) == rows else np.broadcast_to(column, rows)
 
 
-def _computed(operation: Step, kind: type, values: Mapping[int, Column]) -> Column:
+def _computed(operation: Operation, kind: type, values: Mapping[int, Column]) -> Column:
     """Return the exact values of *operation* in the integer type *kind*; `object` is that of a wide operation."""
     args = [values[arg] for arg in operation.args]
     if kind is object:
         return _computed_wide(operation.code, [partly_wide(arg) for arg in args])
-    result: Ints = _STEPS[operation.code](*[np.asarray(arg, kind) for arg in args])
+    result: Ints = _FUNCTIONS[operation.code](*[np.asarray(arg, kind) for arg in args])
     return result
 
 
@@ -214,7 +214,7 @@ def _computed_wide(code: Code, args: Sequence[PartlyWide]) -> Column:
     So all rows are first computed in 64 bits. Those with a wide argument, or whose result comes near 64 bits
     in floats, are then computed again with Python's integers.
     """
-    function = _STEPS[code]
+    function = _FUNCTIONS[code]
     narrow: Ints = function(*[arg.narrow for arg in args])
     is_wide = np.zeros(len(narrow), bool)
     for arg in args:

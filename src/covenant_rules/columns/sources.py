@@ -53,7 +53,7 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import normalise
 
 WRONG_ROW_LENGTH = "E504"
-PARTED_NUMBER = "E507"
+SPLIT_NUMBER = "E507"
 ROW = "#row"  # the row of the frame or file, counted from 0; with the name of a column, that of its cell
 SERIAL = "#serial"  # the column in which a table numbers its own rows
 SKIPPED = "#skipped"  # before its number, a column that a folder would not read
@@ -455,7 +455,7 @@ def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple
             follows_integer = pl.col(before).str.contains(INTEGER_PATTERN)
             parted = rows.filter(has_digits & follows_integer).select(ROW, name).collect()
             for row, text in parted.iter_rows():
-                error = diagnostic(PARTED_NUMBER, column=name, text=text)
+                error = diagnostic(SPLIT_NUMBER, column=name, text=text)
                 bad[row] = (BadCell(row + 1, name, text, error),)
     return bad
 

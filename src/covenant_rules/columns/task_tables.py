@@ -18,10 +18,11 @@ from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.cells import DEFAULT_DECIMALS, read_cells
 from covenant_rules.columns.names import ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.results import MAX_INT64
-from covenant_rules.columns.sources import PARTED_NUMBER, ROW, Source, as_text, chunks_of
+from covenant_rules.columns.sources import ROW, SPLIT_NUMBER, Source, as_text, chunks_of
 from covenant_rules.columns.spellings import bare_names
 from covenant_rules.files.tabular.cells import BLOC, NOTE, STAGE, TASK, UNIT
 from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.labels import (
     LIST,
@@ -34,7 +35,7 @@ from covenant_rules.files.tabular.labels import (
 )
 from covenant_rules.files.tabular.long_tables import is_long_table
 from covenant_rules.files.tabular.row_facts import read_facts
-from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, Table, find_tables
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, find_tables
 from covenant_rules.files.tabular.task_lists import (
     COEFFICIENT,
     COUNT,
@@ -274,7 +275,7 @@ def _has_rows_of_wrong_length(source: Source) -> bool:
     Rows are also refused if a decimal comma may have split a number, as in `95,5`. That only makes their list odd.
     """
     errors = (refused_cell.found for (refused_cell,) in source.bad.values())
-    return any(error.code != PARTED_NUMBER for error in errors)
+    return any(error.code != SPLIT_NUMBER for error in errors)
 
 
 def _repeated_values(values: Ints) -> Ints:

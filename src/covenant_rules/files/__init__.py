@@ -1,7 +1,7 @@
 """Load a bloc-year from people's files or a program's values, or give every diagnostic at once.
 
 Start at `loader.py`. `year_files.py` finds the files, `year_parts.py` parses them, and `compiled_definition.py`
-compiles them. `loading_steps.py` then adds the results of other years (`links/`), the awards, and the reports
+compiles them. `loading_phases.py` then adds the results of other years (`links/`), the awards, and the reports
 (`tabular/` reads their tables, and `reports/` checks their cells). Word and Excel go through `office_input.py`.
 
 `next_year.py` starts the following year, with the other `next_` files. `conversion.py` turns the model into dicts or

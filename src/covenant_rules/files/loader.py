@@ -16,7 +16,7 @@ from covenant_rules.compiler.covenant import lints
 from covenant_rules.compiler.documents.in_memory import Frame, Values
 from covenant_rules.compiler.documents.problems import Document, Places, Problems
 from covenant_rules.files.compiled_definition import recent_definition
-from covenant_rules.files.loading_steps import (
+from covenant_rules.files.loading_phases import (
     NO_UNITS,
     Loading,
     add_reports,

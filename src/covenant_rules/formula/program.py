@@ -39,7 +39,7 @@ _COMMUTATIVE = frozenset({Code.ADD, Code.MULTIPLY})
 _EXTREMES = frozenset({Code.MINIMUM, Code.MAXIMUM})
 
 
-class Step(NamedTuple):
+class Operation(NamedTuple):
     """One operation; *args* are the numbers of earlier operations, *data* the name of a column or a constant."""
 
     code: Code
@@ -59,7 +59,7 @@ class Program:
         needs_fractions: whether the formulas hold a root or a logarithm, which integers cannot compute.
     """
 
-    steps: Mapping[int, Step]
+    operations: Mapping[int, Operation]
     bounds: Mapping[int, Bounds]
     results: Mapping[str, tuple[int, int]]
     inputs: Mapping[str, int]
@@ -97,11 +97,11 @@ class Builder:
 
     def __init__(self) -> None:
         self.bounds: dict[int, Bounds] = {}
-        self._operations: list[Step] = []
-        self._numbers: dict[Step, int] = {}
+        self._operations: list[Operation] = []
+        self._numbers: dict[Operation, int] = {}
         self._constants: dict[int, int] = {}
 
-    def _operation(self, operation: Step, low: int, high: int) -> int:
+    def _operation(self, operation: Operation, low: int, high: int) -> int:
         number = self._numbers.setdefault(operation, len(self._operations))
         if number == len(self._operations):
             self._operations.append(operation)
@@ -112,12 +112,14 @@ class Builder:
         """Return the operation that takes a column."""
         if low == high:
             return self.constant(low)
-        return self._operation(Step(Code.INPUT, data=name), low, high)
+        return self._operation(Operation(Code.INPUT, data=name), low, high)
 
     def constant(self, value: int) -> int:
         """Return the operation of a constant."""
         if value not in self._constants:
-            self._constants[value] = self._operation(Step(Code.CONSTANT, data=value), value, value)
+            self._constants[value] = self._operation(
+                Operation(Code.CONSTANT, data=value), value, value
+            )
         return self._constants[value]
 
     def value(self, number: int) -> int | None:
@@ -145,7 +147,7 @@ class Builder:
         low, high = bounds_of(code, ends)
         if low == high:
             return self.constant(low)
-        return self._operation(self._shortened(Step(code, args)), low, high)
+        return self._operation(self._shortened(Operation(code, args)), low, high)
 
     def _known_selection(self, condition: int, then: int, otherwise: int) -> int | None:
         """Return the argument that `then if condition else otherwise` always equals, or None."""
@@ -164,14 +166,14 @@ class Builder:
             return second if code is Code.MINIMUM else first
         return None
 
-    def _shortened(self, operation: Step) -> Step:
+    def _shortened(self, operation: Operation) -> Operation:
         """Return `x × 6` for `(x × 2) × 3`, so that the inner operation may not be needed; else *operation* itself."""
         inner = self._operations[operation.args[0]]
         if operation.code is Code.MULTIPLY and inner.code is Code.MULTIPLY:
             first = self.value(inner.args[1])
             second = self.value(operation.args[1])
             if first is not None and second is not None:
-                return Step(Code.MULTIPLY, (inner.args[0], self.constant(first * second)))
+                return Operation(Code.MULTIPLY, (inner.args[0], self.constant(first * second)))
         return operation
 
     def negated(self, condition: int) -> int:

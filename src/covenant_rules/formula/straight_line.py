@@ -18,7 +18,7 @@ from typing import Any, Protocol
 
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 from covenant_rules.formula.lowering import DENOMINATOR_SUFFIX, Shape, lower_to_program
-from covenant_rules.formula.program import Code, Program, Step, UnsupportedFormulaError
+from covenant_rules.formula.program import Code, Operation, Program, UnsupportedFormulaError
 from covenant_rules.formula.quantity import SWITCH, UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, Symbol
@@ -226,10 +226,12 @@ def _operation_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[st
 
     An operation that is used once is written inside its user, so that a branch not taken costs nothing.
     """
-    patterns = {number: _pattern(operation, program) for number, operation in program.steps.items()}
+    patterns = {
+        number: _pattern(operation, program) for number, operation in program.operations.items()
+    }
     uses = _count_uses(program, patterns)
     texts = {}
-    for number, operation in program.steps.items():
+    for number, operation in program.operations.items():
         low, high = program.bounds[number]
         if low == high:  # a constant
             texts[number] = hex(low)
@@ -252,7 +254,7 @@ def _count_uses(program: Program, patterns: Mapping[int, str]) -> Counter[int]:
     """
     uses = Counter(number for pair in program.results.values() for number in pair)
     uses.update(program.required)
-    for number, operation in program.steps.items():
+    for number, operation in program.operations.items():
         uses.update(operation.args)
         repeats_arguments = patterns[number].count("{") > len(operation.args)
         if repeats_arguments:
@@ -273,7 +275,7 @@ def _result_lines(program: Program, texts: Mapping[int, str]) -> Iterator[str]:
     yield f"return [{', '.join(results)}]"
 
 
-def _pattern(operation: Step, program: Program) -> str:
+def _pattern(operation: Operation, program: Program) -> str:
     """Return the pattern of an operation, with a field for each use of an argument."""
     if operation.code in _OF_CONDITIONS and all(
         program.bounds[arg] == (0, 1) for arg in operation.args

@@ -66,7 +66,9 @@ def describe_formula(
     return texts[root]
 
 
-def steps_of(root: Node, values: Mapping[str, Fraction], language: Language) -> tuple[Working, ...]:
+def workings_of(
+    root: Node, values: Mapping[str, Fraction], language: Language
+) -> tuple[Working, ...]:
     """Return how *root* is computed from *values*, one operation at a time; the last gives its value."""
     workings: list[Working] = []
     term = None
@@ -75,7 +77,7 @@ def steps_of(root: Node, values: Mapping[str, Fraction], language: Language) -> 
             text = f"{term.node.name} = {term.value_text(language)}"
             workings.append(Working(text, term.value, given=True))
         elif isinstance(term.node, Apply) and not _changes_nothing(term):
-            workings.append(Working(_step_text(term, language), term.value))
+            workings.append(Working(_term_text(term, language), term.value))
     # `term` is now that of the root.
     if term is not None and (not workings or workings[-1].value != term.value):
         # Nothing was computed: the result is a number of the covenant, or one that was looked up.
@@ -101,7 +103,7 @@ def arithmetic_steps(order: Sequence[Node], values: Mapping[str, Fraction]) -> t
     hidden = _inside_summaries(order)
     terms = list(_evaluate(order, values))
     return tuple(
-        Text.each(partial(_step_text, term))
+        Text.each(partial(_term_text, term))
         for term in _on_the_path(terms)
         if term.operands and term.node not in hidden and not _changes_nothing(term)
     )
@@ -227,7 +229,7 @@ def _operand_text(term: _Term, language: Language) -> str:
     return term.value_text(language).removeprefix("≈ ")
 
 
-def _step_text(term: _Term, language: Language) -> str:
+def _term_text(term: _Term, language: Language) -> str:
     """Return one operation on numbers with its result, such as `3 / 2 = 1.5`.
 
     A choice tells only which branch was taken, a label only its name and value, and a table which row applied. A

@@ -15,9 +15,9 @@ from attrs import frozen
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring._shortcuts.generated_code import evaluate_with_generated_code
+from covenant_rules.scoring.combining import KEEPS_STANDARD_POINTS
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Formulas
-from covenant_rules.scoring.parts import KEEPS_STANDARD_POINTS
 from covenant_rules.scoring.standards import TOTAL, Standards
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone

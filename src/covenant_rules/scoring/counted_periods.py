@@ -12,7 +12,7 @@ from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.switches import Role, id_at_period, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Node
-from covenant_rules.scoring.participation import is_marked
+from covenant_rules.scoring.participation import has_row_for
 
 
 def counts_inside(
@@ -38,7 +38,7 @@ def _is_scored_from_figures(
     node: Content | Criterion, stated: frozenset[str], period: str | None
 ) -> Node:
     """Return the condition that *node* has neither stated points nor an exemption in *period*."""
-    if is_marked(stated, node.id, period):
+    if has_row_for(stated, node.id, period):
         return ZERO
     if node.not_applicable is None:  # the covenant allows no exemption from it
         return ONE

@@ -13,7 +13,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, Node, Op
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Combine, Rounding, Stage
-from covenant_rules.scoring.parts import Child, combine_lines, combined
+from covenant_rules.scoring.combining import Child, combine_lines, combined
 from covenant_rules.text.semantics import undone
 
 

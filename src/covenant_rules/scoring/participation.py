@@ -21,7 +21,7 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 
-def is_marked(keys: Container[str], name: str, period: str | None) -> bool:
+def has_row_for(keys: Container[str], name: str, period: str | None) -> bool:
     """Say whether the *keys* of special rows hold `name` or `name@period`."""
     return name in keys or (period is not None and f"{name}@{period}" in keys)
 
@@ -97,28 +97,28 @@ class Participation:
 
     def _applying_in(self, period: str | None) -> Iterator[Criterion]:
         for content in self.covenant.contents:
-            if is_marked(self.stated, content.id, period):
+            if has_row_for(self.stated, content.id, period):
                 # Points that are stated for a content count in spite of any exemption from it or in it.
                 yield from content.criteria
-            elif not is_marked(self.exempt, content.id, period):
+            elif not has_row_for(self.exempt, content.id, period):
                 yield from (
                     criterion for criterion in content.criteria if self._applies(criterion, period)
                 )
 
     def is_exempt(self, node: str, period: str | None) -> bool:
         """Return whether a content or criterion is itself exempt in *period*, and has no stated points."""
-        return is_marked(self.exempt, node, period) and not is_marked(self.stated, node, period)
+        return has_row_for(self.exempt, node, period) and not has_row_for(self.stated, node, period)
 
     def _applies(self, criterion: Criterion, period: str | None) -> bool:
         """Say whether a criterion applies in *period*, given that its content does."""
         allows_exemption = criterion.not_applicable is not None
-        if not allows_exemption or is_marked(self.stated, criterion.id, period):
+        if not allows_exemption or has_row_for(self.stated, criterion.id, period):
             return True
         # It lapses if all its scoring lines are dated outside the year or the unit's existence.
         scoring_lines = [line for line in criterion.lines if line.effect is Effect.AWARD]
         if scoring_lines and not any(self.in_force_by_name[line.id] for line in scoring_lines):
             return False
-        return not is_marked(self.exempt, criterion.id, period)
+        return not has_row_for(self.exempt, criterion.id, period)
 
     @cached_property
     def worked(self) -> tuple[str | None, ...]:
@@ -172,9 +172,9 @@ class Participation:
             period: tuple(
                 criterion
                 for content in self.covenant.contents
-                if not is_marked(keys, content.id, period)
+                if not has_row_for(keys, content.id, period)
                 for criterion in content.criteria
-                if not is_marked(keys, criterion.id, period)
+                if not has_row_for(keys, criterion.id, period)
             )
             for period in periods
         }
@@ -215,7 +215,7 @@ class Participation:
         return frozenset(
             node
             for node in self.covenant.nodes
-            if all(is_marked(self.exempt, node, period) for period in periods)
+            if all(has_row_for(self.exempt, node, period) for period in periods)
         )
 
     @cached_property
@@ -233,7 +233,9 @@ class Participation:
         nodes_of_any_post = set[str]().union(*nodes_of_each_post)
         for period in self.counted_periods:
             # A known post exempts from the criteria of the others, so that those left fit into one post.
-            left = {node for node in nodes_of_any_post if not is_marked(self.exempt, node, period)}
+            left = {
+                node for node in nodes_of_any_post if not has_row_for(self.exempt, node, period)
+            }
             if left and not any(left <= nodes for nodes in nodes_of_each_post):
                 return True
         return False
@@ -252,7 +254,7 @@ class Participation:
         overridden: dict[str, list[str | None]] = {}
         for content in self.covenant.contents:
             periods = [
-                period for period in self.counted_periods if is_marked(keys, content.id, period)
+                period for period in self.counted_periods if has_row_for(keys, content.id, period)
             ]
             if 0 < len(periods) < len(self.counted_periods):
                 overridden |= {criterion.id: periods for criterion in content.criteria}

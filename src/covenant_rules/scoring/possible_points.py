@@ -16,6 +16,7 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.tree import Calculation, Node
+from covenant_rules.scoring.combining import mean
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Formulas, values_of
 from covenant_rules.scoring.evidence import (
@@ -26,7 +27,6 @@ from covenant_rules.scoring.evidence import (
     known_values,
 )
 from covenant_rules.scoring.open_slots import with_slot_bonuses
-from covenant_rules.scoring.parts import mean
 from covenant_rules.scoring.whole import build_whole_formula, step_symbols
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value

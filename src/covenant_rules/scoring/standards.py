@@ -20,9 +20,9 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Node
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Combine
+from covenant_rules.scoring.combining import KEEPS_STANDARD_POINTS, Child, combined, mean
 from covenant_rules.scoring.counted_periods import counts_inside
-from covenant_rules.scoring.participation import is_marked
-from covenant_rules.scoring.parts import KEEPS_STANDARD_POINTS, Child, combined, mean
+from covenant_rules.scoring.participation import has_row_for
 
 TOTAL = ""
 
@@ -137,7 +137,7 @@ class Standards:
         if isinstance(node, Criterion):
             return tree.all_of(nodes[self.parents[node_id]].applies, nodes[node_id].applies)
         # A content applies if it has stated points, or if both it and one of its criteria apply.
-        if is_marked(self.stated, node_id, period):
+        if has_row_for(self.stated, node_id, period):
             return ONE
         any_criterion = tree.any_of(*(nodes[criterion.id].applies for criterion in node.criteria))
         return tree.all_of(nodes[node_id].applies, any_criterion)
@@ -148,7 +148,7 @@ class Standards:
             return self._of_children(TOTAL, self.covenant.contents, self.covenant.combine, period)
         node = self._nodes[node_id]
         portion: Node = ONE
-        if isinstance(node, Content) and not is_marked(self.stated, node_id, period):
+        if isinstance(node, Content) and not has_row_for(self.stated, node_id, period):
             portion = self._of_children(node_id, node.criteria, node.combine, period)
         # `full` and `zero` give points for the whole standard.
         if_exempt = ONE if node.not_applicable in KEEPS_STANDARD_POINTS else ZERO

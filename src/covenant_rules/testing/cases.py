@@ -16,7 +16,8 @@ from pathlib import Path
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Source
-from covenant_rules.compiler.covenant.lines import LineScope, settings_of
+from covenant_rules.compiler.covenant.lines import settings_of
+from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.compiler.documents.yaml_parser import read_yaml
 from covenant_rules.compiler.structuring import structure

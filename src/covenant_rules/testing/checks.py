@@ -33,7 +33,7 @@ from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
 from covenant_rules.formula.units_of_measure import title_scale
-from covenant_rules.formula.words import readable_value, steps_of
+from covenant_rules.formula.words import readable_value, workings_of
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Better, Rule, build_rule, fits_declared_result
@@ -46,7 +46,7 @@ from covenant_rules.testing.fresh_processes import (
 from covenant_rules.testing.published import Publication
 from covenant_rules.testing.samples import Call, exact_value_text, quantity_of, samples
 from covenant_rules.testing.schemas import disagreements
-from covenant_rules.testing.subject import Subject
+from covenant_rules.testing.subject import TestedSector
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, word
 
@@ -58,7 +58,7 @@ class Check:
     """A check with its code, such as `K07`. *run* takes the sector, and the rule or other thing to check."""
 
     code: str
-    run: Callable[[Subject, Any], Failures]
+    run: Callable[[TestedSector, Any], Failures]
 
     @property
     def title(self) -> Text:
@@ -77,7 +77,7 @@ def _tracing_warnings(rule: Rule, *codes: str) -> Failures:
             yield f"{warning.message('en')}: {warning.help('en')}"
 
 
-def identity(tested: Subject, rule: Rule) -> Failures:
+def identity(tested: TestedSector, rule: Rule) -> Failures:
     """Check that the sector's id equals its name and all ids are plain, NFC and of the sector."""
     if tested.author.id != tested.name:
         yield f"the sector is called `{tested.author.id}`, its entry point `{tested.name}`"
@@ -92,7 +92,7 @@ def identity(tested: Subject, rule: Rule) -> Failures:
 _PLACEHOLDER = re.compile(r"\b(todo|fixme|xxx|tbd|lorem|placeholder)\b|^\W*$", re.IGNORECASE)
 
 
-def words(tested: Subject, rule: Rule) -> Failures:
+def words(tested: TestedSector, rule: Rule) -> Failures:
     """Check that titles exist in both languages, differ, and hold no placeholder; a figure's states no scale."""
     titles = {rule.id: rule.title, tested.author.id: tested.sector.title}
     titles |= {measure.id: measure.title for measure in tested.sector.measures.values()}
@@ -112,7 +112,7 @@ def words(tested: Subject, rule: Rule) -> Failures:
             )
 
 
-def faithful(_: Subject, rule: Rule) -> Failures:
+def faithful(_: TestedSector, rule: Rule) -> Failures:
     """Check that the author's function, called on exact numbers, gives what the formula gives."""
     yield from _tracing_warnings(rule, INEXACT_CONSTANT, NEVER_FOUND)
     for call in _samples(rule):
@@ -122,7 +122,7 @@ def faithful(_: Subject, rule: Rule) -> Failures:
             return
 
 
-def total(_: Subject, rule: Rule) -> Failures:
+def total(_: TestedSector, rule: Rule) -> Failures:
     """Check that no value in range raises, and that every divisor is proved not to be zero."""
     for call in _samples(rule):
         try:
@@ -134,7 +134,7 @@ def total(_: Subject, rule: Rule) -> Failures:
             return
 
 
-def limited(_: Subject, rule: Rule) -> Failures:
+def limited(_: TestedSector, rule: Rule) -> Failures:
     """Check that the points lie in the range proved for the formula, and that range within what the rule declares.
 
     A rule declares it by its return type, for example from 0 to the standard points.
@@ -154,7 +154,7 @@ def limited(_: Subject, rule: Rule) -> Failures:
 _HUGE = Fraction(2**61 - 1)  # a factor that takes a few small figures beyond 64 bits
 
 
-def columnar(_: Subject, rule: Rule) -> Failures:
+def columnar(_: TestedSector, rule: Rule) -> Failures:
     """Check that the evaluator for data frames gives the formula's exact values, for huge figures too."""
     for call in _samples(rule)[:12]:
         formula = call.formula
@@ -208,7 +208,7 @@ def may_move_either_way(rule: Rule) -> bool:
     return rule.reading.promise is Yield.NOT_NEGATIVE
 
 
-def directed(_: Subject, rule: Rule) -> Failures:
+def directed(_: TestedSector, rule: Rule) -> Failures:
     """Check that the rule's `better` is true of its first evidence: proved from the formula, or else on samples."""
     if rule.better is None or not rule.evidence:
         return
@@ -263,7 +263,7 @@ def _values_to_compare(value: Fraction, quantity: Quantity) -> list[Fraction]:
     return [other for other in sorted(higher | ends) if other != value and limits.contains(other)]
 
 
-def pure(tested: Subject, rule: Rule) -> Failures:
+def pure(tested: TestedSector, rule: Rule) -> Failures:
     """Check that tracing the rule again gives the same fingerprint, in this process and in fresh ones."""
     # A function that reads the clock, a random number or the like gives another formula when it is traced again.
     if rule.function is not None:
@@ -280,7 +280,7 @@ def pure(tested: Subject, rule: Rule) -> Failures:
             yield f"a fresh process ({environment}) reads {fingerprints.get(name)}"
 
 
-def schema(_: Subject, rule: Rule) -> Failures:
+def schema(_: TestedSector, rule: Rule) -> Failures:
     """Check that the JSON Schema of the settings accepts exactly what the loader accepts."""
     for call in _samples(rule)[:8]:
         for disagreement in disagreements(call):
@@ -288,7 +288,7 @@ def schema(_: Subject, rule: Rule) -> Failures:
             return
 
 
-def explained(_: Subject, rule: Rule) -> Failures:
+def explained(_: TestedSector, rule: Rule) -> Failures:
     """Check that all evidence is used, and that the account of a sample shows it and ends with the points."""
     # A rule has a formula for each combination of its choices.
     used_anywhere = {symbol.name for symbol in symbols(*rule.reading.formulas.values())}
@@ -297,7 +297,7 @@ def explained(_: Subject, rule: Rule) -> Failures:
             yield f"`{parameter.name}` is asked for, but no formula uses it"
     for call in _samples(rule)[:8]:
         for language in get_args(Language):
-            workings = steps_of(call.formula, call.evidence, language)
+            workings = workings_of(call.formula, call.evidence, language)
             account = "\n".join(working.text for working in workings)
             used = {symbol.name for symbol in symbols(call.formula)}
             for name, value in call.evidence.items():
@@ -313,7 +313,7 @@ def explained(_: Subject, rule: Rule) -> Failures:
 MOST_EDGES = 12
 
 
-def edges(_: Subject, rule: Rule) -> Failures:
+def edges(_: TestedSector, rule: Rule) -> Failures:
     """Check that the function and the formula agree on each threshold, and just beside it."""
     yield from _tracing_warnings(rule, HIDDEN_BAND, REVERSED_CLAMP)
     for sample in _samples(rule)[:12]:
@@ -347,7 +347,7 @@ def _values_at_thresholds(call: Call, rule: Rule, name: str) -> Iterator[Fractio
                 yield value
 
 
-def documented(tested: Subject, rule: Rule) -> Failures:
+def documented(tested: TestedSector, rule: Rule) -> Failures:
     """Check that the rule has a docstring and that the examples in it run."""
     if not rule.doc:
         yield "the rule has no docstring"
@@ -358,14 +358,14 @@ def documented(tested: Subject, rule: Rule) -> Failures:
         yield "an example of the docstring fails:\n" + "".join(output)
 
 
-def light(tested: Subject, _: Rule) -> Failures:
+def light(tested: TestedSector, _: Rule) -> Failures:
     """Check that importing the plugin loads nothing heavy and nothing of a network."""
     modules = forbidden_imports(tested.name)
     if modules:
         yield f"importing `{tested.module.__name__}` loads {', '.join(modules)}"
 
 
-def isolated(tested: Subject, rule: Rule) -> Failures:
+def isolated(tested: TestedSector, rule: Rule) -> Failures:
     """Check that the rule has the same fingerprint when another installed plugin is broken."""
     name = edition_name(rule)
     alone, beside = fingerprints_beside_broken_plugin(tested.name)
@@ -373,7 +373,7 @@ def isolated(tested: Subject, rule: Rule) -> Failures:
         yield "beside a broken plugin the rule reads differently"
 
 
-def stable(tested: Subject, rule: Rule) -> Failures:
+def stable(tested: TestedSector, rule: Rule) -> Failures:
     """Check that a plugin's rule still means what its author committed to `fingerprints.json`."""
     if tested.name != CORE:
         yield from Publication(tested).faults([edition_name(rule)])

@@ -23,7 +23,7 @@ from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, predates_fingerprints
 from covenant_rules.testing.ready_fingerprints import READY
 from covenant_rules.testing.samples import least_points
-from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, Subject
+from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, TestedSector
 from covenant_rules.testing.subject import subject as load_tested
 from covenant_rules.text.language import Language, Text, say, word
 
@@ -37,7 +37,7 @@ EASED_IN_0_8 = ("K15", "K17", "K18")
 Checked = Rule | Ready | LoadedSector
 
 
-def _all_else_is_kept(tested: Subject, sector: LoadedSector) -> Iterator[str]:
+def _all_else_is_kept(tested: TestedSector, sector: LoadedSector) -> Iterator[str]:
     """Check that what K15 leaves out means what was committed: measures, profiles, older editions, all that is gone."""
     checked_by_k15 = {edition_name(rule) for rule in sector.rules.values()}
     checked_by_k15.update(prefix + name for prefix in (USE, INDICATOR) for name in sector.ready)
@@ -92,7 +92,7 @@ class Outcome:
 class Conformance:
     """Everything that the kit found of one sector."""
 
-    tested: Subject
+    tested: TestedSector
     outcomes: tuple[Outcome, ...]
 
     @property
@@ -147,7 +147,7 @@ class Conformance:
 
 
 def check_one(
-    tested: Subject, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
+    tested: TestedSector, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
 ) -> Outcome:
     """Run one check of one rule; *expected* names failures that are known, with their reasons."""
     try:
@@ -160,7 +160,7 @@ def check_one(
     return Outcome(check, rule, "; ".join(messages), is_expected)
 
 
-def _failed_wrongly_before(tested: Subject, check: Check, rule: Checked) -> bool:
+def _failed_wrongly_before(tested: TestedSector, check: Check, rule: Checked) -> bool:
     """Say whether an older kit failed this check wrongly, at the time of the plugin's last `--commit`.
 
     Its author may then have listed it as an expected failure, and must not be failed now that it passes.
@@ -191,7 +191,7 @@ def run_conformance_checks(
     return Conformance(tested, tuple(outcomes))
 
 
-def _binding_checks(tested: Subject) -> Iterator[tuple[Check, Checked]]:
+def _binding_checks(tested: TestedSector) -> Iterator[tuple[Check, Checked]]:
     """Yield the checks that the kit had at the plugin's last `--commit`, each with what it is run on."""
     # Where the file names no last check, its entries show whether 0.3 or 0.4 wrote it.
     implied = LAST_CHECK_OF_0_3 if predates_fingerprints(tested) else LAST_CHECK_OF_0_4
@@ -199,7 +199,7 @@ def _binding_checks(tested: Subject) -> Iterator[tuple[Check, Checked]]:
     return ((check, rule) for check, rule in _every_check(tested) if check.code <= last)
 
 
-def _every_check(tested: Subject) -> Iterator[tuple[Check, Checked]]:
+def _every_check(tested: TestedSector) -> Iterator[tuple[Check, Checked]]:
     """Yield each check with each rule, ready definition or sector that it is for."""
     for rule in tested.sector.rules.values():
         yield from ((check, rule) for check in CHECKS)
@@ -209,7 +209,7 @@ def _every_check(tested: Subject) -> Iterator[tuple[Check, Checked]]:
         yield SECTOR_IS_STABLE, tested.sector
 
 
-def _checkable_sector(name: str, expected: Mapping[str, str]) -> Subject:
+def _checkable_sector(name: str, expected: Mapping[str, str]) -> TestedSector:
     """Load the sector *name*; refuse it if it is empty, or an *expected* failure is unknown or has no reason."""
     tested = load_tested(name)
     if not (tested.sector.rules or tested.sector.ready):
@@ -257,13 +257,13 @@ def conformance(
     return test
 
 
-def corrected_rules(tested: Subject) -> list[str]:
+def corrected_rules(tested: TestedSector) -> list[str]:
     """Return the rules whose committed fingerprint is that of a formula which the library had misread."""
     publication = Publication(tested)
     return list(filter(publication.is_corrected, publication.names))
 
 
-def commit(tested: Subject) -> list[str]:
+def commit(tested: TestedSector) -> list[str]:
     """Write the fingerprints of a sector beside its module, and return the names whose meaning that overwrites.
 
     Raises:

@@ -21,7 +21,7 @@ from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.published import ADVICE_OF_NEW_ID, PUBLISHED, Comparison, changed_formula
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.ready_fingerprints import had_ready_fingerprint, key_before_0_8
-from covenant_rules.testing.subject import Subject
+from covenant_rules.testing.subject import TestedSector
 from covenant_rules.text.semantics import REAL_VALUES
 
 
@@ -29,7 +29,7 @@ from covenant_rules.text.semantics import REAL_VALUES
 class Publication:
     """The definitions of a sector, as they were committed and as they are."""
 
-    tested: Subject
+    tested: TestedSector
 
     @property
     def names(self) -> list[str]:

@@ -23,7 +23,7 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.checks import Check
 from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_fingerprints import READY
-from covenant_rules.testing.subject import Subject, registry_with
+from covenant_rules.testing.subject import TestedSector, registry_with
 from covenant_rules.testing.told_checks import advice_is_true, thresholds_are_stated
 from covenant_rules.testing.worked_cases import COVENANT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
@@ -32,18 +32,18 @@ from covenant_rules.text.language import exact_text
 CASE_KEYS = ("says", "figures", "with", "points", "of", "gives")
 
 
-def predates_fingerprints(tested: Subject) -> bool:
+def predates_fingerprints(tested: TestedSector) -> bool:
     """Say whether no ready definition has a committed fingerprint, as in a plugin written for 0.3."""
     return not any(name.startswith((READY, PUBLISHED)) for name in tested.committed)
 
 
-def unchanged(tested: Subject, ready: Ready) -> Iterator[str]:
+def unchanged(tested: TestedSector, ready: Ready) -> Iterator[str]:
     """Check that the ready definition is the committed one."""
     if not predates_fingerprints(tested):
         yield from Publication(tested).faults([USE + ready.id, INDICATOR + ready.id])
 
 
-def worked(tested: Subject, ready: Ready) -> Iterator[str]:
+def worked(tested: TestedSector, ready: Ready) -> Iterator[str]:
     """Check that it has worked cases and gives what each says; a scorecard must load."""
     registry = registry_with(tested.name)
     if ready.kind is Kind.SCORECARD:

@@ -12,8 +12,9 @@ from fractions import Fraction
 from typing import Any
 
 from covenant_rules.compiled.covenant import Source
-from covenant_rules.compiler.covenant.lines import LineScope, settings_of
+from covenant_rules.compiler.covenant.lines import settings_of
 from covenant_rules.compiler.covenant.registrations import to_yaml_value
+from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.json_schema import settings_object
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity

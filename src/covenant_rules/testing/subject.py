@@ -37,7 +37,7 @@ class ConformanceFailure(Exception):  # noqa: N818  (the name that authors meet 
 
 
 @frozen
-class Subject:
+class TestedSector:
     """A sector under test.
 
     Attributes:
@@ -93,7 +93,7 @@ def fingerprints(sector: LoadedSector) -> dict[str, str]:
 
 
 @cache
-def subject(name: str) -> Subject:
+def subject(name: str) -> TestedSector:
     """Return the sector *name*: the installed one, or that of the module `covenant_rules_NAME`.
 
     Raises:
@@ -128,7 +128,7 @@ def subject(name: str) -> Subject:
         raise ConformanceFailure(
             f"K01 identity: sector `{name}` loads once, and not again: {reason}"
         ) from error
-    return Subject(name, author, sector, module, installed)
+    return TestedSector(name, author, sector, module, installed)
 
 
 def registry_with(name: str) -> Registry:

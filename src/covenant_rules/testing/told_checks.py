@@ -25,7 +25,7 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, substitute
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.testing.subject import LAST_CHECK, Subject, registry_with
+from covenant_rules.testing.subject import LAST_CHECK, TestedSector, registry_with
 from covenant_rules.testing.worked_cases import COVENANT, UNIT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, exact_text
@@ -37,7 +37,7 @@ _NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")  # "1.250,5" or "2/3"
 _EXACT_NUMBER = re.compile(r"\d+(\.\d+|/[1-9]\d*)?")  # "1250.5" or "2/3", but not "1.2.3" or "2/0"
 
 
-def advice_is_true(tested: Subject, ready: Ready) -> Iterator[str]:
+def advice_is_true(tested: TestedSector, ready: Ready) -> Iterator[str]:
     """Check that the account gives true advice in each worked case that earns less than the standard points."""
     for number, bloc in _worked_blocs(tested, ready):
         (criterion,) = bloc.covenant.criteria
@@ -83,7 +83,7 @@ def _earns_as_advised(
     return earned.points.exact == advice.points and advice.points > points_before
 
 
-def thresholds_are_stated(tested: Subject, ready: Ready) -> Iterator[str]:
+def thresholds_are_stated(tested: TestedSector, ready: Ready) -> Iterator[str]:
     """Check that the form of each worked case names every threshold of a rule with `terms`, in both languages."""
     for number, bloc in _worked_blocs(tested, ready):
         for language in get_args(Language):
@@ -99,7 +99,7 @@ def thresholds_are_stated(tested: Subject, ready: Ready) -> Iterator[str]:
                     return
 
 
-def _worked_blocs(tested: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
+def _worked_blocs(tested: TestedSector, ready: Ready) -> Iterator[tuple[int, Bloc]]:
     """Yield the number and the bloc of each worked case of a criterion; K16 names those that do not load."""
     if ready.kind is not Kind.CRITERION:
         return
@@ -112,7 +112,7 @@ def _worked_blocs(tested: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
             yield number, bloc
 
 
-def _load_case(tested: Subject, ready: Ready, case: Case, changes: Mapping[str, str]) -> Bloc:
+def _load_case(tested: TestedSector, ready: Ready, case: Case, changes: Mapping[str, str]) -> Bloc:
     """Load a worked case as a bloc, with *changes* to its figures."""
     points = points_of(ready, case)
     criterion: dict[str, Any] = {"id": "1.1", "points": points, "use": ready.id}

@@ -10,7 +10,7 @@ sector = Sector("own_arithmetic", vi="Thử lỗi", en="Faulty", api=1)
 Share = Annotated[Number, Quantity("percent", low=0, high=200, decimals=2)]
 
 
-program._STEPS[Code.MINIMUM] = program._STEPS[Code.MAXIMUM]
+program._FUNCTIONS[Code.MINIMUM] = program._FUNCTIONS[Code.MAXIMUM]
 
 
 @sector.rule(vi="Tỷ lệ", en="Share")

@@ -20,7 +20,7 @@ from covenant_rules_server.forms.fields import COUNT, StepField, TargetField, Va
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.amounts import decimals_of
 from covenant_rules_server.state.answers import SELF, Answer, Answers
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.reports import answers_in, is_no
@@ -120,7 +120,7 @@ class FiguresForm(RowsForm):
             if is_value_untouched:  # only the note changed, so the stored value passes without being read again
                 value = stored.value
                 fields[f"value:{key}"] = forms.CharField(required=False)
-            elif parsed.prefix == Mark.SLOT and parsed.cell == "target":  # its unit is in other cells of the post
+            elif parsed.prefix == Prefix.SLOT and parsed.cell == "target":  # its unit is in other cells of the post
                 fields[f"value:{key}"] = _target_field(question, data, answers, stage)
             else:
                 fields[f"value:{key}"] = _value_field(question)
@@ -254,9 +254,9 @@ def _value_field(question: Question) -> forms.Field:
     if question.choices and question.kind == "measure" and not question.quantity:  # a measure with named answers
         return forms.ChoiceField(choices=question.choices, required=False)
     key = Key.parse(question.key)
-    if key.prefix == Mark.SLOT and key.cell == "per":  # the step of a slot's bonus
+    if key.prefix == Prefix.SLOT and key.cell == "per":  # the step of a slot's bonus
         return StepField(question.quantity)
-    if key.prefix in (Mark.SLOT, Mark.TARGET):  # anything else that a unit registers
+    if key.prefix in (Prefix.SLOT, Prefix.TARGET):  # anything else that a unit registers
         return TargetField(question.quantity, unit_hint=question.unit_hint)
     return ValueField(question.quantity, unit_hint=question.unit_hint)
 

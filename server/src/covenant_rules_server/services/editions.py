@@ -37,10 +37,10 @@ from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
 from covenant_rules_server.state.kept_targets import with_renamed_targets
 from covenant_rules_server.state.keys import RETIRED, period_of
-from covenant_rules_server.state.levels import left_behind, with_targets_moved
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.rules import Rules, rules_in
 from covenant_rules_server.state.snapshots import Snapshot, last_id
+from covenant_rules_server.state.target_values import left_behind, with_targets_moved
 from covenant_rules_server.state.targets import asks_for_targets
 
 BATCH = 500  # ids in one statement

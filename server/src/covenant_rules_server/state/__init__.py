@@ -9,7 +9,7 @@ Start at `snapshots.py`, a round at one moment: the texts that `rules.py` loads,
 - The work: `permissions.py` says who may do what, `progress.py` how far a unit is, `debts.py` what others still owe,
   `rounds_due.py` which round to work on, and `agenda.py` what each account does next. `log.py` lists all acts.
 - A new edition: `differences.py` compares the texts, `meanings.py` and `renames.py` pair their ids, and `effects.py`
-  finds what would change. `levels.py`, `kept_targets.py` and `references.py` carry targets and conditions over.
+  finds what would change. `target_values.py`, `kept_targets.py` and `references.py` keep targets and conditions.
 - Other years: `sources.py`, `failed_records.py` and `unranked.py`.
 
 An *act* is something stored, such as a figure or a signature. Acts are only added, so a greater `pk` is a later one.

@@ -14,7 +14,7 @@ from attrs import frozen
 
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import SELF, Answer, Answers
-from covenant_rules_server.state.keys import Key, Mark, period_of
+from covenant_rules_server.state.keys import Key, Prefix, period_of
 from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.reports import InvalidFiguresError, read_reports, try_changes
 from covenant_rules_server.state.snapshots import Snapshot
@@ -78,7 +78,7 @@ def _self_stated_juror_points(snapshot: Snapshot, unit: str) -> list[tuple[str, 
         parsed = Key.parse(key)
         # Where months have rounds, a mark on the year-end form leaves the points of those months alone.
         is_of_round = parsed.period == snapshot.round.period or not snapshot.round.parts.exists()
-        is_stated_points = answer.value and parsed.prefix == Mark.POINTS
+        is_stated_points = answer.value and parsed.prefix == Prefix.POINTS
         if is_stated_points and parsed.stem in reserved_keys(snapshot.rules) and is_of_round:
             stated.append((SELF, key))
     return stated
@@ -102,12 +102,12 @@ def _contradicted_points(
     Its errors then show which further points cannot stay.
     """
     saved = snapshot.answers(unit)
-    has_stated_points = any(Key.parse(key).prefix == Mark.POINTS for key in (*saved.own, *saved.decided))
+    has_stated_points = any(Key.parse(key).prefix == Prefix.POINTS for key in (*saved.own, *saved.decided))
     if not has_stated_points:
         return []
     # Points that the changes themselves state are left out, since they displace nothing.
     figure_changes = {
-        key: answer for key, answer in changes.items() if Key.parse(key).prefix != Mark.POINTS or not answer.value
+        key: answer for key, answer in changes.items() if Key.parse(key).prefix != Prefix.POINTS or not answer.value
     }
     group = tuple(
         answers.updated(stage, figure_changes) if answers.unit == unit else answers

@@ -18,8 +18,7 @@ from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.differences import Difference
-from covenant_rules_server.state.keys import Key, Mark
-from covenant_rules_server.state.levels import printed_levels
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.meanings import indicators, meanings
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.questions import reserved_keys
@@ -27,6 +26,7 @@ from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.reports import InvalidFiguresError, stored_reports
 from covenant_rules_server.state.rules import Rules, rules_of_round
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.target_values import printed_targets
 from covenant_rules_server.wording import spoken
 
 
@@ -83,8 +83,8 @@ def target_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Differe
     for registration in new.bloc.registrations:
         name = spoken(registration.title)
         old_id = old_ids.get(registration.unit)
-        old_values = printed_levels(old, old_id) if old_id else {}
-        new_values = printed_levels(new, registration.unit)
+        old_values = printed_targets(old, old_id) if old_id else {}
+        new_values = printed_targets(new, registration.unit)
         for key, old_value in old_values.items():
             # A target without a known new key keeps its own, unless another target has taken that.
             new_key = new_keys.get(key, "" if key in taken_keys else key)
@@ -129,7 +129,7 @@ def _signed_targets(registration: cr.Registration, new_keys: Mapping[str, str]) 
     """Return, for comparing, a unit's target values and the rules in its slots; *new_keys* undo a mere renumbering."""
     values = set()
     for (line_id, setting), value in registration.targets.items():
-        key = str(Key(Mark.TARGET, line_id, setting))
+        key = str(Key(Prefix.TARGET, line_id, setting))
         values.add((new_keys.get(key, key), value))
     lines = (line for filling in registration.slots.values() for line in filling.lines)
     return values, [(line.rule.id, dict(line.settings)) for line in lines]

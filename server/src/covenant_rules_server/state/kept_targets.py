@@ -13,11 +13,16 @@ from typing import Any
 import covenant_rules as cr
 
 from covenant_rules_server.state.fillings import fixed_target, retarget, written_filling
-from covenant_rules_server.state.keys import Key, Mark
-from covenant_rules_server.state.levels import printed_levels, renumbered_targets, targets_by_field, written_value
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.meanings import Meaning, meanings, partners
 from covenant_rules_server.state.renames import Renames, unit_partners
 from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.target_values import (
+    printed_targets,
+    renumbered_targets,
+    targets_by_field,
+    written_value,
+)
 from covenant_rules_server.state.targets import Target
 
 Entry = dict[str, Any]  # what the registrations write of one unit
@@ -29,17 +34,17 @@ def with_targets_kept(old: Rules, new: Rules, keys: Mapping[str, str], units: Ma
     A field is copied only if *new* leaves it empty for all *units*. Both *keys* and *units* give new ids by old ones.
     A target that *new* refuses is left out, and the head sees that in the review of the edit.
     """
-    keys = {key: new_key for key, new_key in keys.items() if Key.parse(key).prefix in (Mark.TARGET, Mark.SLOT)}
+    keys = {key: new_key for key, new_key in keys.items() if Key.parse(key).prefix in (Prefix.TARGET, Prefix.SLOT)}
     units = {unit: new_unit for unit, new_unit in units.items() if new_unit in new.registrations}
     if not keys or not units:
         return new
-    filled_fields = {key for unit in units.values() for key in printed_levels(new, unit)}
+    filled_fields = {key for unit in units.values() for key in printed_targets(new, unit)}
     empty_fields = {key: new_key for key, new_key in keys.items() if new_key not in filled_fields}
 
     # Slots come first, since their fillings bring the lines that some of the numbers belong to.
     for key, new_key in empty_fields.items():
         field = Key.parse(key)
-        if field.prefix == Mark.SLOT and field.cell == "target":
+        if field.prefix == Prefix.SLOT and field.cell == "target":
             with suppress(cr.CovenantError):
                 new = _with_slot(old, new, field.name, Key.parse(new_key).name, units)
     try:
@@ -71,7 +76,7 @@ def with_renamed_targets(old: Rules, new: Rules, renames: Renames) -> Rules:
     # A unit that only the head recognised keeps its targets, unless the new edition gives it some.
     recognised_units = unit_partners(old, new)
     for unit, new_unit in renames.units.items():
-        if unit not in recognised_units and new_unit in new.registrations and not printed_levels(new, new_unit):
+        if unit not in recognised_units and new_unit in new.registrations and not printed_targets(new, new_unit):
             new = with_targets_kept(old, new, paired_by_title, {unit: new_unit})
     return with_targets_kept(old, new, paired_by_head, {unit: renames.unit(unit) for unit in old.titles})
 
@@ -135,7 +140,7 @@ def _copy_measures(filling: Any, old_measures: Mapping[str, Any], new: Rules, re
 
 def _is_same_figure(old: Target, new: Target, key: str) -> bool:
     """Say whether two paired fields ask about the same; a slot stays the same field under another indicator."""
-    return Key.parse(key).prefix != Mark.SLOT or old.unit_hint == new.unit_hint
+    return Key.parse(key).prefix != Prefix.SLOT or old.unit_hint == new.unit_hint
 
 
 def _paired_entries(

@@ -13,7 +13,7 @@ from attrs import evolve, frozen
 RETIRED = "~"  # begins the id of a unit or measure that a later edition no longer has
 
 
-class Mark(StrEnum):
+class Prefix(StrEnum):
     """The kind of row that a key names: a plain measure, stated points, an exemption, a target and so on."""
 
     MEASURE = ""
@@ -38,7 +38,7 @@ class Key:
         period: empty for the whole year.
     """
 
-    prefix: Mark
+    prefix: Prefix
     name: str
     cell: str = ""
     period: str = ""
@@ -49,10 +49,10 @@ class Key:
         stem, _at, period = key.partition("@")
         stem = stem.rpartition(RETIRED)[2]
         prefix, colon, rest = stem.partition(":")
-        if not colon or prefix not in tuple(Mark):  # without a known prefix, all of it is the id of a measure
-            return cls(Mark.MEASURE, stem, period=period)
+        if not colon or prefix not in tuple(Prefix):  # without a known prefix, all of it is the id of a measure
+            return cls(Prefix.MEASURE, stem, period=period)
         name, _colon, cell = rest.partition(":")
-        return cls(Mark(prefix), name, cell, period)
+        return cls(Prefix(prefix), name, cell, period)
 
     def __str__(self) -> str:
         text = f"{self.prefix}:{self.name}" if self.prefix else self.name
@@ -63,7 +63,7 @@ class Key:
     @property
     def is_special(self) -> bool:
         """Whether the key is of a special row, which the answer "no" withdraws."""
-        return self.prefix in (Mark.POINTS, Mark.AGREED, Mark.NOT_APPLICABLE, Mark.INVALID, Mark.WAIVER)
+        return self.prefix in (Prefix.POINTS, Prefix.AGREED, Prefix.NOT_APPLICABLE, Prefix.INVALID, Prefix.WAIVER)
 
     @property
     def stem(self) -> str:

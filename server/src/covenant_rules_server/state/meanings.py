@@ -15,7 +15,7 @@ import covenant_rules as cr
 from attrs import evolve, field, frozen
 
 from covenant_rules_server.state.caching import MAX_YEARS, cached
-from covenant_rules_server.state.keys import Key, Mark, split_period
+from covenant_rules_server.state.keys import Key, Prefix, split_period
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.targets import SLOT_CELLS, Target, lines_of, open_targets, slot_key, typed_measure
 from covenant_rules_server.state.tasks import task_key
@@ -112,14 +112,14 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
     by_key = {}
     for stem, title in titles_by_stem(rules).items():
         key = Key.parse(stem)
-        if key.prefix in (Mark.MEASURE, Mark.INVALID):  # these name a measure
+        if key.prefix in (Prefix.MEASURE, Prefix.INVALID):  # these name a measure
             by_key[stem] = Meaning(
                 title,
                 owners=tuple(outline.measure_owners.get(key.name, ())),
                 counted_in=_counted_in(covenant.measures[key.name].quantity, title),
                 place=outline.measure_places.get(key.name, ()),
             )
-        elif key.prefix in (Mark.TARGET, Mark.WAIVER):  # these name a line
+        elif key.prefix in (Prefix.TARGET, Prefix.WAIVER):  # these name a line
             by_key[stem] = Meaning(
                 title,
                 owners=tuple(outline.line_owners.get(key.name, ())),

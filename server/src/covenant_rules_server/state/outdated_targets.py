@@ -16,7 +16,7 @@ from covenant_rules_server.models import Figure, Round, Sheet, Signature
 from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.fillings import fixed_target
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules, stored_rules
 from covenant_rules_server.state.targets import SLOT_CELLS, open_targets, slot_key
@@ -87,7 +87,7 @@ def _value_in_force(rules: Rules, unit: str, key: str) -> Fraction | None:
     field = Key.parse(key)
     if registration is None:
         return None
-    if field.prefix == Mark.TARGET:  # `target:LINE:SETTING`; else it is `slot:CRITERION:CELL`
+    if field.prefix == Prefix.TARGET:  # `target:LINE:SETTING`; else it is `slot:CRITERION:CELL`
         return registration.targets.get((field.name, field.cell))
     fixed = fixed_target(registration.slots.get(field.name))
     return fixed.value if fixed and field.cell == "target" else None

@@ -8,7 +8,7 @@ from functools import cached_property
 import covenant_rules as cr
 from attrs import frozen
 
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.wording import printed_number
 
 
@@ -51,7 +51,7 @@ class Question:
     def cell(self) -> str:
         """The cell of a slot's row that it asks for, such as `title` for `slot:2.1:title`; else nothing."""
         key = Key.parse(self.key)
-        return key.cell if key.prefix == Mark.SLOT else ""
+        return key.cell if key.prefix == Prefix.SLOT else ""
 
     @property
     def slot(self) -> str:

@@ -18,7 +18,7 @@ from covenant_rules_server.models import Round
 from covenant_rules_server.state import targets
 from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.caching import MAX_YEARS, cached
-from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
+from covenant_rules_server.state.keys import Key, Prefix, in_period, period_of, split_period
 from covenant_rules_server.state.meanings import titles_by_stem
 from covenant_rules_server.state.question_types import Question, Questionnaire, Section, section_heading
 from covenant_rules_server.state.rule_sentences import rule_sentences, sample_rows
@@ -72,8 +72,8 @@ def reserved_keys(rules: Rules) -> frozenset[str]:
         for criterion in content.criteria:
             if any(measures_of_jurors.intersection(line.measures) for line in criterion.lines):
                 for node in (content.id, criterion.id):
-                    keys += [Key(Mark.POINTS, node), Key(Mark.NOT_APPLICABLE, node)]
-                keys += [Key(Mark.WAIVER, line.id) for line in criterion.lines]
+                    keys += [Key(Prefix.POINTS, node), Key(Prefix.NOT_APPLICABLE, node)]
+                keys += [Key(Prefix.WAIVER, line.id) for line in criterion.lines]
     return frozenset(map(str, keys))
 
 
@@ -151,9 +151,9 @@ def _special_sections(questions: Iterable[Question]) -> tuple[list[Section], lis
             sections.append(Section(section_heading(title), [], seldom=question.key not in ("#deciding", "#last_year")))
             if question.key == "#deciding":
                 deciding_rows = sections[-1].questions  # the same list, which the next rows fill
-        elif key.prefix == Mark.NOT_APPLICABLE and not key.name:  # an exemption from the whole period
+        elif key.prefix == Prefix.NOT_APPLICABLE and not key.name:  # an exemption from the whole period
             leave.questions.append(evolve(question, spare=False))
-        elif key.prefix == Mark.AGREED:
+        elif key.prefix == Prefix.AGREED:
             agreed.questions.append(evolve(question, juror=APPRAISER_ONLY))
         else:
             sections[-1].questions.append(question)
@@ -210,7 +210,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
     key = Key.parse(row.key)
     # Who enters it: the unit (None), a juror, or the appraiser where a row could override a juror's mark.
     juror = covenant.jurors.get(key.name)
-    is_special_row_of_mark = juror and key.prefix != Mark.MEASURE  # such as the rejection of a juror's mark
+    is_special_row_of_mark = juror and key.prefix != Prefix.MEASURE  # such as the rejection of a juror's mark
     if is_special_row_of_mark or key.stem in reserved_keys(rules):
         juror = APPRAISER_ONLY
 

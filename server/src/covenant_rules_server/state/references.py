@@ -13,20 +13,20 @@ from typing import Any
 from attrs import frozen
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.state.keys import Key, Mark, in_period, split_period
+from covenant_rules_server.state.keys import Key, Prefix, in_period, split_period
 from covenant_rules_server.state.meanings import meanings, partners
 from covenant_rules_server.state.rules import Rules, load_rules
 from covenant_rules_server.wording import label, spoken
 
 # Whether each kind of tie-breaker or condition names a criterion or a measure.
 NAMED = {
-    "points": Mark.POINTS,
-    "percent": Mark.POINTS,
-    "bonus": Mark.POINTS,
-    "penalty": Mark.POINTS,
-    "measure": Mark.MEASURE,
-    "highest": Mark.MEASURE,
-    "lowest": Mark.MEASURE,
+    "points": Prefix.POINTS,
+    "percent": Prefix.POINTS,
+    "bonus": Prefix.POINTS,
+    "penalty": Prefix.POINTS,
+    "measure": Prefix.MEASURE,
+    "highest": Prefix.MEASURE,
+    "lowest": Prefix.MEASURE,
 }
 
 
@@ -36,7 +36,7 @@ class Reference:
 
     holder: dict[str, Any]
     field: str
-    prefix: Mark
+    prefix: Prefix
 
     @property
     def stem(self) -> str:

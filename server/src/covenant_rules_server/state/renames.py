@@ -16,9 +16,9 @@ from attrs import field, frozen
 from covenant_rules_server.models import Evidence, Figure, Membership, Signature, Year
 from covenant_rules_server.state.answers import Answer, Answers
 from covenant_rules_server.state.keys import RETIRED, in_period, split_period
-from covenant_rules_server.state.levels import left_behind, target_columns
 from covenant_rules_server.state.meanings import Meaning, meanings, moved_periods, partners, sort_of
 from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.target_values import left_behind, target_columns
 
 
 @frozen

@@ -14,7 +14,7 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, cached
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.rules import Rules
 
 ABSENT_ZERO = "W529"  # a unit does not report a figure of which less is better
@@ -120,10 +120,10 @@ def _add_figure(answers: dict[str, Answer], row: Mapping[str, Any]) -> None:
     # "No" in a special row, such as an exemption, takes it back. The server stores that as an empty value.
     is_withdrawn = key.is_special and is_no(row["value"])
     answers[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
-    if is_withdrawn and key.prefix in (Mark.POINTS, Mark.AGREED):
+    if is_withdrawn and key.prefix in (Prefix.POINTS, Prefix.AGREED):
         # A form has one row for stated and agreed points, so its "no" clears both.
-        answers.setdefault(str(evolve(key, prefix=Mark.POINTS)), Answer())
-        answers.setdefault(str(evolve(key, prefix=Mark.AGREED)), Answer())
+        answers.setdefault(str(evolve(key, prefix=Prefix.POINTS)), Answer())
+        answers.setdefault(str(evolve(key, prefix=Prefix.AGREED)), Answer())
 
 
 def _deciding_last(stages: Collection[str], bloc: cr.Bloc) -> list[str]:

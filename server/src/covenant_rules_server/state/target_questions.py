@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.state import targets
 from covenant_rules_server.state.caching import cached
 from covenant_rules_server.state.fillings import TARGET_NAMES, fixed_target
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.question_types import Question, Section, section_heading
 from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indicators, titled
 from covenant_rules_server.state.rule_sentences import rule_sentences
@@ -78,7 +78,7 @@ def _target_question(rules: Rules, unit: str, target: targets.Target) -> Questio
     # asks for it. But if that field is a slot's cell, this question stays to show the number in force.
     asking_key = targets.row_key(covenant, registration, target)
     is_asked_elsewhere = asking_key != target.key
-    shows_value_of_slot = Key.parse(asking_key).prefix == Mark.SLOT and bool(value_text)
+    shows_value_of_slot = Key.parse(asking_key).prefix == Prefix.SLOT and bool(value_text)
     criterion_ids = {line.id: criterion.id for criterion in covenant.criteria for line in criterion.lines}
     return Question(
         target.key,

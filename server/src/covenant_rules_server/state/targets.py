@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES, fixed_target
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.wording import spoken
 
@@ -61,12 +61,12 @@ class Target:
     @property
     def key(self) -> str:
         """The key of its figure, which is also how a scorecard names it while it is missing."""
-        return str(Key(Mark.TARGET, self.line, self.setting))
+        return str(Key(Prefix.TARGET, self.line, self.setting))
 
 
 def slot_key(criterion: str, cell: str) -> str:
     """Return the key of one cell of what a unit registers for a slot."""
-    return str(Key(Mark.SLOT, criterion, cell))
+    return str(Key(Prefix.SLOT, criterion, cell))
 
 
 def own_title(name: str, counted_in: str) -> str:
@@ -201,7 +201,7 @@ def first_key(covenant: cr.Covenant, registration: cr.Registration, target: Targ
         return target.key  # only the target of an indicator is shared between lines
     lines_with_target = (line for line in owner.lines if ("target", (line.id, target.setting)) in line.roles)
     first_line = next(line for line in lines_with_target if set(line.measures) == set(own_line.measures))
-    return str(Key(Mark.TARGET, first_line.id, target.setting))
+    return str(Key(Prefix.TARGET, first_line.id, target.setting))
 
 
 def targets_problem(rules: Rules, answers: Answers) -> str:

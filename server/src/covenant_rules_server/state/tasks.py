@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.targets import RULE_CHOICES, WAYS
 from covenant_rules_server.wording import label, printed_figure, readable_id, unpadded, written
@@ -24,12 +24,12 @@ COLUMNS = {
 
 def task_key(task_list: str, period: str | None) -> str:
     """Return the key of a list in a period."""
-    return str(Key(Mark.TASKS, task_list, period=period or ""))
+    return str(Key(Prefix.TASKS, task_list, period=period or ""))
 
 
 def is_task_list(key: str) -> bool:
     """Say whether a key is that of a list."""
-    return Key.parse(key).prefix == Mark.TASKS
+    return Key.parse(key).prefix == Prefix.TASKS
 
 
 def dump_tasks(tasks: Iterable[Mapping[str, str]]) -> str:
@@ -52,12 +52,12 @@ def task_rows(unit: str, key: str, value: str) -> list[dict[str, str]]:
 def value_text(key: str, value: str) -> str:
     """Return the stored value of any row for a reader: choices by their labels, and numbers as a report has them."""
     parsed = Key.parse(key)
-    if parsed.prefix == Mark.TASKS:
+    if parsed.prefix == Prefix.TASKS:
         return _task_list_text(value)
-    if parsed.prefix == Mark.SLOT and (cell_text := _slot_cell_text(parsed.cell, value)) is not None:
+    if parsed.prefix == Prefix.SLOT and (cell_text := _slot_cell_text(parsed.cell, value)) is not None:
         return cell_text
-    text = readable_id(value) if parsed.prefix == Mark.MEASURE else value  # a measure's value may be a level's id
-    is_figure = parsed.name and parsed.prefix in (Mark.MEASURE, Mark.TARGET, Mark.SLOT)  # and not points or a yes
+    text = readable_id(value) if parsed.prefix == Prefix.MEASURE else value  # a measure's value may be a level's id
+    is_figure = parsed.name and parsed.prefix in (Prefix.MEASURE, Prefix.TARGET, Prefix.SLOT)  # and not points or a yes
     return printed_figure(text) if is_figure else unpadded(written(text))
 
 

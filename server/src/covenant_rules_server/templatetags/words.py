@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from covenant_rules_server import wording
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.meanings import question_id
 from covenant_rules_server.state.questions import key_title
 from covenant_rules_server.state.results import total_decimals
@@ -31,7 +31,7 @@ register.filter(value_text)
 @register.filter
 def criterion_id(rules: Rules, number: str) -> str:
     """Return the id by which a page's script knows the criterion *number*, and which stays if it is renumbered."""
-    return question_id(rules, str(Key(Mark.POINTS, number)))
+    return question_id(rules, str(Key(Prefix.POINTS, number)))
 
 
 @register.filter

@@ -23,7 +23,7 @@ from covenant_rules_server.models import Evidence, Round
 from covenant_rules_server.services import figures
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.answers import FINAL, SELF, Answer
-from covenant_rules_server.state.keys import Key, Mark, period_of
+from covenant_rules_server.state.keys import Key, Prefix, period_of
 from covenant_rules_server.state.permissions import Access, FormRights
 from covenant_rules_server.state.questions import Question, key_title, questionnaire
 from covenant_rules_server.state.reports import read_reports
@@ -133,9 +133,9 @@ def _own_key(key: str, questions: Mapping[str, Question]) -> str:
     only for comparison.
     """
     parsed = Key.parse(key)
-    self_score_key = str(evolve(parsed, prefix=Mark.SELF_SCORE))
+    self_score_key = str(evolve(parsed, prefix=Prefix.SELF_SCORE))
     is_decided_by_others = key in questions and questions[key].juror is not None
-    if parsed.prefix == Mark.POINTS and is_decided_by_others and self_score_key in questions:
+    if parsed.prefix == Prefix.POINTS and is_decided_by_others and self_score_key in questions:
         return self_score_key
     return key
 

@@ -12,7 +12,7 @@ from attrs import evolve
 
 from covenant_rules.analysis.proofs.claims import SIGNS, Claim, claimed_direction, claims_of
 from covenant_rules.analysis.proofs.extremes import DOWN, UP
-from covenant_rules.analysis.proofs.losses import Losses, Step
+from covenant_rules.analysis.proofs.losses import Losses, Rise
 from covenant_rules.analysis.proofs.replay import peer_reports_to_try, replay
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
@@ -88,7 +88,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
                 yield evolve(undecided, verdict=Verdict.PROVED)
                 continue
             witnesses = None
-            if isinstance(loss, Step):  # a loss was found; it is shown between close values
+            if isinstance(loss, Rise):  # a loss was found; it is shown between close values
                 close_pair = losses.narrowed(signed_node, figure, loss, sign)
                 witnesses = _replayed(reports, node, close_pair, sign)
             if witnesses:
@@ -97,7 +97,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
                 yield undecided
 
 
-def _replayed(reports: Reports, node: Node, rise: Step, sign: int) -> tuple[Witness, ...] | None:
+def _replayed(reports: Reports, node: Node, rise: Rise, sign: int) -> tuple[Witness, ...] | None:
     """Confirm a loss that the search found, by scoring both reports of *rise* with the real engine.
 
     The result is the report with the worse figure and then that with the better one, if the latter really earns fewer
@@ -114,7 +114,7 @@ def _replayed(reports: Reports, node: Node, rise: Step, sign: int) -> tuple[Witn
     return None
 
 
-def _readable_pair(reports: Reports, node: Node, rise: Step, sign: int) -> Sequence[Figures]:
+def _readable_pair(reports: Reports, node: Node, rise: Rise, sign: int) -> Sequence[Figures]:
     """Return the two reports of *rise* with all figures that *node* needs, made as round as possible.
 
     The better figure must still earn fewer points in *node*.

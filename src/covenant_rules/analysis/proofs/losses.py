@@ -39,7 +39,7 @@ RANKS = {"rank_highest_first": -1, "rank_lowest_first": 1}
 
 
 @frozen
-class Step:
+class Rise:
     """Some *figures*, and the *changes* with which one of them is higher."""
 
     figures: Figures
@@ -71,11 +71,11 @@ class Losses:
         self.space = space
         self._own_values = own_values
         self._directions = directions(ranges([root]))
-        self._known: dict[tuple[Node, str, int], Step | NoFigures] = {}
+        self._known: dict[tuple[Node, str, int], Rise | NoFigures] = {}
         self._terms: dict[Node, dict[Node, Fraction]] = {}
         self._backgrounds = backgrounds
 
-    def find(self, node: Node, figure: str, sign: int, depth: int = 0) -> Step | NoFigures:
+    def find(self, node: Node, figure: str, sign: int, depth: int = 0) -> Rise | NoFigures:
         """Return a rise in *figure* that lowers *node*, or that raises it if *sign* is negative."""
         key = (node, figure, sign)
         if key not in self._known:
@@ -95,7 +95,7 @@ class Losses:
             self._directions |= directions(ranges([node]))
         return self._directions[node]
 
-    def _search(self, node: Node, figure: str, sign: int, depth: int) -> Step | NoFigures:
+    def _search(self, node: Node, figure: str, sign: int, depth: int) -> Rise | NoFigures:
         """Return two reports between which *figure* rises and the formula *node* moves the wrong way, or why none do.
 
         The solver is slow, so the formula's proved direction is looked at first, and then its subformulas one by one.
@@ -123,7 +123,7 @@ class Losses:
 
     def _search_sum(
         self, node: Node, figure: str, aggregates: Sequence[str], sign: int, depth: int
-    ) -> Step | NoFigures:
+    ) -> Rise | NoFigures:
         """Search the sum *node* for a loss; only terms that read *figure* or the *aggregates* can cause one."""
         factors = self._factors_by_term(node)
         moving_terms = self._terms_reading(factors, {figure, *aggregates})
@@ -161,8 +161,8 @@ class Losses:
         return [term for term in terms if not self._moves(term).keys().isdisjoint(names)]
 
     def _infer_from_subformulas(
-        self, whole: Node, answers: Sequence[Step | NoFigures], sign: int
-    ) -> Step | NoFigures:
+        self, whole: Node, answers: Sequence[Rise | NoFigures], sign: int
+    ) -> Rise | NoFigures:
         """Return what the *answers* for the subformulas show of the *whole*; `UNKNOWN` if they leave it open."""
         if all(answer is IMPOSSIBLE for answer in answers):
             return IMPOSSIBLE  # if no subformula can lose, neither can the whole
@@ -171,22 +171,22 @@ class Losses:
                 return rise
         return UNKNOWN
 
-    def is_loss(self, node: Node, rise: Step, sign: int) -> bool:
+    def is_loss(self, node: Node, rise: Rise, sign: int) -> bool:
         """Say whether *rise* lowers *node*, or raises it if *sign* is negative."""
         change = self.space.value(node, rise.after) - self.space.value(node, rise.figures)
         return sign * change < 0
 
-    def _in_other_reports(self, answers: Sequence[Step | NoFigures]) -> Iterator[Step]:
+    def _in_other_reports(self, answers: Sequence[Rise | NoFigures]) -> Iterator[Rise]:
         """Yield each rise, and the same amid other figures: a cap may hide it in the plainest report."""
         for rise in answers:
-            if isinstance(rise, Step):
+            if isinstance(rise, Rise):
                 yield rise
                 for background in self._backgrounds():
-                    yield Step({**background, **rise.figures}, rise.changes)
+                    yield Rise({**background, **rise.figures}, rise.changes)
 
     def _ask_solver(
         self, node: Node, figure: str, aggregates: Sequence[str], sign: int
-    ) -> Step | NoFigures:
+    ) -> Rise | NoFigures:
         """Ask the solver for a loss in *node*, in which the *aggregates* move with *figure*.
 
         The second report has symbols of its own, such as `late'`, for what changes. All others are shared.
@@ -239,12 +239,12 @@ class Losses:
             if left_out.isdisjoint(self.space.names_in(condition))
         ]
 
-    def _rise_from(self, solution: Figures, names: Iterable[str], changing: Iterable[str]) -> Step:
+    def _rise_from(self, solution: Figures, names: Iterable[str], changing: Iterable[str]) -> Rise:
         """Return the two reports in a *solution*: the figures *names*, and the new values of those *changing*."""
         # A figure that the solver left free gets a value near zero.
         figures = {name: solution.get(name, self.space.default_values[name]) for name in names}
         changes = {name: solution.get(name + RAISED, figures[name]) for name in changing}
-        return Step(figures, changes)
+        return Rise(figures, changes)
 
     def _in_round_figures(self, conditions: Sequence[Node]) -> Figures | None:
         """Solve *conditions* again with fewer decimals, so that an example reads 89.99 and not 89.999999999999.
@@ -266,7 +266,7 @@ class Losses:
         solution = self.space.solver.solve(coarse_conditions, NARROWING_EFFORT)
         return None if isinstance(solution, NoFigures) else solution
 
-    def narrowed(self, node: Node, figure: str, rise: Step, sign: int) -> Step:
+    def narrowed(self, node: Node, figure: str, rise: Rise, sign: int) -> Rise:
         """Return the losing *rise* narrowed to two close values of *figure*, so that a reader sees where it happens.
 
         A loss somewhere between 0 and 100 may become one between 89 and 90.
@@ -286,7 +286,7 @@ class Losses:
         while grain % quantity.grain == 0:
             low = floor(rise.figures[figure] / grain) * grain
             high = ceil(rise.changes[figure] / grain) * grain
-            wider = Step({**rise.figures, figure: low}, {figure: high})
+            wider = Rise({**rise.figures, figure: low}, {figure: high})
             is_allowed = all(
                 quantity.range.contains(end[figure]) and self.space.allows(end, [figure])
                 for end in (wider.figures, wider.after)
@@ -296,7 +296,7 @@ class Losses:
             grain /= 10
         return rise
 
-    def _halved(self, node: Node, figure: str, rise: Step, sign: int, grain: Fraction) -> Step:
+    def _halved(self, node: Node, figure: str, rise: Rise, sign: int, grain: Fraction) -> Rise:
         """Narrow the losing *rise* by bisection, until its values of *figure* are neighbouring multiples of *grain*.
 
         It stops early if the value in the middle would make an invalid report.
@@ -311,8 +311,8 @@ class Losses:
             if middle >= high or not self.space.allows(halfway, [figure]):
                 break
             # If the lower half is no loss, the upper half must be one.
-            lower = Step(rise.figures, {figure: middle})
-            rise = lower if self.is_loss(node, lower, sign) else Step(halfway, rise.changes)
+            lower = Rise(rise.figures, {figure: middle})
+            rise = lower if self.is_loss(node, lower, sign) else Rise(halfway, rise.changes)
         return rise
 
 

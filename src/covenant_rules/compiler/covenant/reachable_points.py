@@ -34,8 +34,8 @@ from covenant_rules.formula.tree import ONE, Node, symbols
 from covenant_rules.model.caps import CAPS, Parts
 from covenant_rules.model.terms import Stage
 from covenant_rules.scoring.ceiling_ties import TIE_UNDER_CEILING, ceilings_over
+from covenant_rules.scoring.combining import combine_lines
 from covenant_rules.scoring.open_slots import with_slot_bonuses
-from covenant_rules.scoring.parts import combine_lines
 from covenant_rules.scoring.whole import OVERALL, Whole, build_whole_formula
 from covenant_rules.text.language import exact_text, word
 

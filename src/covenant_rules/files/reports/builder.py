@@ -36,13 +36,13 @@ from covenant_rules.files.reports.likely_slips import (
     unit_locator,
 )
 from covenant_rules.files.reports.locating import Locate
-from covenant_rules.files.reports.mark_reader import (
+from covenant_rules.files.reports.mergers import check_merged_values
+from covenant_rules.files.reports.rule_decimals import TOO_MANY_DECIMALS, with_advice_for_rule
+from covenant_rules.files.reports.special_rows import (
     REPORTED_TWICE,
     UNKNOWN_MEASURE,
     SpecialRowReader,
 )
-from covenant_rules.files.reports.mergers import check_merged_values
-from covenant_rules.files.reports.rule_decimals import TOO_MANY_DECIMALS, with_advice_for_rule
 from covenant_rules.files.tabular.cells import (
     AGREED,
     INVALID,

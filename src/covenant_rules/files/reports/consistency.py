@@ -18,7 +18,7 @@ from covenant_rules.files.reports.outliers import find_outliers
 from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED
 from covenant_rules.model.terms import Stage
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules.scoring.participation import is_marked
+from covenant_rules.scoring.participation import has_row_for
 from covenant_rules.scoring.possible_points import limits_of_node, points_by_figures
 from covenant_rules.text.diagnostics import Diagnostic, Severity, Span, diagnostic
 from covenant_rules.text.language import Text
@@ -124,7 +124,7 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
         if not limits.contains(points):
             at = locate(report.unit, report.stage, key)
             yield diagnostic(code, at, node=name, value=points, range=limits)
-        elif any(is_marked(exempt, node, period) for period in periods):
+        elif any(has_row_for(exempt, node, period) for period in periods):
             at = locate(report.unit, report.stage, key)
             yield diagnostic(POINTS_AND_EXEMPTION, at, node=name, unit=report.unit)
         if _escapes_rounding(points, node, evidence.shared_covenant):

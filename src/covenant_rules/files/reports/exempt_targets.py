@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from covenant_rules.compiled.bloc import Bloc, Report, shared_covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.covenant.registrations import MISSING_TARGET, missing_targets
-from covenant_rules.scoring.participation import is_marked
+from covenant_rules.scoring.participation import has_row_for
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.memo import once_per_value
 
@@ -54,7 +54,9 @@ def _exempt_ids(report: Report, bloc: Bloc) -> Iterator[str]:
     covenant = shared_covenant(bloc.covenant, registration)
 
     def is_exempt(node: str) -> bool:
-        return all(is_marked(report.not_applicable, node, period) for period in covenant.period_ids)
+        return all(
+            has_row_for(report.not_applicable, node, period) for period in covenant.period_ids
+        )
 
     for content in covenant.contents:
         for criterion in content.criteria:

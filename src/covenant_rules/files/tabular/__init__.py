@@ -6,7 +6,7 @@ Start at `rows.py`, which turns the tables of a file into cells.
 2. `tables.py` finds the tables. `headers.py` finds the header of each, `layout.py` decides what its columns hold, and
    `row_sorter.py` skips totals and signatures. `labels.py` has the words for all these, `vocabulary.py` a bloc's names.
 3. `figures.py` or `task_lists.py` makes the cells.
-4. `values.py` parses a cell's figure, and `marks.py` the yes or no of a special row.
+4. `values.py` parses a cell's figure, and `special_answers.py` the yes or no of a special row.
 
 `long_tables.py`, `bundlers.py` and `plain_rows.py` are shortcuts for large tables, and `limits.py` bounds their size.
 

@@ -23,10 +23,10 @@ from attrs import define, field
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.tabular.cells import MEASURE, NOTE, TASK, FigurePosition
 from covenant_rules.files.tabular.csv_blocks import Columns
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, is_total
 from covenant_rules.files.tabular.row_facts import read_facts
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.task_lists import (
     COEFFICIENT,
     COUNT,

@@ -20,7 +20,7 @@ STATED, WAIVER, NOT_APPLICABLE, INVALID = "points", "waiver", "not_applicable", 
 # The points that a unit gives itself. They are compared with what its figures earn, and never counted.
 SELF_SCORE = "self_score"
 AGREED = "agreed"  # points that a meeting agreed on, whatever the covenant gives
-MARKS = (STATED, AGREED, WAIVER, NOT_APPLICABLE, INVALID, SELF_SCORE)
+PREFIXES = (STATED, AGREED, WAIVER, NOT_APPLICABLE, INVALID, SELF_SCORE)
 LONG_TABLE_COLUMNS = (UNIT, MEASURE, VALUE)
 OPTIONAL_COLUMNS = (STAGE, NOTE, BLOC)
 DEFAULT_STAGE = "final"

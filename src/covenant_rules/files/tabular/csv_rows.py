@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE
 from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN, INTEGER_PATTERN
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import cell_text
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import DIGITS_PER_GROUP
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic

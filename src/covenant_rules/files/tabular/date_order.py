@@ -9,8 +9,8 @@ import re
 from collections.abc import Iterable, Iterator
 
 from covenant_rules.files.tabular.cells import Cell
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import BadCell, cell_text
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 
 UNCLEAR_DATE = "E624"

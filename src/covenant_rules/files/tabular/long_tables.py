@@ -38,13 +38,14 @@ from covenant_rules.files.tabular.cells import (
 from covenant_rules.files.tabular.csv_blocks import Block, Columns, CsvBlocks, IrregularError
 from covenant_rules.files.tabular.csv_reader import TOO_MANY_VALUES
 from covenant_rules.files.tabular.figures import figure_cells
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.labels import LIST, TASK_NUMBERS, column_role, may_be_no_unit
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_LINES, MAX_PLAIN_LINES
 from covenant_rules.files.tabular.row_facts import RowFacts, read_facts
 from covenant_rules.files.tabular.rows import file_cells
-from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, Table, find_tables
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.totals import MAX_COMPARED_ROWS, Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary

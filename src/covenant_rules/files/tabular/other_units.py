@@ -10,9 +10,9 @@ from collections.abc import Iterator
 
 from covenant_rules.files.tabular.cells import MEASURE
 from covenant_rules.files.tabular.figures import listed_units
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Position
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE, names_other_figures
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import (

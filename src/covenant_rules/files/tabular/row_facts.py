@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from covenant_rules.files.tabular.cells import BLOC, DEFAULT_STAGE, STAGE, UNIT
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import BadCell, cell_text
 from covenant_rules.files.tabular.labels import PERIOD, stage_id
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.progress import track_progress
-
-if TYPE_CHECKING:
-    from covenant_rules.files.tabular.tables import Table
 
 BLANK_STAGE = "W512"
 UNKNOWN_PERIOD = "E617"

@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from itertools import filterfalse
-from typing import TYPE_CHECKING
 
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.headers import SAMPLE_ROWS, is_figure
 from covenant_rules.files.tabular.labels import (
@@ -25,9 +25,6 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.semantics import undone
-
-if TYPE_CHECKING:
-    from covenant_rules.files.tabular.tables import Table
 
 DASHES = "-–—"
 # `II. Các xã`, `Cụm 1` (cluster 1), `Ghi chú: …` (note).

@@ -16,6 +16,7 @@ from covenant_rules.files.tabular.code_pages import LOST_LETTERS
 from covenant_rules.files.tabular.csv_rows import sound_rows
 from covenant_rules.files.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules.files.tabular.figures import figure_cells
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import (
@@ -30,7 +31,7 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.layout import Figures, Layout, under_caption
 from covenant_rules.files.tabular.other_units import check_other_units
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT, check_stray_money
-from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
+from covenant_rules.files.tabular.tables import continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.unread_figures import holds_figures
 from covenant_rules.files.tabular.vocabulary import Vocabulary

@@ -11,10 +11,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, islice
 
 from covenant_rules.files.tabular.cells import MEASURE
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid, Position
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import conversion_factor

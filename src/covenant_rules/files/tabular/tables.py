@@ -3,113 +3,27 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
-from attrs import define, evolve, field
+from attrs import evolve
 
 from covenant_rules.files.tabular.captions import read_caption
-from covenant_rules.files.tabular.cells import MEASURE, UNIT
+from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.doubtful_units import rows_of_units, with_columns_of_units
-from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, Position
+from covenant_rules.files.tabular.found_table import NO_CAPTION, Table
+from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.headers import header_at, is_figure
 from covenant_rules.files.tabular.labels import column_role
-from covenant_rules.files.tabular.layout import Figures, Layout, layout_of
+from covenant_rules.files.tabular.layout import Layout, layout_of
 from covenant_rules.files.tabular.row_sorter import DASHES, RowSorter, is_merged_label
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.semantics import is_replay, undone
+from covenant_rules.text.semantics import undone
 
 MAX_TITLE_ROWS = 40
-MANY_ROWS = 200  # from so many on, a frame is read by columns
-_NO_CAPTION = Figures()
 # What may stand between the two parts of a table that the end of a page has cut: `Trang 2 (tiếp theo)`.
 _BETWEEN_PAGES = re.compile(r"(trang|tiếp theo|tiếp|[\W\d])*+", re.IGNORECASE)
-
-
-@define
-class Table:
-    """One table of a grid.
-
-    Attributes:
-        caption: what is said of all its figures.
-        rows: the rows that hold figures.
-        skipped_rows: the others under its header, and the titles above it.
-        is_continuation: whether its header stands in an earlier grid.
-        unit_above: in a continuation, the last unit of the page before.
-        doubtful_units: the place of each unit whose name could also label a total.
-        plainly_named: the rows of a long frame whose names are known to be no totals, signers or ditto marks.
-    """
-
-    grid: Grid
-    layout: Layout
-    caption: Figures
-    rows: list[int] = field(factory=list)
-    skipped_rows: list[int] = field(factory=list)
-    is_continuation: bool = False
-    unit_above: str = ""
-    doubtful_units: dict[str, Position] = field(factory=dict, init=False)
-    plainly_named: set[int] = field(factory=set, init=False)
-
-    @property
-    def is_long_frame(self) -> bool:
-        """Whether it is a program's table of many rows, each with nothing but a `unit` and figures."""
-        is_frame = 0 in self.grid.values and self.layout.header.uses_ids
-        is_bare = self.layout.roles.keys() == {UNIT} and self.caption == _NO_CAPTION
-        return len(self.grid.values) > MANY_ROWS and is_frame and is_bare and not is_replay()
-
-    @property
-    def header_end(self) -> int:
-        """The row of the grid under which its own rows begin."""
-        return 0 if self.is_continuation else self.layout.header.rows[-1]
-
-    def read_rows(self) -> Iterator[tuple[int, Sequence[object]]]:
-        """Yield each row's number and values, padded to the header's width and with merged or implied names."""
-        width = self.layout.width
-        implied_units = self.implied_units()
-        for row in self.rows:
-            values = self.grid.values[row]
-            if len(values) < width or self.grid.merged:  # pad a copy, which may then be changed
-                values = [*values, *[None] * (width - len(values))]
-                if self.grid.merged:
-                    self._unmerge(row, values)
-            if row in implied_units:
-                values = list(values)
-                values[self.layout.roles[UNIT] - 1] = implied_units[row]
-            yield row, values
-
-    def implied_units(self) -> dict[int, str]:
-        """Return the unit of each row that leaves it blank, and so means the one in the row right above.
-
-        An office that lists several measures for each unit often names the unit beside the first only.
-        """
-        header = self.layout.header
-        if header.uses_ids or not {UNIT, MEASURE} <= header.names.keys():
-            return {}
-        # After the end of a page, the first row may go on with the last unit of the page before.
-        row_above_first = min(self.rows, default=0) - 1
-        unit_by_row = {row_above_first: self.unit_above}
-        implied = {}
-        previous = ""
-        for row in self.rows:
-            name = self.grid.text(row, header.names[UNIT])
-            if name and name == previous:  # this table repeats its names, so a blank is a mistake
-                return {}
-            previous = name
-            # A skipped or empty row in between ends the unit's list.
-            unit_by_row[row] = name or unit_by_row.get(row - 1, "")
-            if unit_by_row[row] and not name:
-                implied[row] = unit_by_row[row]
-        return implied
-
-    def _unmerge(self, row: int, values: list[object]) -> None:
-        """Put into *values* the text of each merged area that covers the row; a merged figure becomes a bad cell."""
-        value_columns = self.layout.value_columns
-        for column in (*self.layout.roles.values(), *value_columns):
-            corner = self.grid.merged_area_corners.get((row, column))
-            if corner and corner != (row, column) and (text := self.grid.text(*corner)):
-                # One figure across two units may be of each, or of both together.
-                values[column - 1] = BadCell(MERGED_CELL, text) if column in value_columns else text
 
 
 def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) -> list[Table]:
@@ -310,7 +224,7 @@ def _is_labelled(grid: Grid, row: int, column: int) -> bool:
 def _table(grid: Grid, layout: Layout, titles: list[int], vocabulary: Vocabulary) -> Table:
     """Return a table that has no reports yet, with the caption that its rows of *titles* give."""
     if layout.header.uses_ids and not titles and not grid.caption:
-        return Table(grid, layout, _NO_CAPTION)
+        return Table(grid, layout, NO_CAPTION)
     lists_units = UNIT in layout.roles or any(figures.unit for figures in layout.figures.values())
     caption = read_caption(grid, titles, vocabulary, has_one_unit=not lists_units)
     return Table(grid, layout, caption, skipped_rows=titles)

@@ -25,7 +25,7 @@ from covenant_rules.text.names import NameIndex
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
-    from covenant_rules.files.tabular.tables import Table
+    from covenant_rules.files.tabular.found_table import Table
     from covenant_rules.files.tabular.vocabulary import Vocabulary
     from covenant_rules.model.terms import TaskList
 

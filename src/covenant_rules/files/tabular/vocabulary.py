@@ -13,7 +13,7 @@ from attrs import field, frozen
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.files.tabular.cells import MARKS, plain_text
+from covenant_rules.files.tabular.cells import PREFIXES, plain_text
 from covenant_rules.files.tabular.frame_reader import to_python_scalar
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit, declared_title
@@ -140,7 +140,7 @@ class Vocabulary:
         if len(name) > MAX_NAME_LENGTH:
             return ()
         prefix, colon, rest = name.partition(":")
-        if colon and prefix.strip().lower() in MARKS:  # a special row, such as `Points: 1.2`
+        if colon and prefix.strip().lower() in PREFIXES:  # a special row, such as `Points: 1.2`
             return (f"{prefix.strip().lower()}:{rest.strip()}",)
         if measures := self._measures_titled(name):
             return measures

@@ -27,7 +27,7 @@ class Notices:
         """Note the figures that got a mean only because no covenant says whether they add up."""
         for total in printed:
             if total.is_mean and total.pooling is Pooling.MEAN_BY_DEFAULT:
-                title = total.subject.figure.title
+                title = total.topic.figure.title
                 self._means.append(Text(f"“{upper_first(title.vi)}”", f"“{upper_first(title.en)}”"))
 
     def note_lost_movements(self, template: str, titles: Iterable[Text]) -> None:

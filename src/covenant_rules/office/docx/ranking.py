@@ -52,7 +52,7 @@ def ranking_values(year: Year) -> dict[str, object]:
     points = ranking_table(year.standings)
     remarks = [*_column_notes(year, points), *_rescaled_contents(year)]
     remarks += [
-        note.in_(year.language) for note in (*points.marks(), *standings_notes(year.standings))
+        note.in_(year.language) for note in (*points.sign_notes(), *standings_notes(year.standings))
     ]
     return {"rankings": rankings, "notes": remarks}
 

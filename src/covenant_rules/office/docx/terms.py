@@ -66,7 +66,7 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
         policy,
         TitledWording(covenant, {}, titles, {}),  # the terms need no names of units or violations
         year.language,
-        subject=_kind_of_unit(year),
+        entrant_noun=_kind_of_unit(year),
         bloc_noun=year.kind if year.bloc else "",
         has_bonus=Effect.BONUS in year.effects,
     )

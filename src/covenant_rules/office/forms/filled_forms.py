@@ -34,8 +34,8 @@ from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import is_total
 from covenant_rules.files.tabular.layout import Figures
-from covenant_rules.files.tabular.marks import is_clear_answer
 from covenant_rules.files.tabular.rows import form_task_cells
+from covenant_rules.files.tabular.special_answers import is_clear_answer
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.forms import form_v1
 from covenant_rules.text.diagnostics import Diagnostic, Findings, ReportError, Span, diagnostic

@@ -39,7 +39,7 @@ from covenant_rules.files.reports.form_layout import (
     kind_of_key,
     without_hints,
 )
-from covenant_rules.files.tabular.cells import MARKS
+from covenant_rules.files.tabular.cells import PREFIXES
 from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.office.forms.filled_forms import POINTS, TITLE, FilledRow, Key
 from covenant_rules.text.language import Language
@@ -237,7 +237,7 @@ class Outline:
     def referent(self, key: str) -> str:
         """Return the key of the row that a special row is about; any other row is about itself."""
         prefix, colon, name = key.partition(":")
-        if not colon or prefix not in MARKS:
+        if not colon or prefix not in PREFIXES:
             return key
         if prefix == Kind.INVALID:  # `invalid:late@h1` is about `late@h1`
             referent = name

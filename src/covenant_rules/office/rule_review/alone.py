@@ -15,8 +15,8 @@ from attrs import evolve, field, frozen
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiler.covenant.builder import build_covenant
-from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.covenant.measures import declare_measures
+from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml

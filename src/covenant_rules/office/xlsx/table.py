@@ -1,7 +1,7 @@
 """A table of results on a worksheet of its own; a cell holds the number that it shows.
 
 Points come as an `Interval`, whose `exact` is None while they are still a range, or as a `Cell`. That has its
-`points`, says whether its criterion `applies`, and may have a `mark` that a note under the table explains.
+`points`, says whether its criterion `applies`, and may have a `sign` that a note under the table explains.
 """
 
 from __future__ import annotations
@@ -117,13 +117,13 @@ class Table:
         # A figure is still missing, so the points are a range, which only text can show.
         if points.exact is None:
             return self._write_text(
-                column, value.mark + format_points(points, self.language), style
+                column, value.sign + format_points(points, self.language), style
             )
         number = to_finite_decimal(points.exact)
         # At least the covenant's decimals are shown, and more if the number has them.
         decimals = max(self.decimals, decimal_places(number) or 0)
         # The prefix is part of the format, so that the cell stays a number.
-        prefix = f'"{value.mark}"' if value.mark else ""
+        prefix = f'"{value.sign}"' if value.sign else ""
         number_format = f"{prefix}0.{'0' * decimals}".rstrip(".")
         self.sheet.write_number(
             self.row, column, float(number), self.book.style(style, number_format)

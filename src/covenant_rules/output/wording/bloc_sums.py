@@ -58,7 +58,7 @@ class Figure:
 
 
 @frozen
-class Subject:
+class Topic:
     """What a sum is of: a *figure*, and what it stands *against*. *pace* is the share of a plan that is due."""
 
     figure: Figure
@@ -83,7 +83,7 @@ class Before:
 class Addend:
     """What one unit gives to a sum; *reference* is its whole, its plan or its ceiling."""
 
-    subject: Subject
+    topic: Topic
     unit: str
     value: Fraction
     reference: Fraction
@@ -93,9 +93,9 @@ class Addend:
 
 @frozen
 class Sum:
-    """The addends of one subject, one for each unit."""
+    """The addends of one topic, one for each unit."""
 
-    subject: Subject
+    topic: Topic
     addends: Sequence[Addend]
     pooling: Pooling
 
@@ -126,7 +126,7 @@ class Sum:
         for since, pairs in groups.items():
             value = sum((before.value for _, before in pairs), Fraction(0))
             whole = sum((before.whole for _, before in pairs), Fraction(0))
-            now = Sum(self.subject, [addend for addend, _ in pairs], self.pooling)
+            now = Sum(self.topic, [addend for addend, _ in pairs], self.pooling)
             yield now, Before(value, since, whole)
 
 
@@ -135,19 +135,19 @@ def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
 
     A unit counts once, however many rules use its figure.
     """
-    by_subject = defaultdict[Subject, dict[str, Addend]](dict)
+    by_topic = defaultdict[Topic, dict[str, Addend]](dict)
     units_with_goal = defaultdict[Figure, set[str]](set)
     for addend in addends:
-        by_subject[addend.subject].setdefault(addend.unit, addend)
-        if addend.subject.against in (Against.PLAN, Against.CEILING, Against.GOAL):
-            units_with_goal[addend.subject.figure].add(addend.unit)
-    for subject, by_unit in by_subject.items():
-        is_bare = subject.against is Against.NOTHING
-        if is_bare and by_unit.keys() <= units_with_goal[subject.figure]:
+        by_topic[addend.topic].setdefault(addend.unit, addend)
+        if addend.topic.against in (Against.PLAN, Against.CEILING, Against.GOAL):
+            units_with_goal[addend.topic.figure].add(addend.unit)
+    for topic, by_unit in by_topic.items():
+        is_bare = topic.against is Against.NOTHING
+        if is_bare and by_unit.keys() <= units_with_goal[topic.figure]:
             continue  # the same figures are printed beside their plans, which says more
         # Where covenants disagree, a stated mean wins over a sum, and a sum over a mean that is only the default.
         pooling = max(addend.pooling for addend in by_unit.values())
-        total = Sum(subject, list(by_unit.values()), pooling)
+        total = Sum(topic, list(by_unit.values()), pooling)
         # A sum of nothing but zeros, in both years, is not worth a sentence.
         earlier_values = (before.value for _, before in total.with_earlier_sums())
         if total.value or total.reference or any(earlier_values):
@@ -207,18 +207,18 @@ class UnitFigures:
         # Both must be put together in the same way, so the choice that takes precedence holds for both.
         pooling = max(part_pooling, whole_pooling)
         if is_of_plan(outcome.indicator):  # the whole is the plan for the part
-            subject = Subject(self._figure(part), Against.PLAN)
-            yield Addend(subject, self.unit, part_value, whole_value, part_before, pooling)
+            topic = Topic(self._figure(part), Against.PLAN)
+            yield Addend(topic, self.unit, part_value, whole_value, part_before, pooling)
             return
         # An ordinary rate, with last year's part and whole if both are known.
         rate_before = None
         if last_share := self.last_year.share(self.unit, share, self.period):
             last_part, last_whole = last_share
             rate_before = Before(last_part, self.last_year.earlier_time(), whole=last_whole)
-        subject = Subject(self._figure(part), Against.WHOLE, self._figure(whole))
-        yield Addend(subject, self.unit, part_value, whole_value, rate_before, pooling)
+        topic = Topic(self._figure(part), Against.WHOLE, self._figure(whole))
+        yield Addend(topic, self.unit, part_value, whole_value, rate_before, pooling)
         if part_before is not None:  # the part is also compared by itself with its earlier value
-            part_alone = Subject(subject.figure)
+            part_alone = Topic(topic.figure)
             no_reference = Fraction(0)
             yield Addend(part_alone, self.unit, part_value, no_reference, part_before, pooling)
 
@@ -245,12 +245,12 @@ class UnitFigures:
             is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
             if is_amount and not is_bare_penalty:
                 no_goal = Fraction(0)
-                yield Addend(Subject(figure), self.unit, outcome.result, no_goal, before, pooling)
+                yield Addend(Topic(figure), self.unit, outcome.result, no_goal, before, pooling)
             return
         # A better place is a smaller number, so a count of which more is better is an amount too.
         if outcome.reference is not None and (is_amount or indicator.more_is_better):
-            subject = Subject(figure, GOAL_BY_DIRECTION[indicator.direction], pace=due_share)
-            yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
+            topic = Topic(figure, GOAL_BY_DIRECTION[indicator.direction], pace=due_share)
+            yield Addend(topic, self.unit, outcome.result, outcome.reference, before, pooling)
 
     def _figure(self, symbol: Symbol) -> Figure:
         """Return the measure behind a symbol of a formula, in this period, titled as inside a sentence."""

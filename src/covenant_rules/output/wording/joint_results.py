@@ -16,7 +16,7 @@ from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import bare_title, upper_first
 from covenant_rules.formula.quantity import Measure, Unit
-from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
+from covenant_rules.output.wording.bloc_sums import Sum, Topic, UnitFigures, add_up
 from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
 from covenant_rules.output.wording.report_phrases import title_before
 from covenant_rules.output.wording.typed_targets import measure_of
@@ -83,13 +83,13 @@ class _Entry:
         return self.overview.is_review and not self.overview.has_figures(self.card, self.criterion)
 
     @property
-    def subjects(self) -> list[Subject]:
+    def topics(self) -> list[Topic]:
         """What its figures are added to, such as revenue beside its plan."""
         if self.card.filled.periods:
             return []  # each period has sums of its own, and none is of the whole year
         figures = UnitFigures(self.overview.last_year, self.card.unit, period=None)
         return [
-            addend.subject
+            addend.topic
             for outcome in self.outcomes
             for addend in figures.of_outcome(outcome, earlier={})
         ]
@@ -122,55 +122,51 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
 
     # Word the sums. A target that only one unit has was worded above with all its figures.
     lone_entries = [target[0] for target in without_sum if len(target) == 1]
-    worded_above = {subject for entry in lone_entries for subject in entry.subjects}
+    worded_above = {topic for entry in lone_entries for topic in entry.topics}
     positions = _positions(blocs, targets)
-    for subject, total in sums.items():
-        entries = list(entries_by_sum[subject].values())
+    for topic, total in sums.items():
+        entries = list(entries_by_sum[topic].values())
         # Such a figure is told again only with something new: a target, further units or an earlier year.
         says_more = entries or len(total.addends) > 1 or any(total.with_earlier_sums())
-        if subject in worded_above and not says_more:
+        if topic in worded_above and not says_more:
             continue
         overview, _ = blocs[0]  # any will do, since all have one language and the same months
         results.append(_summed(overview, total, entries, _position_of_sum(total, positions)))
     return sorted(results, key=lambda result: result.position)
 
 
-def _sums_over_blocs(blocs: Sequence[KeyedBloc]) -> dict[Subject, Sum]:
+def _sums_over_blocs(blocs: Sequence[KeyedBloc]) -> dict[Topic, Sum]:
     """Add up the units' figures. Units go by their keys, so that one that sits in two blocs counts once."""
     addends = [
         evolve(addend, unit=keys[addend.unit])
         for overview, keys in blocs
         for addend in overview.addends(overview.standings.covenant.criteria)
     ]
-    return {total.subject: total for total in add_up(addends)}
+    return {total.topic: total for total in add_up(addends)}
 
 
 def _position_of_sum(total: Sum, positions: Mapping[tuple[str, str | None], Position]) -> Position:
     """Return where a sum is told: with the first target that uses its figure, or else at the end of that bloc."""
-    measure, _, _period = total.subject.figure.name.partition("@")
+    measure, _, _period = total.topic.figure.name.partition("@")
     first_unit = total.addends[0].unit
     end_of_bloc = positions[first_unit, None]
     return positions.get((first_unit, measure), end_of_bloc)
 
 
 def _assign_to_sums(
-    targets: Sequence[Sequence[_Entry]], sums: Mapping[Subject, Sum]
-) -> tuple[defaultdict[Subject, dict[str, _Entry]], list[Sequence[_Entry]]]:
+    targets: Sequence[Sequence[_Entry]], sums: Mapping[Topic, Sum]
+) -> tuple[defaultdict[Topic, dict[str, _Entry]], list[Sequence[_Entry]]]:
     """Return for each sum the entries that are reported with it, by unit; and the targets that have no sum.
 
     A target is reported with the sum of its only figure, unless that sum has another target of the same unit already.
     """
-    entries_by_sum = defaultdict[Subject, dict[str, _Entry]](dict)
+    entries_by_sum = defaultdict[Topic, dict[str, _Entry]](dict)
     without_sum = []
     for entries in targets:
         units = {entry.key: entry for entry in entries}
-        subject = _only_subject(entries)
-        if (
-            subject is not None
-            and subject in sums
-            and entries_by_sum[subject].keys().isdisjoint(units)
-        ):
-            entries_by_sum[subject] |= units
+        topic = _only_topic(entries)
+        if topic is not None and topic in sums and entries_by_sum[topic].keys().isdisjoint(units):
+            entries_by_sum[topic] |= units
         else:
             without_sum.append(entries)
     return entries_by_sum, without_sum
@@ -235,12 +231,12 @@ def _is_result(criterion: Criterion, outcomes: Sequence[Outcome]) -> bool:
     return has_figures and bool(criterion.points)
 
 
-def _only_subject(entries: Sequence[_Entry]) -> Subject | None:
+def _only_topic(entries: Sequence[_Entry]) -> Topic | None:
     """Return the one sum that holds all figures of a target, if there is one."""
     if any(len(entry.outcomes) > 1 for entry in entries):
         return None
-    subjects = {subject for entry in entries for subject in entry.subjects}
-    return subjects.pop() if len(subjects) == 1 else None
+    topics = {topic for entry in entries for topic in entry.topics}
+    return topics.pop() if len(topics) == 1 else None
 
 
 def _summed(

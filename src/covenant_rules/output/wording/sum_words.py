@@ -78,7 +78,7 @@ class SumWords:
     @property
     def title(self) -> str:
         """The figure, as it stands inside a sentence."""
-        figure = self.total.subject.figure
+        figure = self.total.topic.figure
         title, _ = self._split(figure)
         return title if figure.period is None else f"{title} ({figure.period.in_(self.language)})"
 
@@ -117,7 +117,7 @@ class SumWords:
 
     def _repeats(self, heading: str) -> bool:
         """Say whether *heading* is the figure's title, with or without its unit of measure."""
-        figure = self.total.subject.figure
+        figure = self.total.topic.figure
         if figure.period is None and heading.lower() == figure.title.in_(self.language).lower():
             return True
         return heading.lower() == self.title.lower()
@@ -146,7 +146,7 @@ class SumWords:
 
     def _amount_text(self, added: Fraction, figure: Figure | None = None) -> str:
         """Return a sum over these units, or its mean, with the unit of measure."""
-        figure = figure or self.total.subject.figure
+        figure = figure or self.total.topic.figure
         number = format_figure(self._printed(added), Quantity(figure.unit), self.language)
         return f"{number} {self._split(figure)[1]}".strip()
 
@@ -154,12 +154,12 @@ class SumWords:
         """Return this year's amount, "120 ha", or its rate, "26/27, or 96.3 % of files", without comparisons."""
         language = self.language
         total = self.total
-        whole = total.subject.whole
+        whole = total.topic.whole
         part = self._amount_text(total.value)
         if whole is None or total.reference <= 0:  # no rate, or a rate of nothing
             return part
         whole_title, whole_unit = self._split(whole)
-        if whole_unit == self._split(total.subject.figure)[1]:
+        if whole_unit == self._split(total.topic.figure)[1]:
             # The unit is said once, after the whole.
             part = format_number(self._printed(total.value), language)
         share = format_share(total.value, total.reference, language)
@@ -170,18 +170,18 @@ class SumWords:
         """Return what follows the amount: " (limit 10)", " (target 10)" or ", reaching 80 % of the plan …"."""
         language = self.language
         total = self.total
-        subject = total.subject
+        topic = total.topic
         # A rate has named its whole already, and a reference of 0 gives nothing to compare with.
-        if subject.against is Against.WHOLE or total.reference <= 0:
+        if topic.against is Against.WHOLE or total.reference <= 0:
             return ""
         reference = self._amount_text(total.reference)
         # Less than a ceiling is no shortfall, so the two sums only stand side by side. So they do where it is not
         # known whether more or less is better.
-        if subject.against in (Against.CEILING, Against.GOAL):
-            key = "with_ceiling" if subject.against is Against.CEILING else "with_target"
+        if topic.against in (Against.CEILING, Against.GOAL):
+            key = "with_ceiling" if topic.against is Against.CEILING else "with_target"
             amount = ""  # the caller has printed it
             return say(f"overview.{key}", language, amount, reference)
-        due_share = subject.pace
+        due_share = topic.pace
         if self.is_mid_year and due_share == 1:  # the whole year's plan, so nobody is short yet
             return f", {format_progress(total.value, total.reference, language)} ({reference})"
         plan = format_plan(
@@ -210,12 +210,12 @@ class SumWords:
     def change_text(self, before: Before) -> str | None:
         """Return how the amount or the rate differs from the one *before*; None if either is a rate of nothing."""
         total = self.total
-        is_rate = total.subject.against is Against.WHOLE
+        is_rate = total.topic.against is Against.WHOLE
         if not is_rate:
             return format_change(
                 total.value,
                 before.value,
-                Quantity(total.subject.figure.unit),
+                Quantity(total.topic.figure.unit),
                 self.language,
                 since=before.since,
                 amount=self._amount_text,

@@ -50,7 +50,7 @@ class Cell:
     applies: bool = True
 
     @property
-    def mark(self) -> str:
+    def sign(self) -> str:
         """The sign that a note under the table explains."""
         if self.points is not None and not self.applies:
             return GRANTED
@@ -100,7 +100,7 @@ class PointsTable:
             else:
                 signed = series.kind == RowKind.STEP
                 texts.append(
-                    cell.mark + format_points(cell.points, language, self.decimals, signed=signed)
+                    cell.sign + format_points(cell.points, language, self.decimals, signed=signed)
                 )
         return texts
 
@@ -109,14 +109,14 @@ class PointsTable:
         for series in self.series:
             if series.kind == RowKind.STEP and series.head != series.title:
                 yield Text.joined(": ", [series.head, series.title])
-        yield from self.marks()
+        yield from self.sign_notes()
 
-    def marks(self) -> Iterator[Text]:
+    def sign_notes(self) -> Iterator[Text]:
         """Yield what the signs in the cells mean."""
         cells = [cell for series in self.series for cell in series.cells]
         if any(cell.points is None and not cell.applies for cell in cells):
             yield word("standings.exempt_means")
-        if any(cell.mark == GRANTED for cell in cells):
+        if any(cell.sign == GRANTED for cell in cells):
             yield word("standings.granted_means")
         if any(cell.points and cell.points.exact is None for cell in cells):
             yield word("sentences.ranges")

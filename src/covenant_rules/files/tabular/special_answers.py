@@ -48,13 +48,13 @@ _LACKS_SOMETHING = re.compile(
 _NUMBER = re.compile(r"[+-]?[0-9.,]+")
 
 
-def parse_mark(prefix: str, value: object) -> bool:
+def row_holds(prefix: str, value: object) -> bool:
     """Say whether *value* makes a special row hold. Words that are no known answer do: they say by whom or why.
 
     Raises:
         NumberError: it is unclear, as `2` and `Chưa rõ` (not clear yet) are.
 
-    >>> parse_mark("invalid", "hợp lệ"), parse_mark("not_applicable", "Không thuộc diện")
+    >>> row_holds("invalid", "hợp lệ"), row_holds("not_applicable", "Không thuộc diện")
     (False, True)
     """
     if isinstance(value, BadCell):

@@ -32,7 +32,7 @@ def is_unit_level_condition(condition: Condition) -> bool:
     return is_result and not undone("conditions-on-people")
 
 
-def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:
+def entrant_kinds(policy: Policy, condition: Condition) -> frozenset[To]:
     """Return whether a single *condition* can hold of units, of people, or of both.
 
     Only units have points and classes. For an award, a group or a ballot, it depends on whom that is for.
@@ -103,7 +103,7 @@ def personal_veto(policy: Policy, veto: Condition, *, negated: bool = False) -> 
         case Marked("holds", names):
             named = tuple(AllOf(rule.when) for rule in policy.conditions if rule.id in names)
             return personal_veto(policy, AnyOf(named), negated=negated)
-    if To.PEOPLE in possible_subjects(policy, veto):
+    if To.PEOPLE in entrant_kinds(policy, veto):
         return veto
     # It must not strike: `AnyOf(())` never holds, and `AllOf(())` always does, which the `not` reverses.
     return AllOf(()) if negated else AnyOf(())

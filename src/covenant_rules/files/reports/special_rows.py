@@ -24,15 +24,19 @@ from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import (
     AGREED,
     INVALID,
-    MARKS,
     NOT_APPLICABLE,
+    PREFIXES,
     SELF_SCORE,
     STATED,
     WAIVER,
     Cell,
 )
 from covenant_rules.files.tabular.grid import cell_text
-from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark, withdraws_points
+from covenant_rules.files.tabular.special_answers import (
+    is_clear_answer,
+    row_holds,
+    withdraws_points,
+)
 from covenant_rules.files.tabular.values import parse_points
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.model.terms import ALWAYS
@@ -95,8 +99,8 @@ class SpecialRowReader:
         elif prefix in (WAIVER, NOT_APPLICABLE, INVALID):
             self._take_yes_or_no(cell, draft)
         else:
-            prefixes = ", ".join(f"{known}:" for known in MARKS)
-            near = did_you_mean(prefix, MARKS)
+            prefixes = ", ".join(f"{known}:" for known in PREFIXES)
+            near = did_you_mean(prefix, PREFIXES)
             self.problems.append(
                 diagnostic(
                     UNKNOWN_PREFIX,
@@ -110,7 +114,7 @@ class SpecialRowReader:
     def _take_yes_or_no(self, cell: Cell, draft: Draft) -> None:
         """Take a waiver, exemption or rejection if its value means yes, and warn if that value is unclear."""
         prefix, _, name = cell.measure.partition(":")
-        holds = parse_mark(prefix, cell.value)
+        holds = row_holds(prefix, cell.value)
         # The reason was typed in place of the answer, so it becomes the note.
         if _holds_its_reason(prefix, cell):
             cell = cell._replace(note=cell_text(cell.value))

@@ -36,7 +36,7 @@ def target_columns(rules: Rules) -> dict[str, dict[str, Fraction]]:
     return dict(columns)
 
 
-def printed_levels(rules: Rules, unit: str) -> dict[str, str]:
+def printed_targets(rules: Rules, unit: str) -> dict[str, str]:
     """Return the values of a unit for a reader, those of its slots too, by the fields that ask for them."""
     covenant = rules.bloc.covenant
     registration = rules.registrations[unit]
