@@ -1,7 +1,7 @@
 """Warn where a table gives a figure in another unit of measure than its measure's title, and it is not converted.
 
 A column `ĐVT` (unit of measure) may say `tạ` (100 kg) for the measure `Sản lượng (tấn)`, which is in tonnes.
-In this module, *unit* always means a unit of measure. A *key* is a measure's id, perhaps with a period: `thu@h1`.
+In this module, *unit* always means a unit of measure.
 """
 
 from __future__ import annotations
@@ -10,9 +10,9 @@ from collections.abc import Iterator
 
 from covenant_rules.files.tabular.cells import MEASURE
 from covenant_rules.files.tabular.figures import listed_units
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Position
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE, names_other_figures
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import (

@@ -1,9 +1,6 @@
 """Tell the rows of a table that are reports from totals, headings, signatures and further headers.
 
-A row's *name* is its unit, or else its measure or task, and its *values* are its filled cells in the columns of
-figures. `layout.roles` gives the column of the serial number, the unit of measure and so on. A header that `uses_ids`
-is a program's, and any other an office's. Only a frame has a row 0, which is its header. `vocabulary.unit_titles` has
-the registered units, and is empty if the reports themselves say which units there are.
+A row's *name* is its unit, or else its measure or task. Its *values* are its filled cells in the columns of figures.
 """
 
 from __future__ import annotations
@@ -11,9 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from itertools import filterfalse
-from typing import TYPE_CHECKING
 
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.headers import SAMPLE_ROWS, is_figure
 from covenant_rules.files.tabular.labels import (
@@ -28,9 +25,6 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.semantics import undone
-
-if TYPE_CHECKING:
-    from covenant_rules.files.tabular.tables import Table
 
 DASHES = "-–—"
 # `II. Các xã`, `Cụm 1` (cluster 1), `Ghi chú: …` (note).

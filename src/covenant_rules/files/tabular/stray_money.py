@@ -1,7 +1,7 @@
 """Warn where a file names a unit of money in a place that was not read, while its figures state none.
 
 A footnote `Số liệu tính bằng tỷ đồng` (figures in billions) is not applied, so the figures may be a thousand times off.
-Here a *unit* is always a unit of measure. A *key* is a measure's id, perhaps with a period: `thu@h1`.
+Here a *unit* is always a unit of measure.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, islice
 
 from covenant_rules.files.tabular.cells import MEASURE
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid, Position
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE
-from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import conversion_factor

@@ -2,7 +2,6 @@
 
 A table of tasks has a row for each, with five *numbers*: a coefficient, and the counts assigned, done, defective and
 late. The cell of a task has its list as the measure, a `Task` as the value, and its name as the note.
-`layout.roles` gives the column of each number, of the name and of the list, from 1.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ from covenant_rules.text.names import NameIndex
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
-    from covenant_rules.files.tabular.tables import Table
+    from covenant_rules.files.tabular.found_table import Table
     from covenant_rules.files.tabular.vocabulary import Vocabulary
     from covenant_rules.model.terms import TaskList
 

@@ -1,7 +1,6 @@
 """Tables of points that add up as printed; terminal, page, workbook and Word draw the same ones.
 
-A *series* is a column with one cell for each unit. A *step* is what stands between the sum of the parts and
-their total, such as a cap, a rescaling or rounding. It gets a series of its own, so that each row adds up.
+A *step* of the ledger, such as a cap, a rescaling or rounding, gets a column of its own, so that each row adds up.
 """
 
 from __future__ import annotations
@@ -51,7 +50,7 @@ class Cell:
     applies: bool = True
 
     @property
-    def mark(self) -> str:
+    def sign(self) -> str:
         """The sign that a note under the table explains."""
         if self.points is not None and not self.applies:
             return GRANTED
@@ -60,7 +59,7 @@ class Cell:
 
 @frozen
 class Series:
-    """One cell for each unit: a part, a step, the sum, or what the sum includes.
+    """A column with one cell for each unit: a node, a step, the sum, or what the sum includes.
 
     *head* is short enough for a column, and *title* says it in full. *step* is the kind of a step.
     """
@@ -93,7 +92,7 @@ class PointsTable:
         return max([self.least_decimals, *needed])
 
     def texts(self, series: Series, language: Language) -> list[str]:
-        """Return the cells of *series*; marks stand first, so that digits stay under one another."""
+        """Return the cells of *series*; signs stand first, so that digits stay under one another."""
         texts = []
         for cell in series.cells:
             if cell.points is None:
@@ -101,7 +100,7 @@ class PointsTable:
             else:
                 signed = series.kind == RowKind.STEP
                 texts.append(
-                    cell.mark + format_points(cell.points, language, self.decimals, signed=signed)
+                    cell.sign + format_points(cell.points, language, self.decimals, signed=signed)
                 )
         return texts
 
@@ -110,14 +109,14 @@ class PointsTable:
         for series in self.series:
             if series.kind == RowKind.STEP and series.head != series.title:
                 yield Text.joined(": ", [series.head, series.title])
-        yield from self.marks()
+        yield from self.sign_notes()
 
-    def marks(self) -> Iterator[Text]:
+    def sign_notes(self) -> Iterator[Text]:
         """Yield what the signs in the cells mean."""
         cells = [cell for series in self.series for cell in series.cells]
         if any(cell.points is None and not cell.applies for cell in cells):
             yield word("standings.exempt_means")
-        if any(cell.mark == GRANTED for cell in cells):
+        if any(cell.sign == GRANTED for cell in cells):
             yield word("standings.granted_means")
         if any(cell.points and cell.points.exact is None for cell in cells):
             yield word("sentences.ranges")

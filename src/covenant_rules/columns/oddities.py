@@ -1,8 +1,7 @@
 """Extra columns and odd rows of a table, such as a phone number, a total, or a unit named by its title.
 
-Columns pick the suspect rows. The *readers of a folder*, the slower code by which `load` reads reports, get only a
-*sample* of the header and those rows. What they skip is left out with their warnings, so that the rest of the table
-stays in columns, whatever its size. `ROW` numbers the rows from 0.
+Columns pick the suspect rows. The readers of a folder get only a *sample* of the header and those rows. What they skip
+is left out with their warnings, so that the rest of the table stays in columns, whatever its size.
 """
 
 from __future__ import annotations
@@ -14,10 +13,11 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
-from covenant_rules.columns.sources import PARTED_NUMBER, ROW, SKIPPED, Source, as_text
+from covenant_rules.columns.sources import ROW, SKIPPED, SPLIT_NUMBER, Source, as_text
 from covenant_rules.columns.spellings import bare_names
 from covenant_rules.columns.unit_registry import UNIT_ID, UnitRegistry
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT, VALUE, row_by_row
+from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import (
     NON_UNIT_PATTERN,
@@ -29,7 +29,7 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS, file_cells
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT
-from covenant_rules.files.tabular.tables import Table, find_tables
+from covenant_rules.files.tabular.tables import find_tables
 from covenant_rules.files.tabular.totals import MAX_COMPARED_ROWS, Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, Severity
@@ -40,7 +40,7 @@ MAX_ODD_ROWS = 100_000  # more are no exceptions, and too many to hold as cells
 OF_ALL_ROWS = (BLANK_STAGE, NO_ROWS)  # `table_of` finds these warnings in the whole table
 
 
-def without_odd_parts(source: Source, registry: UnitRegistry) -> Source:
+def without_oddities(source: Source, registry: UnitRegistry) -> Source:
     """Return *source* without what a folder would skip, and with the ids of registered units.
 
     Real tables have rows of totals, headings, signatures and extra columns. Only the slow readers of a folder can
@@ -52,7 +52,7 @@ def without_odd_parts(source: Source, registry: UnitRegistry) -> Source:
     # The columns that are no figure, target or special row of this covenant.
     others = [name for name in source.header if name not in registry.known_columns.meanings]
     unit_columns = [name for name in others if column_role(name) in (UNIT, PERSON)]
-    # Without units or rows there is nothing to judge; later steps report that.
+    # Without units or rows there is nothing to judge; that is reported later.
     if not unit_columns or not source.count:
         return source
     # A row is suspect if its name is not registered, or, without registrations, if it does not look like a unit.
@@ -196,7 +196,7 @@ def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
 
 def _rows_with_split_numbers(source: Source) -> set[int]:
     """Return the rows of a CSV file that were refused since a decimal comma, as in `95,5`, may have split a number."""
-    return {row for row, (cell,) in source.bad.items() if cell.found.code == PARTED_NUMBER}
+    return {row for row, (cell,) in source.bad.items() if cell.found.code == SPLIT_NUMBER}
 
 
 def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> set[int]:
@@ -205,7 +205,7 @@ def _wrongly_suspected_rows(source: Source, problems: Sequence[Diagnostic]) -> s
     confirmed = {
         error.span.line - first_line
         for error in problems
-        if error.span and error.code == PARTED_NUMBER
+        if error.span and error.code == SPLIT_NUMBER
     }
     return _rows_with_split_numbers(source) - confirmed
 
