@@ -6,12 +6,12 @@ import pytest
 from django.apps import apps
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
-from django.urls import URLPattern, get_resolver
 
 from covenant_rules_server.models import Evidence, Figure, Publication
 from covenant_rules_server.state.caching import clear_caches
 from covenant_rules_server.state.snapshots import Snapshot
 
+from .addresses import address, routes
 from .people import UNITS, Bloc, Person, account, edit, upload
 
 SECRET = "chưa ai được biết"
@@ -52,21 +52,6 @@ RIGHTS = [
     ("edit_upload edit_open_rows edit_criterion edit_unit edit_texts edit_links", {"head"}, {"head"}),
 ]
 ALLOWED = {name: {"get": get, "post": post} for names, get, post in RIGHTS for name in names.split()}
-
-
-def routes(resolver=None, prefix="/"):
-    resolver = resolver or get_resolver()
-    for entry in resolver.url_patterns:
-        if isinstance(entry, URLPattern):
-            if (entry.name, prefix) == ("api-root", "/"):  # the first page answers in its place
-                continue
-            yield "record@api" if resolver.app_name and entry.name == "record" else entry.name, f"{prefix}{entry.pattern}"
-        else:
-            yield from routes(entry, f"{prefix}{entry.pattern}")
-
-
-def address(route, **values):
-    return re.sub(r"<\w+:(\w+)>", lambda part: str(values[part[1]]), route)
 
 
 def everything():

@@ -7,15 +7,10 @@ from random import Random
 import pytest
 
 from covenant_rules_server.models import Figure, Membership, Publication, Round, Signature
-from covenant_rules_server.services import years
-from covenant_rules_server.services.acts import Actor
-from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.services.rounds import add_rounds
-from covenant_rules_server.state.rules import load_rules
 
 from .followers import advice, assert_decided, do_next_thing, finish
-from .people import account
-from .sample_years import NAMES, UNITS, awards, covenant, open_sample
+from .sample_years import UNITS, awards, covenant, open_sample
+from .slot_years import open_year
 
 
 def words(person):
@@ -29,16 +24,6 @@ def everybody(sample):
 def give_marks(sample):
     for juror in UNITS:
         sample.people[juror].submit("cross-scores", {f"value:{unit}/mark-{juror}": "30" for unit in UNITS})
-
-
-def open_year(terms, policy, kinds=(), **registered):
-    """Return a year of three units, and its people by role or unit."""
-    units = [{"unit": unit, "title": NAMES[unit], **registered} for unit in UNITS]
-    rules = load_rules({"covenant": terms, "registrations": {"covenant": "thu", "units": units}, "awards": policy}, {})
-    year = years.open_year(Actor(), Draft(rules, []))
-    add_rounds(year, rules, kinds)
-    roles = {unit: ("unit", unit) for unit in UNITS} | {role: (role, "") for role in ("appraiser", "head")}
-    return year, {name: account(name, (year, *role)).at(year.final_round()) for name, role in roles.items()}
 
 
 @pytest.mark.slow

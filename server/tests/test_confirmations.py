@@ -5,9 +5,9 @@ import pytest
 
 from covenant_rules_server.services.editions import draft_of
 
+from .assigned_target import WORDS
 from .people import account, upload
-from .test_assigned_targets import WORDS
-from .test_shared_rule import PAGE, ROWS, open_cluster, state
+from .shared_rule import PAGE, ROWS, open_cluster, state
 
 pytestmark = pytest.mark.slow
 DIFFERS = "khác cách tính đang áp dụng"

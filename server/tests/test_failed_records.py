@@ -10,9 +10,8 @@ from covenant_rules_server.models import Publication, Sheet
 from covenant_rules_server.state.caching import clear_caches
 
 from .people import UNITS, Bloc, account, edit
-from .test_links import publish, score_bloc, totals
-from .test_targets import register, set_rule, year_with_slots
-from .test_two_years import next_year
+from .publishing import publish, score_bloc, totals
+from .slot_years import next_year, register, set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
 

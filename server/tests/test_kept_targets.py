@@ -8,7 +8,7 @@ from covenant_rules_server.services.editions import draft_of
 from covenant_rules_server.state.levels import printed_levels
 
 from .people import upload
-from .test_meanings import HOURS, open_table
+from .uploaded_tables import HOURS, open_table
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
 LEVEL = "target:1/1:target"

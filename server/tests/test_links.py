@@ -7,32 +7,14 @@ from covenant_rules_server.models import Year
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .people import Bloc, account, edit, upload
+from .publishing import publish, score_bloc, totals
 
 pytestmark = pytest.mark.slow
-
-
-def publish(head, bloc):
-    head.at(bloc.round).approve(*Snapshot.of(bloc.round).rules.titles)
-    return head.publish().url.rpartition("/")[2]
-
-
-def totals(head):
-    return {result.title.vi: result.total for result in head.verified()}
 
 
 @pytest.fixture
 def board(database):
     return account("ban", (None, "board", ""))
-
-
-def score_bloc(board, title, scale, points):
-    table = f"TT;Nội dung;Điểm\n1;Dự họp;{scale - 10}\n2;Báo cáo;10"
-    bloc = board.open_year(title, covenant=upload("bang.csv", table))
-    board.change("setup/units", {"names": "\n".join(points)})
-    for unit, total in zip(Snapshot.of(bloc.round).rules.titles, points.values(), strict=True):
-        board.fill(unit, {"points:1": str(total), "points:2": "0"}, "theo sổ")
-    publish(board, bloc)
-    return bloc
 
 
 def test_a_province_ranks_the_units_of_its_blocs(board, tmp_path):

@@ -10,22 +10,9 @@ from covenant_rules_server.services.editions import draft_of
 from .pages import text_of
 from .people import Bloc, account, edit, upload
 from .sample_years import open_sample
+from .uploaded_tables import HOURS, TRAFFIC, open_table, table
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
-
-HOURS = "Giờ giấc làm việc;10;Mỗi trường hợp vi phạm trừ 1 điểm"
-TRAFFIC = "An toàn giao thông;20;Mỗi trường hợp vi phạm trừ 5 điểm"
-
-
-def table(*rows):
-    return upload("bang.csv", "\n".join(["TT;Nội dung;Điểm;Cách chấm", *(f"{number};{row}" for number, row in enumerate(rows, 1))]))
-
-
-def open_table(*rows):
-    head = account("thu-ky", (None, "admin", ""))
-    bloc = head.open_year("Khối", covenant=table(*rows))
-    head.change("setup/units", {"names": "Xã A"})
-    return head, bloc
 
 
 def test_figures_follow_their_rows_and_a_new_row_gets_none_unasked():

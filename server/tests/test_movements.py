@@ -10,8 +10,8 @@ from covenant_rules_server.state.snapshots import Snapshot
 
 from .pages import text_of
 from .people import account, upload
-from .test_links import publish
-from .test_targets import register, set_rule, year_with_slots
+from .publishing import publish
+from .slot_years import register, set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
 YEAR = Path(__file__).parents[2] / "specs/mau/cum-xa/2026/covenant.yaml"

@@ -9,8 +9,8 @@ from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.state import results
 from covenant_rules_server.state.snapshots import Snapshot
 
-from .test_meeting import ELECTION, POINTS, Meeting, add_row, count
-from .test_wording import text_of
+from .meeting import ELECTION, POINTS, Meeting, add_row, count
+from .pages import text_of
 
 OFFICE = {"place": "Tân An", "signer": {"title": "Chủ tịch", "name": "Người ký"}, "secretary": {"name": "Thư ký"}}
 WITHOUT_NAMES = {"place": "Tân An", "signer": {"title": "Chủ tịch"}, "secretary": {}}

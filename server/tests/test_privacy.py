@@ -10,10 +10,10 @@ from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state.snapshots import Snapshot
 
+from .addresses import address, routes
 from .pages import text_of
 from .people import Person, account
 from .sample_years import NAMES, UNITS, open_sample
-from .test_access import address, routes
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
 

@@ -9,9 +9,9 @@ from covenant_rules.cli import run
 
 from covenant_rules_server.services.editions import draft_of
 
+from .assigned_target import FOREST, PAGE, WORDS, clerk_of, open_cluster, register, report
 from .people import upload
-from .test_assigned_targets import FOREST, PAGE, WORDS, clerk_of, open_cluster, register, report
-from .test_meanings import HOURS, TRAFFIC, open_table, table
+from .uploaded_tables import HOURS, TRAFFIC, open_table, table
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("database")]
 

@@ -9,26 +9,13 @@ import pytest
 from covenant_rules_server.forms.assigned_target import find_node
 from covenant_rules_server.services.editions import draft_of
 
+from .assigned_target import WORDS, clerk_of, fields_of
 from .people import account, upload
-from .test_assigned_targets import WORDS, clerk_of, fields_of
+from .shared_rule import PAGE, ROWS, open_cluster, state
 
 pytestmark = pytest.mark.slow
-PAGE = "setup/targets"
 RULE = {"below": "ratio", "each": "2,5%", "per": "5", "most": "10%"}
-ROWS = {"better:1": "higher", "adds_up:1": "sum", "better:2": "lower"}
 UNITS = {"counted_in:1": "ha", "counted_in:2": "%"}
-
-
-def open_cluster(words=""):
-    head = account("truong-cum", (None, "board", ""))
-    table = f"TT\tNội dung\tĐiểm\tCách chấm\n1\tTrồng rừng (ha)\t45\t{words}\n2\tHộ “nghèo” (%)\t55\t{words}"
-    cluster = head.open_year("Cụm xã", covenant=upload("bang.csv", table))
-    head.change("setup/units", {"names": "Xã A"})
-    return head, cluster
-
-
-def state(head, typed, page=PAGE):
-    return head.change(head.submit(page, typed | {"preview": ""}))
 
 
 def report(head, cluster, levels, results):

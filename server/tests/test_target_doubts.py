@@ -5,7 +5,7 @@ from django.utils.translation import override
 
 from covenant_rules_server.state.ready_indicators import ready_indicators
 
-from .test_targets import register, set_rule, year_with_slots
+from .slot_years import register, set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
 

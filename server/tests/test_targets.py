@@ -2,37 +2,13 @@
 
 import pytest
 
-from covenant_rules_server.models import Figure
+from covenant_rules_server.models import Figure, Round
 
 from .pages import text_of
 from .people import account
-from .test_advice import Round, covenant, open_year
+from .slot_years import WORDS, register, set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
-WORDS = "Không đạt tính theo tỷ lệ; vượt 1% cộng 1 điểm, tối đa 8 điểm"
-
-
-def year_with_slots(**signed):
-    """Return the head and a clerk at the round of targets, and the year-end; five slots have 8 points each."""
-    terms = covenant("bloc")
-    slot = {
-        "title": "Chỉ tiêu riêng",
-        "points": 8,
-        "wording": WORDS,
-        "limits": {"bonus": 8},
-        "registered": {"unfilled": "pending"},
-    }
-    terms["contents"][1]["criteria"] = [{"id": f"2.{number}", **slot} for number in range(1, 6)]
-    terms["measures"] = {"rate": terms["measures"]["rate"]}
-    year, people = open_year(terms, None, [Round.Kind.TARGETS], **signed)
-    targets = year.rounds.get(kind="targets")
-    return people["head"].at(targets), people["a"].at(targets), year.final_round()
-
-
-def register(head, clerk, **parts):
-    page = clerk.fill("a", {f"slot:2.1:{part}": value for part, value in parts.items()}, then="hand-in")
-    assert "Đã nộp phiếu" in page.text
-    head.approve("a")
 
 
 @pytest.mark.parametrize(
@@ -56,10 +32,6 @@ def test_an_own_target_is_counted_in_its_unit(database):
     register(head, clerk, title="Thu", unit="triệu đồng", way="proportional", target="4000 triệu")
 
     assert "Thu (triệu đồng) 6 / 8" in clerk.at(end).fill("a", {"ket-qua-2.1": "3000"}).text
-
-
-def set_rule(head):
-    head.change("setup/criteria/2.1", {"below": "proportion", "each": "1"})
 
 
 @pytest.mark.parametrize(

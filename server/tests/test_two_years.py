@@ -4,22 +4,13 @@ import re
 
 import pytest
 
-from covenant_rules_server.models import Year
+from covenant_rules_server.models import Round
 from covenant_rules_server.services.rounds import add_rounds
 from covenant_rules_server.state.snapshots import Snapshot
 
-from .test_advice import Round
-from .test_targets import register, set_rule, year_with_slots
+from .slot_years import next_year, register, set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
-
-
-def next_year(head, clerk, end):
-    """Return the head and the clerk at next year's targets, and that year."""
-    head.at(end).post("next-year")
-    year = Year.objects.get(previous=end.year)
-    targets = year.rounds.get(kind="targets")
-    return head.at(targets), clerk.at(targets), year
 
 
 # Each step has this year's figure, last year's where the form asks for it, and the points out of 8.

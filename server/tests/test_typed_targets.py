@@ -6,9 +6,10 @@ from django.forms import ValidationError
 from django.utils import translation
 
 from covenant_rules_server.forms.fields import TargetField
+from covenant_rules_server.models import Round
 
-from .test_advice import Round, covenant, open_year
-from .test_targets import WORDS, register, set_rule, year_with_slots
+from .sample_years import covenant
+from .slot_years import WORDS, open_year, register, set_rule, year_with_slots
 
 MONEY = cr.Quantity("money", low=0, decimals=2)
 RATE = cr.Quantity("percent", low=0, decimals=2)

@@ -7,7 +7,7 @@ import zipfile
 
 import openpyxl
 import pytest
-from tests.properties.test_twins import (
+from tests.properties.office_rules import (
     Files,
     filled_form,
     reply_time,

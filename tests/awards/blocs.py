@@ -125,3 +125,15 @@ def states(found: Conclusions, name: str) -> dict[str, str]:
     """Return the state of every decision on an award or class."""
     return {one.who: str(one.state) for one in found.verdicts if one.name == name}
 
+
+def write_year(folder, policy):
+    folder.mkdir(exist_ok=True)
+    texts = {
+        "covenant.yaml": SHEET,
+        "registrations.yaml": "covenant: vi-du\nunits: [{unit: a, title: Xã A}, {unit: b, title: Xã B}, {unit: c, title: Xã C}]",
+        "reports.csv": "unit,c1,c2,ky_luat\na,57,38,0\nb,57,38,0\nc,20,20,0\n",
+        "awards.yaml": f"covenant: vi-du\ncompare: rounded\n{policy}",
+    }
+    for name, text in texts.items():
+        (folder / name).write_text(text, "utf-8")
+    return str(folder)

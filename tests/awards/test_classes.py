@@ -4,15 +4,8 @@ from __future__ import annotations
 
 import pytest
 from tests.awards.blocs import Points, bloc, codes, concluded, states
+from tests.awards.class_policies import DECREE, NGHE_AN
 
-NGHE_AN = """
-classes:
-  - {id: xuat-sac, title: {vi: Xuất sắc, en: Excellent}, points: ">= 90", floors: {criteria: 85}, otherwise: next}
-  - {id: tot, title: {vi: Tốt, en: Good}, points: "80 ..< 90", floors: {criteria: 80}, otherwise: next}
-  - {id: hoan-thanh, title: {vi: Hoàn thành, en: Completed}, points: "70 ..< 80", floors: {criteria: 70}, otherwise: next}
-  - {id: khong, title: {vi: Không hoàn thành, en: Not completed}, points: "< 70"}
-vetoed: khong
-"""
 # (points of criterion 1 of 60, of criterion 2 of 40): 34 of 40 is 85 %, 32 is 80 %, 28 is 70 %.
 BETWEEN: dict[str, tuple[Points, str]] = {
     "90 points, the weakest at exactly 85 %": (("56", "34"), "xuat-sac"),
@@ -85,16 +78,6 @@ def test_half_of_a_standard_is_enough_and_less_is_not() -> None:
     found = concluded(units, wide).classes
 
     assert (found["a"], found["b"]) == ("vung-manh", "kha")
-
-
-DECREE = """
-vetoed: khong
-classes:
-  - {id: xuat-sac, title: {vi: Xuất sắc, en: Excellent}, points: ">= 90"}
-  - {id: tot, title: {vi: Tốt, en: Good}, points: "70 ..< 90"}
-  - {id: hoan-thanh, title: {vi: Hoàn thành, en: Completed}, points: "50 ..< 70"}
-  - {id: khong, title: {vi: Không hoàn thành, en: Not completed}, points: "< 50"}
-"""
 
 
 def test_classes_of_decree_335_at_their_limits() -> None:

@@ -8,7 +8,7 @@ from attrs import evolve
 from hypothesis import given as for_all
 from hypothesis import settings
 from hypothesis import strategies as st
-from tests.awards.blocs import SHEET, bloc, codes, concluded, given, states, with_policy
+from tests.awards.blocs import SHEET, bloc, codes, concluded, given, states, with_policy, write_year
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -36,19 +36,6 @@ TIED = {"a": 95, "b": 95, "c": 40}
 def deciding(*choices):
     entries = ", ".join(f"{{unit: {choice}, authority: Hội nghị X, because: 6 phiếu}}" for choice in choices)
     return f"facts: {{decided: [{entries}]}}"
-
-
-def write_year(folder, policy):
-    folder.mkdir(exist_ok=True)
-    texts = {
-        "covenant.yaml": SHEET,
-        "registrations.yaml": "covenant: vi-du\nunits: [{unit: a, title: Xã A}, {unit: b, title: Xã B}, {unit: c, title: Xã C}]",
-        "reports.csv": "unit,c1,c2,ky_luat\na,57,38,0\nb,57,38,0\nc,20,20,0\n",
-        "awards.yaml": f"covenant: vi-du\ncompare: rounded\n{policy}",
-    }
-    for name, text in texts.items():
-        (folder / name).write_text(text, "utf-8")
-    return str(folder)
 
 
 @pytest.mark.parametrize("third", [40, None])

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from tests.awards.blocs import bloc, with_policy
-from tests.awards.test_classes import DECREE, NGHE_AN
+from tests.awards.class_policies import DECREE, NGHE_AN
 
 from covenant_rules.analysis.goals import Goal, seek_goal
 from covenant_rules.cli import run

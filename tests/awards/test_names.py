@@ -1,8 +1,7 @@
 """The facts of `awards.yaml` may use the names that reports may use."""
 
 import pytest
-from tests.links.test_meaning import BALLOT
-from tests.links.years import award, parts, titled
+from tests.links.years import BALLOT, award, parts, titled
 
 import covenant_rules as cr
 from covenant_rules.cli import run

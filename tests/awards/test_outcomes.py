@@ -8,7 +8,7 @@ from shutil import copytree
 import pytest
 from attrs import evolve
 from tests.awards.blocs import bloc, with_policy
-from tests.awards.test_classes import DECREE
+from tests.awards.class_policies import DECREE
 
 from covenant_rules.analysis.impact import Impact, award_changes
 from covenant_rules.cli import run

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from tests.awards.blocs import bloc, codes, concluded, given, states
+from tests.awards.quota_policies import DECREE
 
 
 def award(quota: str, when: str = "[]", more: str = "") -> str:
@@ -70,19 +71,6 @@ def test_each_group_has_a_quota_of_its_own() -> None:
     quota = "{percent: 20, of: candidates, rounding: down, order: rank, ties: none, unused: lost, within: group}"
 
     assert given(concluded(ranked(10), award(quota, "[]", groups)), "danh-hieu") == ["u1", "u6"]
-
-
-DECREE = """
-vetoed: none
-classes:
-  - id: xuat-sac
-    title: {vi: Xuất sắc, en: Excellent}
-    points: ">= 90"
-    otherwise: next
-    quota: {percent: 20, of: BASE, counted: COUNTED, rounding: down, order: points, ties: none, unused: lost, exception: {percent: 25}}
-  - {id: tot, title: {vi: Tốt, en: Good}, points: "70 ..< 90"}
-  - {id: con-lai, title: {vi: Còn lại, en: Rest}, points: "< 70"}
-"""
 
 
 def excellent(good: int, best: int, *, counted: str, base: str = "class tot", more: str = "") -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from attrs import evolve
 from tests.awards.blocs import bloc, concluded, given, states, with_policy
-from tests.awards.test_quotas import DECREE
+from tests.awards.quota_policies import DECREE
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.scoring.score import score
@@ -305,6 +305,8 @@ def left(count: int, when: str, *, name: str = "a", within: str = "", ties: str 
 
 
 NOBODY, FIRST, TOP = '[{points: "> 100"}]', "[{rank: 1}]", '[{points: ">= 98"}]'
+
+
 @pytest.mark.parametrize(
     ("donors", "expected"),
     [

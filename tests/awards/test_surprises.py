@@ -3,8 +3,7 @@
 import openpyxl
 import pytest
 from attrs import evolve
-from tests.awards.blocs import SHEET, bloc, codes, concluded, given, with_policy
-from tests.awards.test_finishing import write_year
+from tests.awards.blocs import SHEET, bloc, codes, concluded, given, with_policy, write_year
 
 import covenant_rules as cr
 from covenant_rules.cli import run

@@ -362,7 +362,7 @@ def old(folder, said, install):
 
 def strip_formulas(path):
     """Make the file a record of format 1, which needs its plugins."""
-    from tests.records.test_record import in_format_1
+    from tests.records.years import in_format_1
 
     from covenant_rules.records.record import read, serialize_record
 

@@ -1,6 +1,7 @@
 """Blocs as frames, and what the exact fold says of them: the measure of every test here."""
 
 from fractions import Fraction
+from random import Random
 from textwrap import dedent
 
 import pyarrow as pa
@@ -150,3 +151,18 @@ def same(wanted, found, *, ranks=True):
         for unit, row in wanted.items()
         if any(row[k] != found.get(unit, {}).get(k) for k in row.keys() - keys)
     } == {} and wanted.keys() == found.keys()
+
+
+def rows_of(year, bloc, seed):
+    """Return the rows of a year with more gaps; mostly without what takes a table off the column path."""
+    dice = Random(seed)
+    units = [member.unit for member in bloc.registrations]
+    share = dice.choice([0, 0.1, 0.3])
+    rows = [row for row in year.reports if dice.random() >= share]
+    if seed % 4:
+        rows = [row for row in rows if row["unit"] in units and not row["measure"].startswith(("agreed:", "self_score:"))]
+    if seed % 5 == 0:
+        return [row for row in rows if row["unit"] != units[-1]] or rows
+    blank = dict.fromkeys(year.reports[0], "") | {"measure": year.reports[0]["measure"]}
+    reporting = {row["unit"] for row in rows}
+    return rows + [blank | {"unit": unit} for unit in units if unit not in reporting]

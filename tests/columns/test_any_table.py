@@ -11,6 +11,7 @@ import polars as pl
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
+from tests.columns.communes import COVENANT, UNITS, load
 from tests.links.years import links_to, year
 from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
@@ -20,28 +21,9 @@ from covenant_rules.columns import batch, plan, sources, tables, titles
 
 pytestmark = pytest.mark.bulk
 
-# The total is the rate, so every expected value can be read from its table.
-COVENANT = """
-covenant: k
-edition: "2026"
-title: Giao ước
-rounding: {decimals: 2, mode: half_up, at: total}
-ranking: {method: competition, precision: rounded, ties: shared}
-when_missing: pending
-measures:
-  rate: {title: Tỷ lệ giải quyết, unit: percent, low: 0, high: 100, decimals: 1, merge: mean}
-  budget: {title: Thu ngân sách, unit: money, low: 0, high: 100000, decimals: 3}
-contents:
-- id: "1"
-  title: Nhiệm vụ
-  points: 100
-  criteria:
-  - {id: "1.1", title: Hồ sơ, points: 100, not_applicable: zero, rule: core.proportional, with: {target: 100, exceed: stop}, from: {actual: rate}}
-"""
 RATIO = COVENANT.replace("unit: percent", "unit: money").replace(
     "actual: rate", "actual: {ratio: {of: rate, to: budget, if_zero: 100}, low: 0, high: 100}"
 )
-UNITS = [{"unit": "a", "title": "Xã An Hòa"}, {"unit": "b", "title": "Xã Bình Minh"}]
 OFFICE = [
     ["BẢNG TỔNG HỢP"],
     ["STT", "Đơn vị", "Tỷ lệ giải quyết (%)"],
@@ -50,12 +32,6 @@ OFFICE = [
     ["", "Bình quân", "87,75"],
 ]
 BOTH = [("a", Fraction("95.5"), 1), ("b", 80, 2)]
-
-
-def load(units=UNITS, text=COVENANT, **parts):
-    return cr.load(
-        text.encode(), registrations=units and {"covenant": "k", "units": units}, **parts
-    )
 
 
 def standings(table):

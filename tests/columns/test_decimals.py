@@ -11,8 +11,7 @@ from random import Random
 import polars as pl
 import pytest
 from attrs import evolve
-from tests.columns.frames import SHEET, got, sheet
-from tests.columns.test_years import rows_of
+from tests.columns.frames import SHEET, got, rows_of, sheet
 from tests.support.years import year_of
 
 import covenant_rules as cr

@@ -7,8 +7,8 @@ from typing import get_args
 import polars as pl
 import pytest
 from attrs import evolve
+from tests.columns.communes import COVENANT, load
 from tests.columns.frames import expected, got, same
-from tests.columns.test_any_table import COVENANT, load
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr

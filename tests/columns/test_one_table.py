@@ -3,7 +3,6 @@
 The total is the rate, less the late reports, with 5 more for a plan and 1 for each level: `total_of` computes it.
 """
 
-import sys
 from decimal import Decimal
 from fractions import Fraction
 from functools import partial
@@ -15,6 +14,7 @@ import polars as pl
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from tests.columns.calls import SLACK, count_calls
 
 import covenant_rules as cr
 from covenant_rules.columns import batch, plan, sources, spellings, tables, titles
@@ -448,25 +448,6 @@ def test_a_folder_of_parts_from_spark_is_read(tmp_path):
 # 4. For a sound table, the number of Python calls does not grow with its rows.
 
 
-def count_calls(work):
-    """Return how many functions of Python and of C the second run of *work* calls; the first one plans."""
-    work()
-    name_key.cache_clear()
-    calls = 0
-
-    def count(_frame, event, _argument):
-        nonlocal calls
-        calls += event in ("call", "c_call")
-
-    before = sys.getprofile()
-    sys.setprofile(count)
-    try:
-        work()
-    finally:
-        sys.setprofile(before)
-    return calls
-
-
 def named(frame):
     return frame.with_columns(
         unit=pl.format(
@@ -499,7 +480,6 @@ SOUND_TABLES = {
     "registered, by title": lambda frame: frame.with_columns(unit="Xã số " + pl.col("unit")),
 }
 SIZES = (400, 2400)
-SLACK = 200  # calls, a tenth of the added rows: other figures may take another branch
 
 
 @pytest.mark.parametrize("kind", SOUND_TABLES)

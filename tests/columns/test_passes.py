@@ -6,7 +6,7 @@ from random import Random
 
 import polars as pl
 import pytest
-from tests.columns.test_one_table import SLACK, count_calls
+from tests.columns.calls import SLACK, count_calls
 from tests.differential.covenants import differences, draw, ends_of
 
 from covenant_rules.columns import plan

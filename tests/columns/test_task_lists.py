@@ -15,6 +15,7 @@ import polars as pl
 import pyarrow as pa
 import pytest
 from attrs import evolve
+from tests.columns.task_lists import NUMBERS, drawn_rows, officials, write
 from tests.support.years import year_of
 
 import covenant_rules as cr
@@ -22,48 +23,10 @@ from covenant_rules.columns import batch, joined, task_tables
 from covenant_rules.columns.cells import read_cells
 from covenant_rules.columns.spark_tasks import summed_tasks
 
-NUMBERS = ("coefficient", "assigned", "done", "defects", "late")
 TITLES = {
     "unit": "Họ và tên", "period": "Kỳ", "list": "Danh mục", "task": "Nhiệm vụ", "coefficient": "Hệ số",
     "assigned": "Được giao", "done": "Hoàn thành", "defects": "Sai sót", "late": "Trễ hạn",
 }  # fmt: skip
-
-
-def officials(*, registered=True):
-    """Return a year of two halves with two lists, in which a fault takes a quarter and an eighth."""
-    lines = [
-        {"id": f"{name}-{share}", "award": "core.proportional", "with": {"target": 100, "exceed": "stop"}, "from": {"actual": f"{name}.{share}"}}
-        for name, share in (("work", "quality"), ("work", "progress"), ("extra", "quality"))
-    ]  # fmt: skip
-    covenant = {
-        "covenant": "thu", "edition": "2026", "title": "Công chức", "when_missing": "pending",
-        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-        "ranking": {"method": "ordinal", "precision": "exact", "ties": "listed"},
-        "periods": [{"id": "h1", "title": "Nửa đầu", "weight": 1}, {"id": "h2", "title": "Nửa sau", "weight": 1}],
-        "tasks": {
-            "work": {"title": "Việc chính", "each_fault": 25, "none_assigned": 0},
-            "extra": {"title": "Việc thêm", "each_fault": 12.5, "none_assigned": 100},
-        },
-        "contents": [{"id": "1", "title": "Kết quả", "points": 100, "criteria": [
-            {"id": "1.1", "title": "Chung", "points": 30, "graded": 0.25, "not_applicable": "full"},
-            {"id": "1.2", "title": "Nhiệm vụ", "points": 70, "combine": "mean", "lines": lines},
-        ]}],
-    }  # fmt: skip
-    units = [{"unit": f"u{n}", "title": f"Người thứ {n}"} for n in range(8)]
-    return cr.load(covenant, registrations={"covenant": "thu", "units": units} if registered else None)
-
-
-def drawn_rows(dice):
-    marks = []
-    tasks = []
-    for unit in (f"u{n}" for n in range(8)):
-        for period in ("h1", "h2"):
-            marks.append({"unit": unit, "measure": f"1.1@{period}", "value": str(dice.randrange(121) / 4)})
-            for name in ("work", "work", "work", "extra"):
-                numbers = [dice.choice(["1", "0.5", "2.25", "0.1"]), *(str(dice.randrange(9)) for _ in range(4))]
-                owner = {"unit": unit, "period": period, "list": name, "task": f"Việc {len(tasks)}"}
-                tasks.append(owner | dict(zip(NUMBERS, numbers, strict=True)))
-    return marks, tasks
 
 
 def _total(tasks):
@@ -156,11 +119,6 @@ def compare(signed, folder, **options):
     found, is_handed_over = outcome(signed, folder, 0, **options)
     assert found == expected
     return is_handed_over
-
-
-def write(folder, **tables):
-    for name, rows in tables.items():
-        pl.DataFrame(rows, infer_schema_length=None).write_csv(folder / f"{name}.csv")
 
 
 @pytest.fixture(scope="module")

@@ -4,12 +4,11 @@
 """
 
 import sys
-from random import Random
 
 import polars as pl
 import pytest
 from attrs import evolve
-from tests.columns.frames import expected, got, same
+from tests.columns.frames import expected, got, rows_of, same
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
@@ -18,21 +17,6 @@ from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.bulk
-
-
-def rows_of(year, bloc, seed):
-    """Return the rows of a year with more gaps; mostly without what takes a table off the column path."""
-    dice = Random(seed)
-    units = [member.unit for member in bloc.registrations]
-    share = dice.choice([0, 0.1, 0.3])
-    rows = [row for row in year.reports if dice.random() >= share]
-    if seed % 4:
-        rows = [row for row in rows if row["unit"] in units and not row["measure"].startswith(("agreed:", "self_score:"))]
-    if seed % 5 == 0:
-        return [row for row in rows if row["unit"] != units[-1]] or rows
-    blank = dict.fromkeys(year.reports[0], "") | {"measure": year.reports[0]["measure"]}
-    reporting = {row["unit"] for row in rows}
-    return rows + [blank | {"unit": unit} for unit in units if unit not in reporting]
 
 
 def compare(seed):

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from attrs import evolve
-from tests.repo.test_import import loaded_by
+from tests.support.imports import loaded_by
 
 import covenant_rules as cr
 from covenant_rules.compat.aliases import ALIASES

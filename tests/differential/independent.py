@@ -537,7 +537,7 @@ def score(texts):
 
 
 if __name__ == "__main__":
-    from tests.properties.test_independent import YEARS, compare
+    from tests.properties.independent_comparison import YEARS, compare
 
     number_of, found = compare(range(int(sys.argv[1]) // YEARS))
     print(*found, f"{number_of} bloc-years, {len(found)} differences", sep="\n")

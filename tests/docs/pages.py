@@ -267,3 +267,15 @@ def _name(node):
             return f"from {module}"
         case _:
             return ast.dump(node)
+
+
+def written(block):
+    """Return what a block makes happen, without comments, outputs and the words of one language."""
+    if block.language == "console":  # names of files and what is printed are of the language
+        return block.text.count("\n$ ")
+    text = re.sub(r"(^|\s+)#(?!\w).*", "", block.text)
+    if ">>>" in text:
+        text = "\n".join(re.findall(r"^(?:>>>|\.\.\.) .*", text, re.MULTILINE))
+    if block.language == "python":  # a title begins with a capital, and may be translated
+        text = re.sub(r'"([^"\n]*)"', lambda string: "TITLE" if string[1][:1].isupper() else string[0], text)
+    return re.sub(r"(?<=says)\.(?:en|vi)\b|\"(?:en|vi)\"", "LANGUAGE", text)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from tests.scoring.test_computed_figures import covenant
+from tests.scoring.schools import covenant
 
 import covenant_rules as cr
 

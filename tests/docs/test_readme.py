@@ -5,11 +5,11 @@ import subprocess
 import sys
 
 import pytest
+from tests.docs.pages import written
 
 import covenant_rules as cr
 
 from .pages import ROOT, Reader, blocks
-from .test_twins import written
 
 REMARKS = {"W315", "W316", "W420"}
 

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from tests.docs.pages import written
 
 from .pages import DOCS, blocks
 
@@ -71,18 +72,6 @@ def shape(name):
 def test_twins_have_the_same_sections_tables_and_points(english, vietnamese):
     """What one language has a section, a row or a point for, the other has too."""
     assert shape(vietnamese) == shape(english)
-
-
-def written(block):
-    """Return what a block makes happen, without comments, outputs and the words of one language."""
-    if block.language == "console":  # names of files and what is printed are of the language
-        return block.text.count("\n$ ")
-    text = re.sub(r"(^|\s+)#(?!\w).*", "", block.text)
-    if ">>>" in text:
-        text = "\n".join(re.findall(r"^(?:>>>|\.\.\.) .*", text, re.MULTILINE))
-    if block.language == "python":  # a title begins with a capital, and may be translated
-        text = re.sub(r'"([^"\n]*)"', lambda string: "TITLE" if string[1][:1].isupper() else string[0], text)
-    return re.sub(r"(?<=says)\.(?:en|vi)\b|\"(?:en|vi)\"", "LANGUAGE", text)
 
 
 @pytest.mark.parametrize(("english", "vietnamese"), SHAPED, ids=[en for en, _ in SHAPED])

@@ -10,6 +10,7 @@ import pytest
 from tests.drafting.drawn_rules import CORE
 from tests.drafting.review_worksheet import Workbook
 from tests.drafting.tables import as_csv
+from tests.drafting.targets import points
 from tests.forms import person
 
 import covenant_rules as cr
@@ -44,22 +45,6 @@ def typed(title, words, text):
     covenant = cr.apply_wording(imported(title, words), "1", text)
     only(covenant)["wording"] = words
     return covenant
-
-
-def points(covenant, results, target=None):
-    """Return what each result earns against the same registered *target*."""
-    (measure,) = covenant["measures"]
-    targets = {} if target is None else {"targets": {"1": {"target": target}}}
-    names = [f"u{number}" for number in range(len(results))]
-    units = [{"unit": name, "title": name, **targets} for name in names]
-    reports = [
-        {"unit": name, "measure": measure, "value": result}
-        for name, result in zip(names, results, strict=True)
-    ]
-    registrations = {"covenant": covenant["covenant"], "units": units}
-    bloc = cr.load(covenant, registry=CORE, registrations=registrations, reports=reports)
-    standings = cr.score(bloc)
-    return [standings[name].card.unrounded.exact for name in names]
 
 
 def codes(covenant):

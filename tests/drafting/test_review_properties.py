@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from tests.drafting import drawn_rules as drawn
 from tests.drafting.drawn_rules import CORE, only_criterion, outcome
 from tests.drafting.review_worksheet import Workbook
-from tests.drafting.test_assigned_targets import points
+from tests.drafting.targets import points
 from tests.drafting.worded import imported
 
 import covenant_rules as cr

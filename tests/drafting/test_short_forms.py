@@ -7,7 +7,7 @@ import openpyxl
 import pytest
 from tests.drafting.drawn_rules import CORE
 from tests.drafting.review_worksheet import Workbook
-from tests.scoring.test_percent_bonus import in_points
+from tests.support.slots import in_points
 from tests.upgrade.corrected_years import covenant
 
 import covenant_rules as cr

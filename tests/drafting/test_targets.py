@@ -6,19 +6,14 @@ from fractions import Fraction
 
 import pytest
 from tests.drafting.tables import as_csv, rows_of
+from tests.drafting.targets import imported
 
 import covenant_rules as cr
-from covenant_rules.office.drafting.draft import draft
 from covenant_rules.rules.registry import Registry
 
 REGISTERED = "Đạt chỉ tiêu đăng ký: 20 điểm. Vượt mỗi 1% cộng 0,5 điểm, tối đa 2 điểm. Thấp hơn mỗi 1% trừ 1 điểm"
 PLAN = "Đạt 100% kế hoạch được 20 điểm; cứ giảm 1% trừ 3 điểm"
 RATIO = "Điểm = (thực hiện/chỉ tiêu đăng ký) x 20, tối đa 20 điểm"
-
-
-def imported(title, method, section="Chuyên môn", **options):
-    rows = f"TT|Nội dung|Điểm chuẩn|Cách chấm\nI|{section}|25|\n1|{title}|20|{method}\n2|Dự họp|5|\nII|Khác|9|\n|Tổng cộng|34|"
-    return draft(as_csv(rows_of(rows)), **options)
 
 
 def lines_of(result):

@@ -4,7 +4,7 @@ from io import BytesIO
 
 import openpyxl
 import pytest
-from tests.files.test_used_or_named import FIGURES, GRADED, load
+from tests.files.clusters import FIGURES, GRADED, load
 
 import covenant_rules as cr
 from covenant_rules.text.unit_names import UnitNames

@@ -5,6 +5,7 @@ from fractions import Fraction
 
 import polars as pl
 import pytest
+from tests.files.clusters import FIGURES, GRADED, RATE, load
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -21,21 +22,6 @@ LIKE_HEADERS = [
     "Thống Nhất",
     "Trừ Văn Thố",
 ]
-FINANCE = cr.Criterion("1", "Tài chính", 60, graded=0.5)
-ONE_STOP = cr.Criterion("2", "Một cửa", 40, graded=0.5)
-GRADED = cr.covenant_of("Cụm", [FINANCE, ONE_STOP], source="Mẫu")
-RATE = cr.Criterion("rate", "Hồ sơ đúng hạn", 60, rule="core.percentage")
-REVENUE = cr.Criterion("revenue", "Thu ngân sách", 40, rule="core.percentage")
-FIGURES = cr.covenant_of("Cụm", [RATE, REVENUE], source="Mẫu")
-
-
-def load(covenant, *rows, units=()):
-    table = "".join(";".join(map(str, row)) + "\n" for row in rows).encode()
-    registrations = None
-    if units:
-        entries = [{"unit": f"u{number}", "title": name} for number, name in enumerate(units)]
-        registrations = {"covenant": covenant.covenant, "units": entries}
-    return cr.load(covenant, registrations=registrations, reports=table)
 
 
 def points(names, **more):

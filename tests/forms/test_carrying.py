@@ -5,12 +5,11 @@ from random import Random
 
 import pytest
 import yaml
+from tests.forms.carrying import carried, fill
 from tests.support.office import COVENANT, HALF_YEARS
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-
-from . import person
 
 pytestmark = pytest.mark.slow
 
@@ -33,27 +32,6 @@ def write(folder, titles, *, points=20, questions=("Số trường hợp",), ids
     units = {"covenant": "cum-xa", "units": [{"unit": unit, "title": "Xã An Bình"}]}
     for name, document in {"covenant": covenant, "registrations": units}.items():
         (folder / f"{name}.yaml").write_text(yaml.safe_dump(document, allow_unicode=True), "utf-8")
-
-
-def fill(folder, answers):
-    path = folder / "reports/a.xlsx"
-    assert run(["form", str(folder), "--unit", "Xã An Bình", "--out", str(path.parent)]) == 0
-    book = person.opened(path.read_bytes())
-    for key, value in answers.items():
-        person.cell(book, key, person.SELF_SCORE if key.startswith("#") else person.VALUE).value = value
-        if key.startswith("waiver"):
-            person.cell(book, key, person.NOTE).value = "bão lũ"
-    book.save(path)
-
-
-def carried(folder, capsys):
-    """Return the report on the new form, and what the command said."""
-    capsys.readouterr()
-    code = run(["form", str(folder), "--prefill", "final", "--out", str(folder / "new"), "--lang", "en"])
-    told = " ".join(capsys.readouterr().err.split())
-    assert code == 0, told
-    (report,) = cr.load(folder, reports=folder / "new").reports
-    return report, told
 
 
 @pytest.mark.parametrize("seed", range(8))

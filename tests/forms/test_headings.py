@@ -4,11 +4,10 @@ import json
 
 import pytest
 import yaml
+from tests.forms.carrying import carried, fill
 from tests.support.office import COVENANT
 
 import covenant_rules as cr
-
-from .test_carrying import carried, fill
 
 pytestmark = pytest.mark.slow
 

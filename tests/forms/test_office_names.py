@@ -7,7 +7,7 @@ from datetime import date
 
 import pytest
 from openpyxl import Workbook
-from tests.drafting.test_targets import imported
+from tests.drafting.targets import imported
 
 import covenant_rules as cr
 from covenant_rules.rules.registry import Registry

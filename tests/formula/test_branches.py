@@ -3,14 +3,12 @@
 from fractions import Fraction
 
 import pytest
-from tests.properties.rule_source import HEADER, function_of
+from tests.formula.bodies import rule_of
 
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import arrange
 from covenant_rules.formula.words import describe_formula
-from covenant_rules.rules.rule import Origin, build_rule
 from covenant_rules.text.diagnostics import CovenantError
-from covenant_rules.text.language import Text
 
 FIGURES = {
     "share": 92,
@@ -22,13 +20,6 @@ FIGURES = {
     "target": 90,
     "points": 10,
 }
-
-
-def rule_of(body, result="Points", before=""):
-    lines = body.splitlines() if "return" in body else [f"return {body}"]
-    header = HEADER.replace("RESULT", result).replace("def rule(", f"{before}\ndef rule(")
-    function = function_of(header + "".join(f"    {line}\n" for line in lines))
-    return build_rule("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
 
 
 def refusal_of(body, **options):

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Annotated
 
 import pytest
-from tests.formula.test_branches import rule_of
+from tests.formula.bodies import rule_of
 
 import covenant_rules as cr
 from covenant_rules.plugin import Number, Points, Quantity, Sector

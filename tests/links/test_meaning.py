@@ -6,6 +6,7 @@ from xml.etree import ElementTree
 from zipfile import ZipFile
 
 import pytest
+from tests.links.years import BALLOT
 
 import covenant_rules as cr
 
@@ -78,12 +79,6 @@ def bloc_with(bar, **options):
         "open": {"vetoes": [VETO | {"when": [{"passed": "vote"}]}], "vetoed": "none", "ballots": [BALLOT]},
     }[bar]
     return values
-
-
-BALLOT = {
-    "id": "vote", "title": "Biểu quyết", "members": 7, "denominator": "present", "passes": "> 50 %",
-    "manner": "open", "written": False, "quorum": {"share": "none"},
-}  # fmt: skip
 
 
 @pytest.mark.parametrize(("bar", "expected", "reason"), [("veto", "refused", "Bị kỷ luật"), ("disqualified", "refused", "gian lận"), ("open", "open", "Bị kỷ luật")])

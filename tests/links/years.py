@@ -1,5 +1,6 @@
 """Small years whose total is their one figure `x`, so that expected values can be read off."""
 
+
 from tests.support.years import core
 
 import covenant_rules as cr
@@ -78,3 +79,9 @@ def totals(bloc):
 def warned(bloc):
     """Return the codes of the warnings that a command would show."""
     return sorted(warning.code for warning in bloc.warnings if warning.affects_results)
+
+
+BALLOT = {
+    "id": "vote", "title": "Biểu quyết", "members": 7, "denominator": "present", "passes": "> 50 %",
+    "manner": "open", "written": False, "quorum": {"share": "none"},
+}  # fmt: skip

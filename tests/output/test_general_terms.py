@@ -14,7 +14,7 @@ import yaml
 from tests.output.reading import word_text
 from tests.output.small_year import per_case, small_year
 from tests.properties.effort import examples
-from tests.properties.test_signed_paper import REMOVED, all_changes, changed, paper
+from tests.properties.key_changes import REMOVED, all_changes, changed, paper
 
 import covenant_rules as cr
 from covenant_rules.model import awards, covenant, links, policy, terms

@@ -2,14 +2,21 @@
 
 import json
 import os
+import runpy
 import shutil
 import subprocess
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from tests.plugins.releases import FIRST
 
 from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
+from covenant_rules.rules.rule import Origin
+from covenant_rules.rules.sector import load_sector
+from covenant_rules.testing import kit
+from covenant_rules.testing.subject import Subject
 
 HERE = Path(__file__).parent
 SHEET = """\
@@ -101,3 +108,23 @@ def environment(tmp_path, put_package):
 def undisturbed(tmp_path_factory, put_package):
     """Return what a process finds of the neighbour where nothing else is installed."""
     return Environment(tmp_path_factory.mktemp("undisturbed"), put_package).probe()["neighbour"]
+
+
+@pytest.fixture
+def release(tmp_path, monkeypatch):
+    """Return a function that makes a version of the plugin; all share one `fingerprints.json`."""
+    monkeypatch.setenv(ALLOWED_PLUGINS_VARIABLE, "works")
+
+    def with_edits(edits, version="1.1"):
+        source = FIRST
+        for old, new in edits.items():
+            assert source.count(old) == 1, old
+            source = source.replace(old, new)
+        file = tmp_path / f"works_{len(list(tmp_path.iterdir()))}.py"
+        file.write_text(source, encoding="utf-8")
+        author = runpy.run_path(str(file))["sector"]
+        sector = load_sector(author, Origin("works", version))
+        return Subject("works", author, sector, SimpleNamespace(__file__=file), installed=True)
+
+    kit.commit(with_edits({}, "1.0"))
+    return with_edits

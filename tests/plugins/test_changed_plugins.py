@@ -5,8 +5,7 @@ import sys
 from types import ModuleType
 
 import pytest
-from tests.plugins import test_second_release as second
-from tests.plugins.test_second_release import NO_CHANGE, REFUSED, commit_as_0_7_did, signed_bloc
+from tests.plugins.releases import NO_CHANGE, REFUSED, commit_as_0_7_did, signed_bloc
 
 import covenant_rules as cr
 from covenant_rules.plugin import hookimpl
@@ -17,7 +16,6 @@ from covenant_rules.testing.subject import ConformanceFailure
 from covenant_rules.text.semantics import undoing
 
 pytestmark = pytest.mark.bulk
-release = second.release
 
 FORMULA = {">= 20": ">= 30"}
 TOLD = {

@@ -8,26 +8,15 @@ from pathlib import Path
 
 import pytest
 import yaml
-from tests.support.small_covenants import (
-    COUNT,
-    SHARE,
-    banded,
-    covenant,
-    criterion,
-    per_case,
-    percentage,
-)
+from tests.proofs.covenants import GATED
+from tests.support.small_covenants import SHARE, banded, covenant, criterion, percentage
 
 from covenant_rules.cli import run
 from covenant_rules.testing import invariants
 
 ROOT = Path(__file__).parents[2]
-MEASURES = {"x": SHARE, "n": COUNT}
 SOUND = covenant([criterion(100, percentage("x"))], {"x": SHARE})
 TOO_MANY = covenant([criterion(105, percentage("x"))], {"x": SHARE}, points=100)
-GATED = covenant(
-    [criterion(5, percentage("x"), per_case("penalty", "n", 1, only_if="full"))], MEASURES
-)
 OUT_OF_REACH = covenant([criterion(5, banded("x", {">= 50": 4, "< 50": 0}))], {"x": SHARE})
 
 
@@ -93,7 +82,7 @@ def test_without_the_solver_invariants_try_the_extremes_and_say_so(monkeypatch):
 
 DRAWS = """
 import sys
-from tests.proofs.test_command import GATED
+from tests.proofs.covenants import GATED
 from covenant_rules.testing import invariants
 from covenant_rules.testing.covenants import laws
 
@@ -133,7 +122,9 @@ def test_without_the_solver_a_loss_beside_an_extreme_needs_no_lucky_draw(monkeyp
 
 INTERRUPTED = """
 import os, signal, threading
-from tests.proofs.test_prove import EXCLUSIVE, XY, covenant, cr
+import covenant_rules as cr
+from tests.proofs.covenants import EXCLUSIVE, XY
+from tests.support.small_covenants import covenant
 
 signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job starts without it
 assert cr.prove(covenant(EXCLUSIVE, XY))

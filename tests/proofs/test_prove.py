@@ -5,6 +5,7 @@ import sys
 from fractions import Fraction
 
 import pytest
+from tests.proofs.covenants import EXCLUSIVE, XY
 from tests.support.small_covenants import (
     COUNT,
     SHARE,
@@ -23,12 +24,7 @@ from covenant_rules.analysis.proofs import smtlib, solver
 from covenant_rules.formula.tree import Op
 from covenant_rules.testing.checks import may_move_either_way
 
-XY = {"x": SHARE, "y": SHARE, "n": COUNT}
 FILES = {name: {**COUNT, "high": 100_000} for name in ("done", "due", "good")}
-EXCLUSIVE = [
-    criterion(5, banded("x", {">= 60": 5, "otherwise": 0})),
-    criterion(5, banded("x", {"< 60": 5, "otherwise": 0})),
-]
 
 
 def only(answers):

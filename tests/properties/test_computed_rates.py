@@ -7,23 +7,13 @@ import polars as pl
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
+from tests.properties.quotients import forms
 
 import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules.formula.quantity import fit_to_quantity
 
 QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
-
-
-def forms(part, whole, scale=100):
-    """Return one quotient as programs and databases give it."""
-    number = part / whole * scale
-    decimal = Decimal(part) / whole * scale
-    of_postgresql = decimal.quantize(Decimal("1e-16"))
-    texts = [repr(number), f"{number:.17g}", repr(number).replace(".", ","), f"{of_postgresql:f}"]
-    # A person may mean thousands by three decimals.
-    texts = [text for text in texts if text[-4:-3] not in (".", ",")]
-    return [number, decimal, of_postgresql, Decimal(repr(number)), Fraction(part * scale, whole), *texts]
 
 
 def totals(covenant, figure):

@@ -7,7 +7,7 @@ from random import Random
 import polars as pl
 import pytest
 from tests.properties.effort import examples
-from tests.properties.test_computed_rates import forms
+from tests.properties.quotients import forms
 
 import covenant_rules as cr
 from covenant_rules import model as m

@@ -2,21 +2,19 @@
 
 from copy import deepcopy
 from functools import partial
-from typing import Annotated
 from unittest.mock import patch
 
 import pytest
 from attrs import evolve
+from tests.properties.desk import desk
 from tests.properties.effort import examples
 from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
 from covenant_rules.scoring import compiled, whole
 from covenant_rules.text.semantics import undoing
 
-PERCENT = Quantity("percent", low=0, high=100)
 COUNT = {"unit": "count", "low": 0, "high": 100}
 
 
@@ -56,24 +54,6 @@ def test_a_drawn_year_is_the_same_after_its_neighbours(seed):
     earlier = [neighbour.load for neighbour in neighbours(year)]
 
     assert after(*earlier, year.load) == after(year.load)
-
-
-def desk(divisor=100, words="Share", rate="Rate"):
-    sector = Sector("desk", vi="Một cửa", en="Front desk", api=1)
-
-    @sector.rule(vi=words, en=words, better="higher")
-    def part(value: Annotated[Number, PERCENT], /, *, points: Points) -> Points:
-        """A share of the points."""
-        return points * value / divisor
-
-    sector.measure("files", Quantity("count", low=0), vi="Hồ sơ", en="Files")
-    sector.measure("rate", PERCENT, vi=rate, en=rate)
-    sector.measure("other", PERCENT, vi="Khác", en="Other")
-    source = Citation("Quy chế", read="text")
-    for name in ("rate", "other"):
-        indicator = {"figure": f"desk.{name}", "better": "higher"}
-        sector.criterion(f"by_{name}", vi=name, en=name, source=source, indicator=indicator)
-    return cr.Registry.of(sector)
 
 
 def load(registry, unit="a", *, points=60, title="Share", slot=None, signed=None, awards=None):

@@ -8,10 +8,9 @@ from unittest.mock import patch
 
 import pytest
 from attrs import evolve
-from tests.properties import named_figures
-from tests.properties import test_own_targets as own_targets
+from tests.properties import named_figures, own_targets
+from tests.properties.desk import desk
 from tests.properties.effort import examples
-from tests.properties.test_history import desk
 from tests.support.shortcuts import shortcuts_at_once, shortcuts_off
 from tests.support.years import plain_year, seeded_tape, year_of
 

@@ -3,15 +3,16 @@
 import json
 import sys
 from hashlib import sha256
+from typing import Annotated
 
 import pytest
 from attrs import evolve
-from tests.rules.test_rule import Minutes_from_2
+from tests.records.years import SHEET, TRIAL, UNITS, in_format_1
 from tests.support.folders import CORE
 from tests.support.folders import write as write_bloc
 
 from covenant_rules.files.loader import load
-from covenant_rules.plugin import Points, Sector, clamp
+from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp
 from covenant_rules.records import signing
 from covenant_rules.records.record import (
     DEEPEST,
@@ -33,26 +34,6 @@ from covenant_rules.records.replay import make_record, recompute
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, SpecError
 
-SHEET = """
-    measures:
-      n: {title: {vi: vụ, en: cases}, unit: count, low: 0, high: 10}
-    contents:
-      - id: "1"
-        title: {vi: Một, en: One}
-        points: 10
-        criteria:
-          - id: "1.1"
-            title: {vi: Một, en: One}
-            points: 10
-            rule: core.declining
-            with: {each: 0.5}
-            from: {count: n}
-    """
-UNITS = """
-    units:
-      - {unit: a, title: {vi: A, en: A}}
-      - {unit: b, title: {vi: B, en: B}}
-    """
 # a: 10 - 1 x 0.5 = 9.5; b: 10 - 3 x 0.5 = 8.5
 REPORTS = "a,final,n,1,\nb,final,n,3,theo biên bản\n"
 
@@ -72,11 +53,6 @@ def record(folder):
 def changed(record, **parts):
     """Return the record that a forger would write: other parts, every hash made anew."""
     return read(serialize_record(evolve(record, parts={**record.parts, **parts})), "R.json")
-
-
-def in_format_1(record):
-    """Return the record as the releases wrote it, which held no formulas."""
-    return Record({name: part for name, part in record.parts.items() if name not in ("sectors", "semantics")})
 
 
 def problems(record, registry):
@@ -261,6 +237,9 @@ def test_a_rule_that_nothing_applies_is_refused(record):
 # by edition 1: 10 x clamp((2 x 10 - 15) / 10, 0, 1) = 5; by edition 2: 10 x 10 / 15 = 20/3.
 
 
+Minutes_from_2 = Annotated[Number, Quantity("min", low=2, high=120, decimals=1)]
+
+
 def first(actual: Minutes_from_2, /, *, target: Minutes_from_2, points: Points) -> Points:
     return points * clamp((2 * target - actual) / target, 0, 1)
 
@@ -276,18 +255,6 @@ def trial(**editions):
         function.__name__ = "reply"
         sector.rule(vi="Trả lời", en="Reply", edition=int(name.removeprefix("e")))(function)
     return Registry.of(sector)
-
-
-TRIAL = """
-    measures:
-      m: {title: {vi: phút, en: minutes}, unit: min, low: 2, high: 120, decimals: 1}
-    contents:
-      - id: "1"
-        title: {vi: Một, en: One}
-        points: 10
-        criteria:
-          - {id: "1.1", title: {vi: Một, en: One}, points: 10, rule: trial.reply, with: {target: 10}, from: {actual: m}}
-    """
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import docx
 import openpyxl
 import pytest
 from hypothesis import HealthCheck, given, settings
-from tests.records.test_record import SHEET, UNITS
+from tests.records.years import SHEET, UNITS
 from tests.support.folders import write as write_bloc
 
 import covenant_rules as cr

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import pytest
 from attrs import evolve
-from tests.records.test_record import SHEET, TRIAL, UNITS, in_format_1
+from tests.records.years import SHEET, TRIAL, UNITS, in_format_1
 from tests.support.folders import write as write_bloc
 
 import covenant_rules as cr

@@ -2,11 +2,10 @@
 
 import ast
 import importlib
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
+from tests.support.imports import loaded_by
 
 import covenant_rules
 
@@ -32,15 +31,6 @@ HEAVY = {
 def name_of(path):
     """Return the path of a module inside the package, as the name of a test."""
     return str(path.relative_to(SOURCE))
-
-
-def loaded_by(statement):
-    """Return the modules that a fresh process has loaded after *statement*."""
-    program = f"import sys; {statement}; print(' '.join(sys.modules))"
-    done = subprocess.run(
-        [sys.executable, "-c", program], capture_output=True, text=True, check=True
-    )
-    return set(done.stdout.split())
 
 
 @pytest.mark.parametrize(

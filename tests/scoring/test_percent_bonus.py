@@ -4,18 +4,13 @@ from fractions import Fraction
 from random import Random
 
 import pytest
+from tests.support.slots import in_points
 
 import covenant_rules as cr
 from covenant_rules import model
 
 AREA = cr.Measure("Diện tích", "number", low=0, high=1000, decimals=2)
 RULE = {"target": 100, "below": "proportion", "per": "5%", "steps_of": "whole"}
-
-
-def in_points(amount, points):
-    if amount.endswith("%"):
-        return Fraction(amount.removesuffix("%")) * points / 100
-    return Fraction(amount)
 
 
 def target(points, better="higher", **settings):

@@ -7,7 +7,7 @@ from typing import Any
 
 import polars as pl
 import pytest
-from tests.scoring.test_computed_figures import COUNT, PUPILS, REGISTRY, covenant
+from tests.scoring.schools import COUNT, PUPILS, REGISTRY, covenant
 
 import covenant_rules as cr
 from covenant_rules.office.xlsx.covenant import bloc_workbook

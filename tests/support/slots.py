@@ -1,5 +1,7 @@
 """A year with one criterion of 100 points, for tests of targets."""
 
+from fractions import Fraction
+
 import covenant_rules as cr
 
 RELATIVE = {"below": "proportion", "each": 1, "counted": "relative"}
@@ -34,3 +36,9 @@ def year_of(criterion, signed, figures=None, **terms):
 
 def one_slot(filling, figures=None, rule=RELATIVE, **terms):
     return year_of(slot(rule), [{"slots": {"1.1": filling}}], figures, **terms)
+
+
+def in_points(amount, points):
+    if amount.endswith("%"):
+        return Fraction(amount.removesuffix("%")) * points / 100
+    return Fraction(amount)

@@ -1,0 +1,17 @@
+"""Years that are opened from a few rows of a scoring table."""
+
+from .people import account, upload
+
+HOURS = "Giờ giấc làm việc;10;Mỗi trường hợp vi phạm trừ 1 điểm"
+TRAFFIC = "An toàn giao thông;20;Mỗi trường hợp vi phạm trừ 5 điểm"
+
+
+def table(*rows):
+    return upload("bang.csv", "\n".join(["TT;Nội dung;Điểm;Cách chấm", *(f"{number};{row}" for number, row in enumerate(rows, 1))]))
+
+
+def open_table(*rows):
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table(*rows))
+    head.change("setup/units", {"names": "Xã A"})
+    return head, bloc

@@ -1,0 +1,13 @@
+"""A rule from the text of its body."""
+
+from tests.properties.rule_source import HEADER, function_of
+
+from covenant_rules.rules.rule import Origin, build_rule
+from covenant_rules.text.language import Text
+
+
+def rule_of(body, result="Points", before=""):
+    lines = body.splitlines() if "return" in body else [f"return {body}"]
+    header = HEADER.replace("RESULT", result).replace("def rule(", f"{before}\ndef rule(")
+    function = function_of(header + "".join(f"    {line}\n" for line in lines))
+    return build_rule("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
