@@ -1,5 +1,6 @@
 """What would gain a point, how a goal is reached, where points were lost: model-calculated."""
 
+from fractions import Fraction
 from fractions import Fraction as F
 
 import pytest
@@ -7,6 +8,7 @@ from tests.support.folders import HEAD, load_bloc
 from tests.support.one_criterion import scored
 from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
+import covenant_rules as cr
 from covenant_rules.analysis.gains import Stopped, Unproved, Wish, compute_gains
 from covenant_rules.analysis.goals import Goal, seek_goal
 from covenant_rules.analysis.reasons import find_loss_reasons
@@ -458,3 +460,59 @@ def test_a_gain_that_the_total_does_not_show_gives_way_to_a_real_one(language, h
     (line,) = advice(scored(sheet, {"a": {"rate": 50}}), language)
 
     assert heading in line
+
+
+# Advice names numbers that a person can aim at, and the near misses first: model-calculated.
+
+def advised(criteria, figures):
+    bloc = cr.load(cr.covenant_of("Covenant", criteria), reports=[{"unit": "a", **figures}])
+    card = cr.score(bloc)["a"].card
+    return compute_gains(bloc, card), card
+
+
+@pytest.mark.parametrize(
+    ("rule", "settings", "reported", "wanted"),
+    [
+        ("core.percentage", {}, 95, "96.67"),  # a point is 100/60 per cent
+        ("core.percentage", {}, 100 / 7, "15.96"),
+        ("core.banded", {"table": {"> 90": 60, "<= 90": 5}}, 80, "90.01"),
+        ("core.banded", {"table": {"< 3": 60, ">= 3": 5}}, 8, "2.99"),
+        ("core.banded", {"table": {">= 192.583": 60, "< 192.583": 5}}, 80, "192.583"),
+        ("core.declining", {"each": 2.5}, 2, "1"),
+        ("core.declining", {"each": 2.5}, 2.5, "2.1"),
+        ("core.declining", {"each": 8}, 9, "7"),  # the points run out at 7.5
+        ("core.declining", {"each": 7}, 10, "8"),
+    ],
+)
+def test_an_undeclared_figure_is_advised_in_short_numbers(rule, settings, reported, wanted):
+    criterion = cr.Criterion("t", "Task", 60, rule=rule, with_=settings)
+
+    found, _ = advised([criterion], {"t": reported})
+
+    (gain,) = (gain for gain in found.gains if gain.wish is Wish.POINT)
+    assert gain.after == Fraction(wanted)
+    assert not gain.is_smallest
+
+
+def test_among_equal_whole_points_the_nearest_miss_comes_first():
+    rows = {"zero": (0, 1.9), "far": (50, 1.8), "near": (99, 1), "large": (10, 3)}
+    criteria = [
+        cr.Criterion(name, name, points, rule="core.banded", with_={"table": {">= 100": points, "< 100": 0}})
+        for name, (_, points) in rows.items()
+    ]
+
+    section = gains_section(*advised(criteria, {name: figure for name, (figure, _) in rows.items()}))
+
+    assert [line.en.partition(":")[0] for line in section.lines] == ["large", "near", "far", "zero"]
+
+
+def test_under_one_point_the_larger_gain_comes_first():
+    rows = {"hundredths": (99, 0.02), "most": (10, 0.9), "near": (98, 0.5), "far": (20, 0.5), "whole": (5, 1)}
+    criteria = [
+        cr.Criterion(name, name, points, rule="core.banded", with_={"table": {">= 100": points, "< 100": 0}})
+        for name, (_, points) in rows.items()
+    ]
+
+    section = gains_section(*advised(criteria, {name: figure for name, (figure, _) in rows.items()}))
+
+    assert [line.en.partition(":")[0] for line in section.lines] == ["whole", "most", "near", "far", "hundredths"]

@@ -5,7 +5,8 @@ from fractions import Fraction as F
 import pytest
 from tests.support.folders import HEAD, load_bloc
 
-from covenant_rules.analysis.impact import impact
+import covenant_rules as cr
+from covenant_rules.analysis.impact import award_changes, impact
 
 SHEET = """\
 measures:
@@ -217,3 +218,21 @@ def test_a_unit_that_only_one_edition_has_is_named_and_has_no_move(edition):
     assert [("c", "registration", "C", None)] in named(found)
     assert found.moves["c"].exact is None and found.moves["a"].exact == 0
     assert list(found.units) == ["a", "b", "c"]
+
+
+# Comparing two editions does the work on a bloc once, not for each unit.
+
+def test_classes_are_collected_once_for_each_edition(monkeypatch):
+    bloc = cr.load("specs/kien-giang/cum-1/2017-illustration")
+    impact = cr.compare_editions(bloc, bloc)
+    collect = cr.Conclusions.classes.fget
+    calls = []
+
+    def counted(conclusions):
+        calls.append(conclusions)
+        return collect(conclusions)
+
+    monkeypatch.setattr(cr.Conclusions, "classes", property(counted))
+
+    assert {} == award_changes(impact)
+    assert 2 == len(calls)

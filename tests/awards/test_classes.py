@@ -6,6 +6,8 @@ import pytest
 from tests.awards.blocs import Points, bloc, codes, concluded, states
 from tests.awards.class_policies import DECREE, NGHE_AN
 
+import covenant_rules as cr
+
 # (points of criterion 1 of 60, of criterion 2 of 40): 34 of 40 is 85 %, 32 is 80 %, 28 is 70 %.
 BETWEEN: dict[str, tuple[Points, str]] = {
     "90 points, the weakest at exactly 85 %": (("56", "34"), "xuat-sac"),
@@ -218,3 +220,27 @@ conditions:
   - {id: b, title: B, when: [{not: {holds: a}}]}
 """
     assert {"E872", "W874"} & {*codes(bloc({"a": 80}), policy)} == {"E872"}
+
+
+# A class is called out of reach only if no report reaches it.
+
+@pytest.mark.parametrize("when_missing", ["pending", "zero", "not_classified"])
+@pytest.mark.parametrize(("least", "is_out_of_reach"), [(8, False), (10, False), (11, True)])
+def test_what_a_missing_figure_forfeits_can_still_be_earned(when_missing, least, is_out_of_reach):
+    criterion = {"id": "1.1", "title": "Share", "points": 10, "rule": "core.percentage", "from": {"value": "share"}}
+    covenant = {
+        "covenant": "own",
+        "edition": "2026",
+        "title": "Own",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "when_missing": when_missing,
+        "measures": {"share": {"title": "Share", "unit": "percent", "low": 0, "high": 100}},
+        "contents": [{"id": "1", "title": "Tasks", "points": 10, "criteria": [criterion]}],
+    }
+    classes = [{"id": "good", "title": "Good", "points": f">= {least}"}, {"id": "weak", "title": "Weak", "points": f"< {least}"}]
+    awards = {"covenant": "own", "compare": "rounded", "classes": classes}
+
+    problems = cr.check(covenant, reports=[{"unit": "a", "share": 100}], awards=awards)
+
+    assert [problem.code for problem in problems].count("W873") == is_out_of_reach

@@ -83,3 +83,16 @@ def test_forms_of_a_year_without_registrations_are_read_back(out, tmp_path, caps
 
     assert [(result.unit, result.total) for result in standings] == [("Xã Đông", 90), ("07", 80)]
     assert [cr.conclude(standings).of(result.unit) for result in standings] == [("flag",), ()]
+
+
+# A program asks for a form before any unit is registered or has reported.
+
+COVENANT = Path(__file__).parents[2] / "specs/rule-forms/R01/covenant.yaml"
+
+
+def test_any_unit_gets_the_questions_of_a_registered_one():
+    alone = cr.load(COVENANT.read_bytes())
+    units = {"covenant": alone.covenant.id, "units": [{"unit": "xa-moi", "title": "xa-moi"}]}
+    registered = cr.load(COVENANT.read_bytes(), registrations=units)
+
+    assert cr.questions(alone, "xa-moi") == cr.questions(registered, "xa-moi")

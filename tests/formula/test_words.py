@@ -1,14 +1,17 @@
 """Formulas in words: what every operator is called, and how a computation is told, in both languages."""
 
+import re
 from datetime import date
 from fractions import Fraction
 
 import pytest
+from hypothesis import assume, example, given
+from hypothesis import strategies as st
 
-from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
+from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, evaluate
 from covenant_rules.formula.words import Working, describe_formula, steps_of
 from covenant_rules.text.language import Text
 
@@ -301,3 +304,30 @@ def test_a_day_reads_as_a_date():
     (told,) = steps(op(Op.MORE, DAY, number(0)), "vi", x=738_000)
     assert told == f"{DAY.quantity.format(Fraction(738_000), 'vi')} > 0: đúng"
     assert "738" not in told
+
+
+# A formula that is printed, read as anybody reads arithmetic, has the value that is computed.
+
+VALUES = {"a": Fraction(12), "b": Fraction(5), "c": Fraction(7)}
+A, B, C = (Symbol(name, ANY) for name in VALUES)
+NUMBERS = [Constant(Fraction(number)) for number in ("2", "-3", "-1", "0.5", "1/3", "-2/7")]
+OPERATIONS = st.sampled_from([Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE])
+FORMULAS = st.recursive(
+    st.sampled_from([A, B, C, *NUMBERS]),
+    lambda parts: st.builds(Apply, OPERATIONS, st.tuples(parts, parts)),
+    max_leaves=6,
+)
+
+
+@given(FORMULAS)
+@example(Apply(Op.DIVIDE, (A, Apply(Op.MULTIPLY, (B, C)))))
+@example(Apply(Op.DIVIDE, (A, Constant(Fraction(1, 3)))))
+def test_printed_arithmetic_has_the_computed_value(formula):
+    try:
+        (computed,) = evaluate([formula], VALUES)
+    except ZeroDivisionError:
+        assume(False)
+    text = describe_formula(formula, "en").replace("×", "*").replace("−", "-")
+    python = re.sub(r"[\d.]+", r"Fraction('\g<0>')", text)
+
+    assert eval(python, {"Fraction": Fraction, **VALUES}) == computed, text

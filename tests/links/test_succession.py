@@ -1,10 +1,13 @@
-"""Who is who across years: units, people and awards by id, title and mergers."""
+"""Who is who across years: units, people and awards that are renamed, merged and divided."""
+
+import json
+from pathlib import Path
 
 import pytest
 
 import covenant_rules as cr
 
-from .years import award, links_to, parts, titled, totals, warned
+from .years import award, links_to, parts, state, titled, totals, warned, year
 
 AN_BINH = "Xã An Bình"
 BINH_MINH = "Xã Bình Minh"
@@ -121,3 +124,112 @@ def test_renumbered_people_keep_their_awards():
     source = last_year(awards=[merit, again], facts=facts("Lê An", "Vũ Bình") | {"earlier": []})
     bloc = this_year(HISTORY, {"a": AN_BINH, "b": BINH_MINH}, source, 50, awards=[merit, again], facts=facts("Vũ Bình", "Lê An"))
     assert (holders(bloc, "again"), warned(bloc)) == (["p1"], ["W484"])
+
+
+MEASURE = {"title": "Số hộ", "unit": "percent", "low": 0, "high": 100, "decimals": 1}
+SUCCESSORS = [
+    {"unit": "ab", "title": "AB", "merged_from": ["a", "b"], "shares": {"b": 25}},
+    {"unit": "bc", "title": "BC", "merged_from": ["b", "c"], "shares": {"b": 75}},
+]
+
+
+def following(bloc, figures, units=None, match=None):
+    """Start the next year from the record of *bloc*, and report *figures*."""
+    new = cr.next_year(bloc)
+    if units:
+        new["registrations"]["units"] = units
+    if match:
+        new["links"]["sources"]["last-year"]["match"] = match
+    rows = [{"unit": unit, "x": value} for unit, value in figures.items()]
+    return cr.load(new.pop("covenant"), **new, reports=rows, sources={"last-year": json.loads(cr.record(bloc))})
+
+
+@pytest.mark.parametrize(
+    ("merge", "last_of_c", "first", "second"),
+    [
+        ("sum", 30, (15, 15), (45, 45)),  # 10 + 20/4, and 15 + 30
+        ("mean", 30, (12, 12), ("25.7", "25.7")),  # 15 / 1.25, and 45 / 1.75
+        ("maximum", None, (20, 20), (20, 100)),
+    ],
+)
+def test_a_baseline_follows_mergers_and_divisions(merge, last_of_c, first, second):
+    measures = {"x": MEASURE, "x_before": MEASURE | {"title": "Năm trước", "merge": merge}}
+    old = year({"a": 10, "b": 20, "c": last_of_c}, measures=measures)
+    new = following(old, {"ab": 1, "bc": 2}, SUCCESSORS)
+    baselines = [new.links.figures[unit]["x_before"] for unit in ("ab", "bc")]
+    assert [baseline.value for baseline in baselines] == [cr.Interval.of(*first), cr.Interval.of(*second)]
+    assert "merged from a, b" in baselines[0].origin.en
+    # Whose awards a merged unit inherits is for the council to say.
+    assert [warning.span.path for warning in new.warnings if warning.code == "W452"] == ["earlier"]
+
+
+@pytest.mark.slow
+def test_history_follows_a_unit_through_a_new_name_and_a_merger():
+    one_place = {"at_most": 1, "order": "points", "ties": "none", "unused": "lost"}
+    awards = [
+        award("running", {"award": "flag"}, {"earlier": {"award": "flag", "running": 1}}),
+        award("often", {"earlier": {"award": "flag", "within": 4, "times": 3}}),
+        award("head", {"not": {"earlier": {"award": "head", "within": 2}}}, quota=one_place),
+    ]
+    units = {name: {"unit": name, "title": name} for name in ("b", "c", "d", "new-a")}
+    merged = {"unit": "cd", "title": "CD", "merged_from": ["c", "d"]}
+    years = [year({"a": 90, "b": 80, "c": 70, "d": 60}, awards=awards, facts={"earlier": []})]
+    years.append(following(years[-1], {"new-a": 90, "b": 60, "c": 80, "d": 70}, list(units.values()), {"new-a": "a"}))
+    years.append(following(years[-1], {"new-a": 80, "b": 60, "cd": 90}, [units["new-a"], units["b"], merged], {"cd": ["c", "d"]}))
+    years.append(following(years[-1], {"new-a": 90, "b": 60, "cd": 80}))
+    years.append(following(years[-1], {"new-a": 60, "b": 90, "cd": 80}))
+    assert [{award.name: award.unit for award in cr.conclude(cr.score(bloc)).awards} for bloc in years] == [
+        {"flag": "a", "head": "a"},
+        {"flag": "new-a", "running": "new-a", "head": "c"},
+        {"flag": "cd", "head": "b"},
+        {"flag": "new-a", "head": "new-a"},
+        {"flag": "b", "often": "new-a", "head": "cd"},
+    ]
+
+
+def test_units_that_only_the_reports_named_keep_their_history():
+    again = award("again", {"earlier": {"award": "flag", "running": 1}})
+    old = parts({"Xã An Bình": 90, "b": 10}, awards=[again], facts={"earlier": []}) | {"registrations": None}
+    new = following(cr.load(**old), {"Xã An Bình": 10, "b": 90})
+    assert cr.conclude(cr.score(new)).of("xa-an-binh") == ("again",)
+
+
+def test_a_campaign_in_which_not_everybody_took_part():
+    campaign = parts({"a": 80, "old-b": 60})
+    campaign["path"]["year"] = {"from": "2025-03-01", "to": "2025-06-08"}
+    campaign["registrations"]["units"][1]["title"] = "Xã Hòa Lợi"
+    links = links_to({"match": {"b": "xã Hoà Lợi", "c": []}}, default=0)
+    bloc = year(dict.fromkeys("abcd"), links=links, sources={"s": cr.load(**campaign)})
+    assert {result.unit: result.total for result in cr.score(bloc)} == {"a": 80, "b": 60, "c": 0, "d": 0}
+    assert [warning.values["units"].en for warning in bloc.warnings if warning.code == "W452"] == ["d"]
+
+
+def test_a_dissolved_commune_joins_no_province_and_lowers_no_share():
+    source = parts({"a": 90, "b": 10, "gone": None})
+    source["registrations"]["units"][2]["active"] = {"to": "2024-12-31"}
+    sources = {"s": cr.load(**source)}
+    links = links_to({"match": {"body": "all"}}, take="class", of="good", over="percent") | {"units": "s"}
+    record = cr.record(year({"body": None}, links=links, sources=sources))
+    assert {result.unit: result.total for result in cr.verify(record, sources=sources).standings} == {"a": 100, "body": 50, "b": 0}
+
+
+def test_a_unit_that_its_bloc_does_not_rank_keeps_no_rank_open():
+    source = parts({"a": 90, "b": 10, "guest": None})
+    source["registrations"]["units"][2] |= {"ranked": False, "because": "mới thành lập"}
+    sources = {"s": cr.load(**source)}
+    record = cr.record(year({}, links=links_to() | {"units": "s"}, sources=sources))
+    assert [result.rank for result in cr.verify(record, sources=sources).standings] == [1, 2, None]
+    # Written before extracts listed such units: it still verifies as it was decided.
+    earlier = Path(__file__).with_name("unranked-member.json").read_bytes()
+    assert [result.rank for result in cr.verify(earlier, sources=sources).standings] == [None] * 3
+
+
+def test_an_undecided_earlier_award_leaves_only_conditions_on_that_award_open():
+    cup = award("cup", {"points": ">= 95"})
+    before = year({"a": 10, "b": None}, awards=[cup])  # a may still be first, but has missed the cup
+    awards = [cup, *(award(f"after-{name}", {"earlier": {"award": name, "within": 1}}) for name in ("flag", "cup"))]
+    links = {"sources": {"s": {}}, "earlier": ["s"]}
+
+    now = year({"a": 50, "b": 50}, year=2026, awards=awards, links=links, sources={"s": before})
+
+    assert [state(now, name, "a") for name in ("after-flag", "after-cup")] == ["open", "refused"]
