@@ -44,9 +44,9 @@ lint:
 
 # Write golden texts, the public interface and schemas anew; read the difference before you commit it.
 golden:
-    {{python}} -m pytest -q -n auto --update-golden tests/golden/test_advice.py tests/golden/test_awards.py \
-        tests/golden/test_core_rules_page.py tests/golden/test_ledger_text.py tests/api/test_snapshot.py \
-        tests/schema/test_immutable.py tests/diagnostics/test_diagnostics.py
+    {{python}} -m pytest -q -n auto --update-golden tests/golden/test_advice_text.py tests/golden/test_awards_of_real_years.py \
+        tests/golden/test_core_rules_page.py tests/golden/test_ledger_text.py tests/api/test_interface_snapshots.py \
+        tests/schema/test_published_schemas_only_widen.py tests/diagnostics/test_diagnostics.py
 
 # The long campaigns, for a night: all examples, random covenants and bloc-years, hostile files, kills, mutations.
 campaigns minutes="30":

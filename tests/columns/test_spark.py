@@ -17,8 +17,8 @@ from benchmarks.sizes import write_officials
 from pyarrow import csv, parquet
 from tests.columns.frames import frame_of
 from tests.columns.task_lists import drawn_rows, officials, write
+from tests.files.links.years import links_to, year
 from tests.folders.nations import write_mixed_nation
-from tests.links.years import links_to, year
 from tests.scoring import years
 
 import covenant_rules as cr

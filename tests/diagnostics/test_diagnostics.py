@@ -36,35 +36,35 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
-    "E990": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
-    "E991": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
-    "W992": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
-    "W993": "made in tests/scoring/test_percent_bonus.py",
-    "E989": "speaks of the worksheet Review: made in tests/drafting/test_shared_rule.py",
+    "E990": "speaks of the worksheet Review: made in tests/office/rule_text/test_short_forms_and_per_cents.py",
+    "E991": "speaks of the worksheet Review: made in tests/office/rule_text/test_short_forms_and_per_cents.py",
+    "W992": "speaks of the worksheet Review: made in tests/office/rule_text/test_short_forms_and_per_cents.py",
+    "W993": "made in tests/compiler/test_percent_bonus.py",
+    "E989": "speaks of the worksheet Review: made in tests/office/drafting/test_shared_rule.py",
     **dict.fromkeys(
         ("W981", "W982", "W983", "W985", "W986", "E987", "W995"),
-        "speaks of an edited workbook: made in tests/files/test_edited_workbook.py",
+        "speaks of an edited workbook: made in tests/office/covenant_xlsx/test_renumbered_and_retitled_rows.py",
     ),
-    "W994": "speaks of a cell of General: made in tests/files/test_lines_of_units.py",
-    "E576": "needs a very long note: made in tests/api/test_hosts.py",
+    "W994": "speaks of a cell of General: made in tests/office/covenant_xlsx/test_cells_with_a_line_per_unit.py",
+    "E576": "needs a very long note: made in tests/api/test_host_criteria_rule_words_and_notes.py",
     **dict.fromkeys(
         ("W907", "W908"),
-        "speaks of the worksheet Review: made in tests/drafting/test_review_worksheet.py",
+        "speaks of the worksheet Review: made in tests/office/rule_review/test_review_worksheet.py",
     ),
     **dict.fromkeys(
         [
             *(f"E{n}" for n in range(450, 485) if n not in (468, 470)),
             *(f"W{n}" for n in (*range(450, 458), *range(484, 500), 680, 681)),
         ],
-        "needs several years: made in tests/links",
+        "needs several years: made in tests/files/links",
     ),
     **dict.fromkeys(
         ("E370", "E371", "E372", "E373", "E374", "W375", "W376", "E378", "E379"),
-        "made in tests/plugins/test_ready.py",
+        "made in tests/plugins/test_ready_criteria_conditions_and_quotas.py",
     ),
     **dict.fromkeys(
         ("W380", "E381", "E382", "E383", "E384"),
-        "made in tests/plugins/test_indicators.py and test_standing.py",
+        "made in tests/plugins/test_indicator_settings_and_further_lines.py and test_legal_sources_and_search.py",
     ),
     **{
         code: "retired"
@@ -72,24 +72,24 @@ ELSEWHERE = {
         if code[0] in "EW"
     },
     **dict.fromkeys(
-        ("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_silent_misreads.py"
+        ("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_likely_slips_in_reports.py"
     ),
-    **dict.fromkeys(("W470", "W471", "W542"), "made in tests/scoring/test_deciding_stage.py"),
-    **dict.fromkeys(("W321", "W657"), "made in tests/scoring/test_standard_points.py"),
-    "E419": "made in tests/drafting/test_adding_up.py",
+    **dict.fromkeys(("W470", "W471", "W542"), "made in tests/scoring/test_corrected_final_stage.py"),
+    **dict.fromkeys(("W321", "W657"), "made in tests/compiler/test_standard_points_and_fractions.py"),
+    "E419": "made in tests/office/covenant_xlsx/test_indicators_that_add_up.py",
     **dict.fromkeys(
-        ("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_command.py"
+        ("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_score_command.py"
     ),
-    **dict.fromkeys(("W596", "W597", "W598"), "made in tests/folders/test_contents.py"),
-    **dict.fromkeys(("W658", "W659"), "made in tests/scoring/test_withdrawals.py"),
-    "W778": "made in tests/files/test_lost_units.py",
-    "E598": "made in tests/plugins/test_user_invariants.py",
+    **dict.fromkeys(("W596", "W597", "W598"), "made in tests/folders/test_copies_and_empty_folders.py"),
+    **dict.fromkeys(("W658", "W659"), "made in tests/scoring/test_corrections_withdraw_marks.py"),
+    "W778": "made in tests/files/tabular/test_total_rows_and_result_headers.py",
+    "E598": "made in tests/testing/test_invariants_of_a_covenant.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),
         "needs a rule with a slip: made in tests/rules/test_slips.py",
     ),
-    "W357": "needs a rule of a program: made in tests/rules/test_hosts.py",
-    "W358": "needs a rule without its source: made in tests/rules/test_hosts.py",
+    "W357": "needs a rule of a program: made in tests/rules/test_own_functions_and_their_source.py",
+    "W358": "needs a rule without its source: made in tests/rules/test_own_functions_and_their_source.py",
     "W350": "needs a rule of a program: made in tests/rules/test_branches_never_taken.py",
     "W351": "needs a rule of a program: made in tests/rules/test_branches_never_taken.py",
     "W359": "needs a rule of a program: made in tests/rules/test_days_and_other_types.py",
@@ -98,7 +98,7 @@ ELSEWHERE = {
     "E108": "needs a file of 200 000 values: made below",
     "E115": "needs a file of over 100 errors: made below",
     "E116": "needs a sheet of over 2 000 lines: made below",
-    "W334": "is given only while an earlier record is replayed: tests/compat/test_corrections.py",
+    "W334": "is given only while an earlier record is replayed: tests/compat/test_named_corrections.py",
     "W636": "needs an office's table: made in the tests of files",
     "W625": "comes with the warning of what was skipped: made in the tests of files",
     **dict.fromkeys(
@@ -133,8 +133,8 @@ ELSEWHERE = {
     "E205": "needs a plugin that failed: made below",
     "E340": "needs a rule of a plugin, since those of core never divide by zero: made below",
     "E407": "needs a profile of a plugin: made below",
-    "W206": "needs two releases of a plugin: tests/plugins/test_changed_plugins.py",
-    "W205": "needs a plugin with two editions: tests/plugins/test_second_release.py",
+    "W206": "needs two releases of a plugin: tests/plugins/test_changed_plugin_warns_on_load.py",
+    "W205": "needs a plugin with two editions: tests/plugins/test_kit_on_a_second_release.py",
     "W204": "needs a rule of a plugin that had another name: made below",
     "W318": "needs a sector whose bodies have ended: made below",
     "E150": "a float comes from Python or a data frame, never from text",
@@ -190,16 +190,16 @@ ELSEWHERE = {
             "W654",
             "W655",
         ],
-        "made in tests/scoring/test_consistency.py",
+        "made in tests/compiler/test_inconsistent_figures_and_registrations.py",
     ),
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
-    "W575": "made in tests/api/test_hosts.py",
+    "W575": "made in tests/api/test_host_criteria_rule_words_and_notes.py",
     "E574": "speaks of the options of a command",
     "E575": "speaks of a request over HTTP",
     "E577": "speaks of a request over HTTP",
-    "W573": "speaks of forms for no unit: made in tests/forms",
-    "W572": "needs forms of an earlier run: made in tests/forms",
+    "W573": "speaks of forms for no unit: made in tests/office/forms",
+    "W572": "needs forms of an earlier run: made in tests/office/forms",
     **dict.fromkeys(
         (
             "E562",
@@ -218,7 +218,7 @@ ELSEWHERE = {
             "W588",
             "W590",
         ),
-        "speaks of papers and their wording: made in tests/output",
+        "speaks of papers and their wording: made in tests/office/docx and tests/output",
     ),
     **dict.fromkeys(
         (
@@ -278,7 +278,7 @@ ELSEWHERE = {
         ("E943", "E944", "E945", "E946", "E947"),
         "speaks of a sheet in a workbook: made in the tests of worksheets",
     ),
-    "E948": "speaks of the file to write: made in tests/files/test_sheet_parts.py",
+    "E948": "speaks of the file to write: made in tests/office/covenant_xlsx/test_sheet_command_parts.py",
     "E895": "speaks of the policy that a command asks for",
     "E897": "speaks of the award asked for on the command line",
     "E599": "the last guard of the command line, for defects of the program",

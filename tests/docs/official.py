@@ -8,7 +8,7 @@ import re
 from datetime import datetime
 
 import openpyxl
-from tests.forms import person
+from tests.office.forms import person
 
 from covenant_rules.text.language import id_of
 

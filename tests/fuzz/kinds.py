@@ -141,7 +141,7 @@ def office_tables(suffix: str) -> Sequence[Folder]:
         "ods": office.as_ods,
         "docx": office.as_docx,
     }
-    files = [path.read_bytes() for path in (SPECS.parent / "tests/files").glob(f"saved.{suffix}")]
+    files = [path.read_bytes() for path in (SPECS.parent / "tests/files/tabular").glob(f"saved.{suffix}")]
     if suffix in writers:
         for draw in map(Random, range(6)):
             header, rows = office.draw_table(office.draw_figures(draw), draw)

@@ -21,14 +21,14 @@ from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHE
 
 # Each part of the library, with the tests that are about it.
 TESTS = {
-    "scoring": ("tests/scoring",),
+    "scoring": ("tests/scoring", "tests/compiled", "tests/compiler"),
     "wording": ("tests/wording", "tests/account"),
     "advice": ("tests/advice",),
     "account": ("tests/account",),
     "awards": ("tests/awards",),
     "formula": ("tests/formula",),
-    "model": ("tests/scoring", "tests/awards"),
-    "compiled": ("tests/scoring", "tests/awards"),
+    "model": ("tests/model", "tests/compiled", "tests/compiler", "tests/scoring", "tests/awards"),
+    "compiled": ("tests/compiled", "tests/compiler", "tests/scoring", "tests/awards"),
     "records": ("tests/records",),
 }
 REASONS = Path(__file__).with_name("equivalent")  # a folder, a file for each part of the library

@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from tests.output.provinces import DRIVE, bloc, report, summary, targets_of
+from tests.office.docx.provinces import DRIVE, bloc, report, summary, targets_of
 from tests.properties.effort import examples, seeded
 
 NORTH = ("An", "Binh", "Cam")

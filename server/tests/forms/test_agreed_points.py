@@ -1,0 +1,63 @@
+"""A unit that adds fields to its form, or columns to its file, cannot overrule its figures."""
+
+import pytest
+
+from covenant_rules_server.models import Figure
+
+from ..people import upload
+
+# Xã C reports 70 %, 800 trees and no plan, which earn 35 + 10 + 0.
+TOTAL = 45
+CLAIMS = [
+    ("agreed:1.1", "50"),
+    ("agreed:1", "100"),
+    ("points:1.1", "50"),
+    ("points:1", "100"),
+    ("not_applicable:1.3", "yes"),
+    ("target:a:target", "70"),
+]
+
+
+@pytest.mark.parametrize(("key", "value"), CLAIMS)
+def test_a_claim_in_a_form_or_a_file_gives_no_points(bloc, key, value):
+    clerk = bloc.enter("xa-c")
+    typed = {f"value:{key}": value, f"note:{key}": "họp khối", "stage": "final"}
+    assert clerk.submit("units/xa-c", typed, having="seen").status == 200
+    assert bloc.total("xa-c") == TOTAL
+
+    table = f"unit,stage,measure,value,note\nxa-c,final,{key},{value},họp khối"
+    clerk.fill("xa-c", page=clerk.post("units/xa-c/upload", {"report": upload("so-lieu.csv", table)}))
+    assert bloc.total("xa-c") == TOTAL
+
+
+def test_the_appraiser_enters_agreed_points(bloc):
+    bloc.enter("@appraiser").fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+    assert bloc.total("xa-c") == TOTAL + 15
+
+
+def test_the_appraiser_types_no_to_withdraw_agreed_points(bloc):
+    appraiser = bloc.enter("@appraiser")
+    appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+    appraiser.fill("xa-c", {"agreed:1.1": "Không"}, "rút lại")
+    assert bloc.total("xa-c") == TOTAL
+
+
+@pytest.mark.parametrize(("row", "total"), [("agreed:1.1,no", TOTAL), ("points:1.1,không", TOTAL), ("rate,70", TOTAL + 15)])
+def test_a_file_withdraws_agreed_points_or_is_told_that_they_stay(bloc, row, total):
+    appraiser = bloc.enter("@appraiser")
+    appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+
+    page = appraiser.post("units/xa-c/upload", {"report": upload("sua.csv", f"unit,measure,value\nxa-c,{row}")})
+    appraiser.fill("xa-c", page=page)
+
+    assert bloc.total("xa-c") == total
+    assert ("vẫn được giữ" in page.text) == (total > TOTAL)
+
+
+def test_a_file_cannot_choose_its_stage(bloc):
+    clerk = bloc.enter("xa-c")
+    report = upload("so-lieu.csv", "unit,stage,rate\nxa-c,final,80")
+    clerk.fill("xa-c", page=clerk.post("units/xa-c/upload", {"report": report}))
+
+    assert bloc.total("xa-c", "self") == TOTAL + 5
+    assert not Figure.objects.filter(stage="final").exists()

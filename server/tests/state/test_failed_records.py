@@ -1,0 +1,159 @@
+"""A record that fails locks nobody out, and a rule that changes leaves a published result in view."""
+
+from typing import Annotated
+
+import covenant_rules as cr
+import pytest
+from covenant_rules.plugin import Number, Points, Quantity, Sector
+
+from covenant_rules_server.models import Publication, Sheet
+from covenant_rules_server.state.caching import clear_caches
+
+from ..people import UNITS, Bloc, account, edit
+from ..publishing import publish, score_bloc, totals
+from ..slot_years import next_year, register, set_rule, year_with_slots
+
+pytestmark = pytest.mark.slow
+
+Count = Annotated[Number, Quantity("count", low=0, high=10_000_000)]
+
+NOTICE = "không kiểm chứng được"
+PAGES = ("", "setup", "setup/links", "setup/links/blocs", "setup/awards", "setup/settings", "setup/units", "history", "members")
+
+
+def changed(record):
+    return record.replace('"stage": "final"', '"stage": "self"', 1)
+
+
+def cut_off(record):
+    return record[:500]
+
+
+def rewrite(publication, change):
+    """Change a record wherever it is kept, as the next start would find it."""
+    old = bytes(Publication.objects.get(pk=publication).record).decode()
+    Publication.objects.filter(pk=publication).update(record=change(old).encode())
+    for sheet in Sheet.objects.all():
+        sources = {name: change(old) if record == old else record for name, record in sheet.sources.items()}
+        Sheet.objects.filter(pk=sheet.pk).update(sources=sources)
+    clear_caches()
+    return old
+
+
+@pytest.fixture
+def years(database):
+    """Last year had 200 offences. This year's target is a fall of 20 %, so 170 earn 6 of 8 points."""
+    head, clerk, end = year_with_slots()
+    set_rule(head)
+    register(head, clerk, use="police.fewer_offences", target="5")
+    clerk.at(end).fill("a", {"police.offences": "200", "police.offences_before": "300"})
+    number = publish(head, Bloc(end.year))
+    head, clerk, year = next_year(head, clerk, end)
+    register(head, clerk, target="20")
+    return head.at(year.final_round()), clerk.at(year.final_round()), Bloc(year), number
+
+
+@pytest.mark.parametrize("damage", [changed, cut_off])
+def test_work_goes_on_and_nothing_is_published_until_last_year_is_published_again(years, damage):
+    head, clerk, bloc, number = years
+    rewrite(number, damage)
+
+    assert {path: head.get(path).status for path in PAGES} == dict.fromkeys(PAGES, 200)
+    for page in (head.get(), head.get("setup"), account("quan-tri", (None, "admin", "")).get("/admin/backups")):
+        assert f"{'Khối thử, 2020' if damage is changed else 'last-year'}” {NOTICE}" in page.text
+        assert "Hãy công bố lại" in page.text
+    form = clerk.fill("a", {"police.offences": "170"})
+    assert bloc.figure("a", "police.offences").value == "170"
+    assert NOTICE in form.text
+    assert " 6 / 8" not in form.text
+    publish(head, bloc)
+    assert not Publication.objects.filter(round=bloc.round).exists()
+    for path in ("preview", "export", "papers"):
+        assert (head.get(path).status, NOTICE in head.get(path).text) == (409, True)
+
+    again = publish(head, Bloc(bloc.year.previous))
+    head.at(bloc.round).change("setup/links", {"source:last-year": again})
+
+    assert " 6 / 8" in clerk.get("units/a").text
+    assert NOTICE not in head.get("setup").text
+    assert publish(head, bloc).isdecimal()
+
+
+def test_without_the_link_units_report_the_figure(years):
+    head, clerk, bloc, number = years
+    rewrite(number, changed)
+
+    boxes = head.get("setup/links").main.xpath("//input[@type='checkbox']/@name")
+    head.change("setup/links", dict.fromkeys(boxes, "on"))
+
+    assert " 6 / 8" in clerk.fill("a", {"police.offences": "85", "police.offences_before": "100"}).text
+    assert publish(head, bloc).isdecimal()
+    assert head.get("papers?name=bao-cao-tong-ket.docx").status == 200
+    assert NOTICE in head.get("papers").text
+
+
+def test_a_link_outlasts_edits_and_counts_again_when_its_record_verifies(years):
+    head, clerk, _, number = years
+    sound = rewrite(number, changed)
+    head.change("setup/units", {"names": "Xã Mới"})
+    clerk.fill("a", {"police.offences": "170", "police.offences_before": "999"})
+
+    rewrite(number, lambda _: sound)
+
+    assert " 6 / 8" in clerk.get("units/a").text
+
+
+@pytest.mark.parametrize("damage", [changed, cut_off])
+def test_a_province_goes_on_when_the_record_of_one_bloc_fails(database, damage):
+    board = account("ban", (None, "board", ""))
+    first = score_bloc(board, "Khối 1", 100, {"Sở A": 80})
+    score_bloc(board, "Khối 2", 100, {"Sở B": 70})
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on", "bloc:khoi-2": "on"})
+    board.change("setup/awards", {"name": "Cờ", "places": "", "group": "dan-dau"})
+    rewrite(Publication.objects.get(round=first.round).pk, damage)
+
+    assert {path: board.get(path).status for path in PAGES} == dict.fromkeys(PAGES, 200)
+    assert ("Sở A" in board.get("setup").text) == (damage is changed)
+    again = publish(board, first)
+    board.at(province.round).change("setup/links", {"source:khoi-1": again})
+
+    assert totals(board) == {"Sở A": 80, "Sở B": 70}
+
+
+def install_editions(monkeypatch, count):
+    """The first edition gives all points from 1,000 trees, and the second only below that."""
+    sector = Sector("forest", vi="Rừng", en="Forest")
+
+    @sector.rule(vi="Trồng cây", en="Trees")
+    def planted(trees: Count, /, *, points: Points) -> Points:
+        return points if trees >= 1000 else 0
+
+    if count == 2:
+
+        @sector.rule(vi="Trồng cây", en="Trees", edition=2)
+        def planted_(trees: Count, /, *, points: Points) -> Points:
+            return points if trees < 1000 else 0
+
+    registry = cr.Registry.of(sector)
+    monkeypatch.setattr(cr.Registry, "discover", lambda: registry)
+    clear_caches()
+
+
+def test_the_overview_shows_what_was_published_and_blames_the_rule(database, folder, monkeypatch):
+    install_editions(monkeypatch, 1)
+    edit(folder / "covenant.yaml", 'core.banded, with: {table: {"< 1000": 10, ">= 1000": 40}}, from: {value: trees}', "forest.planted, from: {trees: trees}")
+    head = Bloc.from_folder(folder).enter("@head")
+    head.approve(*UNITS)
+    head.publish()
+    assert "cách tính điểm" not in head.get().text
+
+    install_editions(monkeypatch, 2)
+
+    page = head.get()
+    assert page.main.xpath("//tbody//th/a/text()") == ["Xã A", "Xã B", "Xã C"]
+    assert page.main.xpath("//td[@class='amount total']/text()") == ["95", "90", "35"]
+    assert [cell[0] for cell in page.main.xpath("//td[@data-label='Hạng']/text()")] == ["1", "2", "3"]
+    assert "Bảng dưới là kết quả đã công bố" in page.text
+    assert "được duyệt với 95 điểm, nay là 55, vì cách tính điểm đã thay đổi" in page.text
+    assert "vì dữ liệu" not in page.text

@@ -1,0 +1,169 @@
+"""The next thing to do closes nothing that others owe, and leads to a decided year."""
+
+from datetime import date
+from fractions import Fraction
+from random import Random
+
+import pytest
+
+from covenant_rules_server.models import Figure, Membership, Publication, Round, Signature
+
+from ..followers import advice, assert_decided, do_next_thing, finish
+from ..sample_years import UNITS, awards, covenant, open_sample
+from ..slot_years import open_year
+
+
+def words(person):
+    return advice(person)[0]
+
+
+def everybody(sample):
+    return [person for role, person in sample.people.items() if role != "board"]
+
+
+def give_marks(sample):
+    for juror in UNITS:
+        sample.people[juror].submit("cross-scores", {f"value:{unit}/mark-{juror}": "30" for unit in UNITS})
+
+
+@pytest.mark.slow
+@pytest.mark.whole_year
+def test_a_bloc_that_follows_the_advice_counts_every_jurors_mark(database):
+    sample = open_sample("bloc", with_awards=True)
+    finish(everybody(sample), Random(1))
+    standings = assert_decided(sample.year)
+    assert not Figure.objects.filter(stage="final").exclude(value="").exists()
+    for unit in UNITS:
+        said = {figure.measure: Fraction(figure.value) for figure in Figure.objects.filter(unit=unit, stage="self")}
+        rate = said.pop("rate")
+        assert (len(said), standings[unit].total) == (2, rate * 60 / 100 + sum(said.values()) / 2)
+    assert {words(person) for person in everybody(sample)} == {"Xem kết quả đã công bố"}
+
+
+@pytest.mark.slow
+def test_the_advice_goes_back_for_targets_and_asks_for_what_only_an_award_needs(any_database, database):
+    terms = covenant("bloc")
+    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}]
+    terms["measures"] = {"rate": terms["measures"]["rate"], "ideas": {"title": "Số sáng kiến", "unit": "count", "low": 0, "high": 9}}
+    policy = awards("bloc")
+    policy["awards"][0]["when"].append({"measure": {"of": "ideas", "is": ">= 1"}})
+    year, people = open_year(terms, policy, [Round.Kind.TARGETS])
+    Round.objects.filter(kind="final").update(opens=date(2020, 12, 1))  # it is due, and nobody has registered
+    targets = year.rounds.get(kind="targets")
+    assert advice(people["a"]) == ("Điền và nộp phiếu", f"/rounds/{targets.pk}/units/a")
+    do_next_thing(people["a"], Random(1))
+    assert advice(people["a"])[1] is None
+    finish(list(people.values()), Random(1))
+    assert_decided(year)
+    assert Figure.objects.filter(measure="ideas", stage="self").count() == 3
+
+
+@pytest.mark.slow
+def test_after_the_last_day_for_marks_the_appraiser_is_sent_to_complete_the_form(database):
+    sample = open_sample("bloc")
+    appraiser = sample.people["appraiser"]
+    sample.people["a"].fill("a", {"rate": "90"}, then="hand-in")
+    assert advice(appraiser)[1] is None
+    Round.objects.update(disputes_until=date(2020, 12, 1))
+    assert words(appraiser) == "Bổ sung hoặc trả lại 1 phiếu còn thiếu số liệu"
+    appraiser.fill("a", then="appraise")
+    assert advice(sample.people["head"])[1] is None
+    do_next_thing(appraiser, Random(1))
+    assert words(sample.people["head"]) == "Phê duyệt 1 phiếu"
+
+
+@pytest.mark.slow
+def test_the_head_is_told_whom_to_invite_where_a_wait_would_never_end(database):
+    sample = open_sample("bloc")
+    head = sample.people["head"]
+    give_marks(sample)
+    Membership.objects.create(member=Membership.objects.get(role="appraiser").member, year=sample.year, role="unit", unit="a")
+    sample.people["a"].fill("a", {"rate": "90"}, then="hand-in")
+    assert words(head) == "Phê duyệt 1 phiếu"  # nobody may appraise it
+    sample.people["b"].submit("units/a", {"value:rate": "no", "note:rate": "sai"}, having="seen")
+    assert words(head) == "Mời người thẩm định cho 1 phiếu"
+    head.post("units/a/send-back", {"reason": "xem lại"})
+    Membership.objects.filter(unit="c").delete()
+    assert words(head) == "Gửi lời mời cho các đơn vị"
+
+
+def test_an_appraiser_who_would_shut_jurors_out_is_asked_once(database):
+    sample = open_sample("bloc")
+    appraiser = sample.people["appraiser"]
+    sample.people["a"].fill("a", {"rate": "90"}, then="hand-in")
+    sample.people["b"].submit("cross-scores", {"value:a/mark-b": "30"})
+    asked = appraiser.fill("a", {"rate": "80"}, "đếm lại", then="appraise")
+    assert "Tên-Anh: chờ điểm chấm chéo của Tên-Chi" in asked.text
+    assert (Signature.objects.last().kind, Figure.objects.last().value) == ("submit", "80")
+    appraiser.submit(asked, having="seen", to="units/a/appraise")
+    assert Signature.objects.last().kind == "appraise"
+
+
+@pytest.mark.slow
+def test_the_head_is_asked_once_and_only_about_forms_on_which_others_owe_work(database):
+    sample = open_sample("bloc")
+    head = sample.people["head"]
+    give_marks(sample)
+    for unit in "ab":
+        sample.people[unit].fill(unit, {"rate": "90"}, then="hand-in")
+    sample.people["appraiser"].fill("a", then="appraise")
+    asked = head.submit("", {"unit": list(UNITS), "pressed": ""}, having="approve")
+    debts = [line.text for line in asked.main.xpath(".//div[@role='alert']//li")]
+    assert debts == ["Tên-Bình: chưa được thẩm định", "Tên-Chi: chưa nộp phiếu · còn thiếu số liệu · chưa được thẩm định"]
+    approved = Signature.objects.filter(kind="approve").values_list("unit", flat=True)
+    assert list(approved.all()) == ["a"]
+    assert asked.main.xpath(".//input[@checked]/@value") == ["b", "c"]
+    head.submit(asked, {"unit": ["b", "c"]}, having="asked")
+    assert list(approved.all()) == list(UNITS)
+
+    assert words(head) == "Trả lại 1 phiếu đã khóa mà chưa xong"
+    asked = head.submit("", {"pressed": ""}, having="publish")
+    read = asked.main.xpath(".//p[@id='described-reports']/text()")
+    assert "Còn thiếu số liệu: Tên-Chi." in read
+    assert ("Vẫn công bố" in asked.text, Publication.objects.exists()) == (True, False)
+    head.submit(asked, having="publish")
+    assert words(head) == "Xem kết quả đã công bố"
+
+
+def test_a_program_of_an_earlier_release_is_not_asked(database):
+    head = open_sample("bloc").people["head"]
+    head.post("approve", {"seen": head.get().form("approve")[1]["seen"], "unit": "a"})
+    assert Signature.objects.get().kind == "approve"
+
+
+@pytest.mark.slow
+def test_a_class_that_waits_for_a_fact_leads_to_the_facts(any_database, database):
+    terms = covenant("staff")
+    del terms["periods"]
+    waiting = {"id": "cho", "title": "Chờ xếp loại của tổ chức", "pending": True, "when": [{"group": "dung-dau"}]}
+    year, people = open_year(terms, awards("staff") | {"unclassified": [waiting], "facts": {"groups": {"dung-dau": ["b"]}}})
+    for unit in UNITS:
+        people["appraiser"].fill(unit, {"rate": "90", "failing": "0"}, "theo sổ")
+    people["head"].approve(*UNITS)
+    text, url = advice(people["head"])
+    assert text == "Xem lại nhóm và dữ kiện của Tên-Bình"
+    people["head"].submit(url, {"remove": "0"})
+    finish(list(people.values()), Random(1))
+    assert_decided(year)
+
+
+@pytest.mark.slow
+def test_a_slot_that_is_filled_lacks_only_its_own_target_and_may_be_filled_anew(any_database, database):
+    terms = covenant("bloc")
+    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}]
+    terms["measures"] = {"rate": terms["measures"]["rate"]}
+    line = {"id": "lop", "award": "core.target_met", "with": {"target": "registered", "better": "higher"}, "from": {"actual": "rate"}}
+    year, people = open_year(terms, None, [Round.Kind.TARGETS], slots={"2.1": {"title": "Hồ sơ", "lines": [line]}})
+    clerk = people["a"].at(year.rounds.get(kind="targets"))
+    (due,) = clerk.get("units/a").main.find_class("due")
+    typed = {due.get("id"): "90", "slot:2.1:title": "Số lớp", "slot:2.1:target": "4", "slot:2.1:way": "higher"}
+    assert "Đã nộp phiếu" in clerk.fill("a", typed, then="hand-in").text
+
+
+def test_jurors_are_waited_for_where_a_missing_mark_would_count_as_zero(database):
+    _, people = open_year(covenant("bloc") | {"when_missing": "zero"}, None)
+    people["a"].fill("a", {"rate": "90"}, then="hand-in")
+    people["b"].submit("cross-scores", {"value:a/mark-b": "30"})
+    assert words(people["appraiser"]).endswith("chờ điểm chấm chéo của Tên-Chi.")
+    people["c"].submit("cross-scores", {"value:a/mark-c": "30"})
+    assert words(people["appraiser"]) == "Thẩm định 1 phiếu"

@@ -1,0 +1,121 @@
+"""Records that a release really wrote are explained by the correction that changed their results, and no others are."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from tests.awards.blocs import given, scored
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+from covenant_rules.compat.corrections import all_corrections, decisive_corrections
+from covenant_rules.records.record import read, serialize_record
+from covenant_rules.text.semantics import undoing
+
+HERE = Path(__file__).parent
+RELEASED = HERE.parent / "released"
+RECORDS = {
+    "dot-may-group-thousands": RELEASED / "666de8e/records/corrected-thousands-with-a-dot.json",
+    "idle-keys-refused": RELEASED / "666de8e/records/corrected-weight-in-a-sum.json",
+    "mark-can-say-no": RELEASED / "666de8e/records/corrected-does-not-apply-no.json",
+    "other-currency-is-read": RELEASED / "7a01b04-more/records/thousands.json",
+    "reason-alone-means-yes": RELEASED / "dc4eef3/records/reason-only-counted-as-no.json",
+    "rescale-keeps-bonus": RELEASED / "666de8e/records/corrected-rescale-lifts-bonus.json",
+    "rescale-whole-content": RELEASED / "666de8e/records/corrected-rescale-whole-content.json",
+    **{path.stem: path for path in HERE.glob("corrections/*.json")},
+}
+# These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/files/links.
+IN_SOURCES = {"short-form-keeps-target", "vetoes-follow-links", "merged-label-is-no-unit", "renumbering-is-followed", "answers-keep-their-heading"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("correction", [one for one in all_corrections() if one.name not in IN_SOURCES and not one.in_rules], ids=lambda correction: correction.name)
+def test_a_record_from_before_a_correction_names_it(correction):
+    data = RECORDS[correction.name].read_bytes()
+    verification = cr.verify(data)
+    assert correction.name in verification.corrections
+    recorded = verification.record.parts["results"]
+    for document in (verification.standings.to_dict(), json.loads(verification.standings.to_json())):
+        for key in ("total", "awards"):
+            assert [unit[key] for unit in document["units"]] == [unit[key] for unit in recorded["units"]]
+
+    forged = read(data, "R.json")
+    forged.parts["results"]["units"][-1]["total"] = "77.77"
+    with pytest.raises(cr.CovenantError, match=r"E715.*states 77\.77"):
+        cr.verify(serialize_record(forged))
+
+
+@pytest.mark.bulk
+def test_a_replay_lets_another_spelling_of_a_violation_escape_as_it_once_did():
+    """The stored record of this correction shows only its other half, the word for no violation."""
+    standings = scored({"a": 90}, """
+awards: [{id: co, title: Flag, when: [{not: {violation: ky-luat}}], quota: {at_most: none}}]
+facts: {violations: [{unit: a, kind: Kỉ luật}]}
+""")
+    assert given(cr.conclude(standings), "co") == []
+    with undoing(["violations-by-name"]):
+        assert given(cr.conclude(standings), "co") == ["a"]
+
+
+def test_a_record_that_only_names_a_corrected_profile_verifies():
+    """In 0.1.0 a procuracy without cases had 5 × 10 points, and three bonuses of 100 - 95."""
+    verification = cr.verify((HERE / "profile-without-work.json").read_bytes())
+
+    assert verification.corrections == ("no-work-no-bonus",)
+    assert verification.standings["a"].total == 65
+
+
+def test_the_engine_asks_for_exactly_the_listed_corrections():
+    sources = (path.read_text("utf-8") for path in Path(cr.__file__).parent.rglob("*.py"))
+    asked = {name for source in sources for name in re.findall(r'\bundone\(\s*"([^"]+)"', source)}
+
+    assert asked == {correction.name for correction in all_corrections() if not correction.in_rules}
+
+
+def test_verify_shows_the_correction_and_both_results(capsys):
+    """Scaling bonus and penalty gave 103.13; with the awards alone scaled to 100, 100 + 3 - 0.5 remain."""
+    assert run(["verify", str(RECORDS["rescale-keeps-bonus"]), "--lang", "en"]) == 0
+
+    output = capsys.readouterr().out
+    assert "AS DECIDED" in output
+    assert re.findall(r"correction `(.*?)`", output) == ["rescale-keeps-bonus"]
+    assert re.search(r"xa-a: rank 1, 103.13 points.*\n +today: rank 1, 102.5 points", output)
+
+
+@pytest.mark.bulk
+def test_a_replay_leaves_nothing_behind():
+    """What was computed the old way must not be served from a cache afterwards."""
+    old = cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())
+    parts = {name: old.record.parts[name].encode() for name in ("covenant.yaml", "registrations.yaml", "reports.csv")}
+
+    bloc = cr.load(parts["covenant.yaml"], registrations=parts["registrations.yaml"], reports=parts["reports.csv"])
+
+    assert old.standings["xa-a"].total * 100 == 10313
+    assert cr.score(bloc)["xa-a"].total == 102.5
+
+
+def test_a_new_record_gets_no_earlier_semantics():
+    record = read(RECORDS["rescale-keeps-bonus"].read_bytes(), "R.json")
+    record.parts.update(sectors=None, semantics="3")
+
+    with pytest.raises(cr.CovenantError, match="E715"):
+        cr.verify(serialize_record(record))
+
+
+@pytest.mark.parametrize("needed", [[0], [6], [2, 3], [0, 4, 6], list(range(7))], ids=str)
+def test_just_the_decisive_corrections_are_found(needed):
+    assert decisive_corrections(list(range(7)), lambda undone: set(needed) <= set(undone)) == needed
+
+
+def test_a_record_whose_computed_numbers_moved_without_effect_verifies():
+    """In 0.7.0 a fall of `9.35 - 8.55` passed a target of `8.35 - 8.05`, as it does today."""
+    verification = cr.verify((HERE / "computed-numbers-without-effect.json").read_bytes())
+
+    assert verification.standings["a"].total == 10
+
+
+def test_a_record_that_ranked_a_merged_label_verifies_as_decided():
+    verification = cr.verify((HERE / "merged-label-as-unit.json").read_bytes())
+
+    assert verification.standings["Chỉ số cao nhất"].rank == 1

@@ -1,0 +1,126 @@
+"""A header is a unit only where it is meant as one. The tables are made up."""
+
+from io import BytesIO
+
+import openpyxl
+import pytest
+from tests.files.tabular.clusters import FIGURES, GRADED, load
+
+import covenant_rules as cr
+from covenant_rules.text.unit_names import UnitNames
+
+UNITS = ["Xã An Bình", "Xã Thống Nhất"]
+AN_BINH = "u0"
+THONG_NHAT = "u1"
+
+
+def points(owner, *headers):
+    """Return a scoring table whose columns give totals of 10, 20 and so on."""
+    cells = [5 * number for number in range(1, len(headers[0]) + 1)]
+    rows = [[owner], ["STT", "Tiêu chí", "Điểm chuẩn", *headers[0]]]
+    rows += [["", "", "", *header] for header in headers[1:]]
+    return GRADED, *rows, [1, "Tài chính", 60, *cells], [2, "Một cửa", 40, *cells]
+
+
+def figures(owner, *headers):
+    """Return a table of figures whose columns give totals of 10, 20 and so on."""
+    cells = [10 * number for number in range(1, len(headers[0]) + 1)]
+    rows = [[owner], ["Chỉ tiêu", *headers[0]], *(["", *header] for header in headers[1:])]
+    return FIGURES, *rows, ["Hồ sơ đúng hạn", *cells], ["Thu ngân sách", *cells]
+
+
+def load_workbook(covenant, *rows, sheet="Sheet1"):
+    book = openpyxl.Workbook()
+    book.active.title = sheet
+    for row in rows:
+        book.active.append(row)
+    file = BytesIO()
+    book.save(file)
+    units = [{"unit": f"u{number}", "title": name} for number, name in enumerate(UNITS)]
+    registrations = {"covenant": covenant.covenant, "units": units}
+    return cr.load(covenant, registrations=registrations, reports=file.getvalue())
+
+
+def columns(bloc):
+    """Return the unit and the stage that each column was read as, from the left."""
+    by_total = {
+        cr.score(bloc, stage=report.stage)[report.unit].total: (report.unit, report.stage)
+        for report in bloc.reports
+    }
+    return [by_total[10 * number] for number in range(1, len(by_total) + 1)]
+
+
+@pytest.mark.parametrize("table", [points, figures])
+@pytest.mark.parametrize(
+    ("owner", "header", "expected"),
+    [
+        ("Xã An Bình", ["Thống nhất"], [(AN_BINH, "agreed")]),
+        ("Xã An Bình", ["THỐNG NHẤT"], [(AN_BINH, "agreed")]),
+        ("Xã An Bình", ["Tự chấm", "Thống nhất"], [(AN_BINH, "self"), (AN_BINH, "agreed")]),
+        (
+            "Xã Thống Nhất",
+            ["Tự Chấm", "Thống Nhất"],
+            [(THONG_NHAT, "self"), (THONG_NHAT, "agreed")],
+        ),
+        ("Xã Thống Nhất", ["Thống nhất"], [(THONG_NHAT, "agreed")]),
+        ("Xã Thống Nhất", ["Thống Nhất"], [(THONG_NHAT, "final")]),
+        ("Xã An Bình", ["An Bình", "Thống Nhất"], [(AN_BINH, "final"), (THONG_NHAT, "final")]),
+        ("Cụm 1", ["Thống Nhất"], [(THONG_NHAT, "final")]),
+    ],
+)
+def test_the_table_tells_the_stage_from_the_commune(table, owner, header, expected):
+    assert columns(load(*table(f"Đơn vị: {owner}", header), units=UNITS)) == expected
+
+
+@pytest.mark.parametrize("table", [points, figures])
+def test_one_header_may_have_both(table):
+    names = ["An Bình", "", "Thống Nhất", ""]
+    bloc = load_workbook(*table("Bảng tổng hợp", names, ["Tự chấm", "Thống nhất"] * 2))
+
+    assert columns(bloc) == [
+        (unit, stage) for unit in (AN_BINH, THONG_NHAT) for stage in ("self", "agreed")
+    ]
+
+
+@pytest.mark.parametrize(
+    ("sheet", "owner", "header", "expected"),
+    [
+        ("Thống Nhất", "Báo cáo", "Kết quả", (THONG_NHAT, "final")),
+        ("Thống nhất", "Đơn vị: An Bình", "Kết quả", (AN_BINH, "agreed")),
+        ("Thống Nhất", "Báo cáo", "An Bình", (AN_BINH, "agreed")),
+        ("An Bình", "Báo cáo", "Thống nhất", (AN_BINH, "agreed")),
+    ],
+)
+def test_the_name_of_a_worksheet_means_one_of_them(sheet, owner, header, expected):
+    assert columns(load_workbook(*figures(owner, [header]), sheet=sheet)) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("owner", "header", "units"),
+    [
+        ("Đơn vị: Xã An Bình", ["Kết quả rà soát"], ["Xã An Bình"]),
+        ("Đơn vị: Xã An Bình", ["Kết Quả Rà Soát"], ["Xã An Bình"]),
+        ("Đơn vị: Xã An Bình", ["SỐ LIỆU SAU KIỂM TRA"], ["Xã An Bình"]),
+        ("Đơn vị: Khối 1", ["Sở Nội vụ"], ["Sở Nội vụ"]),
+        ("Đơn vị: Sở Nội vụ", ["Văn phòng", "Thanh tra"], ["Văn phòng", "Thanh tra"]),
+        ("Báo cáo", ["Văn phòng"], ["Văn phòng"]),
+    ],
+)
+def test_the_only_column_belongs_to_the_unit_that_the_table_names(owner, header, units):
+    assert [unit for unit, _ in columns(load(*figures(owner, header)))] == units
+
+
+def test_two_columns_of_results_are_both_named():
+    with pytest.raises(cr.CovenantError, match=r"E502.*`Thực hiện năm`.*`Ước tính năm`"):
+        load(*figures("Đơn vị: Xã An Bình", ["Thực hiện năm", "Ước tính năm"]))
+
+
+@pytest.mark.parametrize(
+    ("name", "unit"), [("Phú Quốc", "a"), ("PHÚ QUỐC", "a"), ("Đặc khu Cô Tô", "b"), ("Cô Tô", "c")]
+)
+def test_a_special_zone_has_a_short_name_unless_another_place_has_it(name, unit):
+    titles = {"a": "UBND đặc khu Phú Quốc", "b": "Đặc khu Cô Tô", "c": "Xã Cô Tô"}
+
+    assert UnitNames({key: cr.Text.same(title) for key, title in titles.items()}).matches(name) == (
+        unit,
+    )

@@ -1,0 +1,148 @@
+"""What a province's summary adds, which stage it takes, and what papers say after six months."""
+
+import re
+import shutil
+from io import BytesIO
+from itertools import permutations
+
+import openpyxl
+import pytest
+from attrs import evolve
+from tests.office.docx.provinces import bloc, indicator, prose, report, summary
+
+import covenant_rules as cr
+from covenant_rules import model
+from covenant_rules.cli import run
+from covenant_rules.text.stages import deciding_stage, stages_in_order
+
+pytestmark = pytest.mark.bulk
+EXAMPLE = "specs/kien-giang/tinh/2018-tong-hop"
+NORTH = {"An": {}, "Binh": {"jobs": 300}}
+SOUTH = {"Cam": {}, "Dong": {}}
+
+
+def test_the_example_has_the_numbers_of_its_article():
+    papers = cr.papers(cr.score(cr.load(EXAMPLE)))
+    text = prose(papers["tong-hop.docx"])
+
+    for printed in (
+        "50,16%.*14,65%",
+        "51,71%.*45,03%",
+        "57,75%.*15,35%",
+        "19.972.*57,06%.*tăng 3.604",
+        "34,52%",
+        "497.*tăng 44",
+        "101.*giảm 10",
+    ):
+        assert re.search(printed, text)
+    assert "Cá nhân 1" not in text
+    for name in ("tong-hop.docx", "bien-ban-Cụm 1.docx", "to-trinh-Cụm 1.docx"):
+        assert re.search("5/9.*60%.*KHÔNG đạt.*2 cụm", prose(papers[name]))
+
+
+@pytest.mark.parametrize("unlike", [{"titles": {"jobs": "Jobs abroad"}}, {"stage": "half_year"}])
+def test_only_like_is_added_to_like(unlike):
+    text = summary(bloc("north", NORTH), bloc("south", SOUTH, **unlike))
+
+    assert re.findall(r"Jobs.* in (\d) units came to (\S+),", text) == [
+        ("2", "800"),
+        ("2", "1,000"),
+    ]
+
+
+def test_no_unit_counts_twice():
+    text = summary(
+        bloc("north", NORTH), bloc("north", NORTH), bloc("south", {"An": {}, "Binh": {"jobs": 7}})
+    )
+
+    assert "Jobs in 3 units came to 807," in text
+    assert re.search("“An”.*counted once.\n“Binh”.*as 2 units", text)
+
+
+@pytest.mark.parametrize(("jobs", "warnings"), [(500, 0), (1000, 1)])
+def test_a_second_copy_of_a_bloc_with_other_results_is_named(jobs, warnings, caplog):
+    first = bloc("north", {"An": {}, "Binh": {"jobs": 500}})
+    second = bloc("north", {"An": {}, "Binh": {"jobs": jobs}})
+
+    assert summary(first, second) == summary(first)
+    assert caplog.text.count("W587") == warnings
+
+
+def test_a_unit_without_its_figure_is_named():
+    text = summary(bloc("north", {"An": {}, "Binh": {"jobs": None}}), bloc("south", SOUTH))
+
+    assert "Jobs in 3 units came to 1,500," in text
+    assert "Figures are missing for: Binh." in text
+
+
+def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    covenant = cr.covenant_of(
+        "Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")]
+    )
+    for name in ("north", "south"):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
+        (tmp_path / name / "reports.csv").write_text(f"unit,rate\n{name}-1,80\n", encoding="utf-8")
+    (tmp_path / "north/office.yaml").write_text("name: Highlands", encoding="utf-8")
+
+    assert run(["papers", "north", "south", "--only", "tong-hop", "--out", "out"]) == 0
+    assert re.findall(
+        r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())
+    ) == ["Highlands", "south"]
+
+
+@pytest.mark.slow
+def test_a_province_stands_for_its_blocs():
+    province = cr.score(cr.load("specs/kien-giang/hoi-dong/2017-illustration"))
+
+    assert summary(province, province.bloc.sources["cum-1"]) == summary(province)
+
+
+def test_a_years_ceiling_is_not_met_after_six_months():
+    units = {"An": {"faults": 14}, "Binh": {"faults": 21}}
+    registered = {"An": {"slots": {"1": indicator("Order", "faults", "lower", 20)}}}
+    bodies = report(bloc("north", units, stage="half_year", in_slots=True, registered=registered))
+
+    assert "\nAfter six months, 1/2 units are still within" in report(
+        bloc("north", units, stage="half_year")
+    )
+    assert re.search("still within the year's limit for [^.]*“Order” 14", bodies)
+    assert "not met 1/5 targets: “Order” 21 (limit 20)." in bodies
+
+
+def test_the_form_asks_for_last_years_figure_that_no_rule_scores():
+    year = cr.load(EXAMPLE)
+
+    assert "jobs_before" in [row.key for row in cr.questions(year, "huyen-a")[-1].rows]
+    assert "W301" not in [problem.code for problem in cr.check(EXAMPLE)]
+
+
+def test_the_order_of_reports_decides_nothing():
+    year = ["half_year", "self", "cross", "second", "first"]
+    corrects = {"first": "second", "second": "cross"}
+    for stages in permutations(year):
+        assert stages_in_order(stages, corrects) == year
+        assert deciding_stage(stages, corrects) == "first"
+        assert deciding_stage(stages, {}) is None
+
+
+def test_folders_are_compared_in_pairs_and_an_error_names_its_folder(tmp_path, capsys):
+    other = shutil.copytree(EXAMPLE, tmp_path / "other")
+    command = ["papers", str(other), EXAMPLE, "--out", str(tmp_path / "out")]
+
+    assert run([*command, "--previous", EXAMPLE, "--previous", EXAMPLE]) == 0
+    assert "34,52% so với số trường học; tăng" in prose(
+        (tmp_path / "out/tong-hop.docx").read_bytes()
+    )
+    capsys.readouterr()
+    assert run([*command, "--stage", "final"]) == 1
+    assert re.search("(?s)E541.*other", capsys.readouterr().err)
+
+
+def test_a_long_name_with_an_emoji_fits_a_worksheet():
+    standings = bloc("north", NORTH)
+    units = [evolve(unit, title=cr.Text.same("🌾" * 40)) for unit in standings.bloc.registrations]
+    data = cr.render(cr.score(evolve(standings.bloc, registrations=units)), "xlsx")
+
+    assert sum("🌾" in name for name in openpyxl.load_workbook(BytesIO(data)).sheetnames) == 2

@@ -1,0 +1,212 @@
+"""Units hand in the scoring table itself, filled in. Expected totals are added up beside each table."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+import docx
+import pytest
+from tests.office.drafting.tables import as_csv, as_docx, as_xlsx, rows_of
+from tests.support.shared import shared_file
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+from covenant_rules.office.drafting.draft import draft
+
+BLANK = rows_of("""
+    TT  | Nội dung     | Điểm chuẩn
+    I   | Kinh tế      | 30
+    1   | Thu thuế     | 20
+    a   | Kế hoạch     | 12
+    b   | Báo cáo      | 8
+    2   | Giải ngân    | 10
+    -   | Tốt          | 10
+    -   | Khá          | 6
+    -   | Yếu          | 2
+    II  | Xã hội       | 20
+    1   | Báo cáo      | 5
+    2   | Dự họp       | 15
+    -   | Mỗi lần vắng | -1
+    III | Điểm trừ     |
+    1   | Mất tài sản  | 4
+        | Tổng cộng    | 50
+""")
+OWN = "23,5|17,5|10|7,5|||6||17|4||2||1|39,5"  # 10 + 7.5 + 6 + 4 + (15 - 2) - 1
+APPRAISED = "17|15|9|6|2||||20|5|15||||37"  # 9 + 6 + 2 + 5 + 15
+UNITS = {"covenant": "bang-diem", "units": [{"unit": "a", "title": "Xã An Hòa"}, {"unit": "b", "title": "Xã Tân Bình"}]}
+
+
+def filled(*columns, edits=()):
+    rows = [[*row, *scores] for row, *scores in zip(BLANK, *(column.split("|") for column in columns), strict=True)]
+    for cell, text in dict(edits).items():
+        rows[int(cell[1:]) - 1]["ABCDE".index(cell[0])] = text
+    return rows
+
+
+@pytest.fixture
+def load(tmp_path):
+    def loaded(files, registrations=None, **more):
+        for name, data in files.items():
+            (tmp_path / name).write_bytes(data)
+        definition = draft(as_csv(BLANK)).definition() | more
+        return cr.load(definition, registry=cr.Registry.of(), registrations=registrations, reports=tmp_path)
+
+    return loaded
+
+
+def totals(bloc, stage=None):
+    return {result.card.unit: result.total for result in cr.score(bloc, stage=stage)}
+
+
+def places(problems):
+    return [f"{problem.code} {problem.span.within.rpartition('!')[2]}" for problem in problems if problem.code[:2] not in ("W3", "W4")]
+
+
+@pytest.mark.parametrize(("suffix", "write"), [("docx", as_docx), ("xlsx", as_xlsx), ("csv", as_csv)])
+def test_self_score_and_appraisal_are_stages(load, suffix, write):
+    bloc = load({f"Xã An Hòa.{suffix}": write(filled(f"Điểm tự chấm|{OWN}", f"Cụm chấm|{APPRAISED}"))})
+
+    assert totals(bloc, "self") == {"Xã An Hòa": 39.5}
+    assert totals(bloc, "appraised") == {"Xã An Hòa": 37}
+    assert places(bloc.warnings) == []
+
+
+@pytest.mark.parametrize("registrations", [None, UNITS])
+def test_units_stand_side_by_side(load, registrations):
+    bloc = load({"all.xlsx": as_xlsx(filled(f"Xã An Hoà|{OWN}", f"Tân Bình|{APPRAISED}"))}, registrations)
+
+    assert [*totals(bloc).values()] == [39.5, 37]
+
+
+@pytest.mark.parametrize(("name", "write", "merge"), [("all.docx", as_docx, "<"), ("all.csv", as_csv, "")])
+def test_each_unit_has_two_stages_side_by_side(load, name, write, merge):
+    rows = filled(f"Xã An Hòa|{OWN}", f"{merge}|{APPRAISED}", f"Xã Tân Bình|{APPRAISED}", f"{merge}|{OWN}")
+    rows.insert(1, ["", "", "", *["Tự chấm", "Thẩm định"] * 2])
+    bloc = load({name: write(rows)}, UNITS)
+
+    assert (totals(bloc, "self"), totals(bloc, "appraised")) == ({"a": 39.5, "b": 37}, {"a": 37, "b": 39.5})
+
+
+def test_scorers_under_one_header_are_stages_and_no_units(load):
+    rows = filled(f"Điểm đánh giá|{OWN}", f"<|{APPRAISED}", f"<|{OWN}")
+    rows.insert(1, ["^", "^", "^", "Cá nhân", "Tổ", "Hiệu trưởng"])
+
+    assert load({"a.docx": as_docx(rows)}).stages == ("self", "to", "hieu-truong")
+
+
+FIRST = filled(f"Tự chấm|{OWN}")
+SECOND = filled(f"Tự chấm|{APPRAISED}")
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        lambda: {"all.xlsx": as_xlsx(FIRST, SECOND, names=["An Hòa", "Tân Bình"])},
+        lambda: {"all.docx": as_docx("Đơn vị: Xã An Hòa", FIRST[:7], FIRST[7:], "Đơn vị: Xã Tân Bình", SECOND)},
+        lambda: {"1.docx": as_docx([["UBND XÃ AN HÒA", "Độc lập"]], "BẢNG ĐIỂM", FIRST), "xa tan binh.csv": as_csv(SECOND)},
+    ],
+    ids=["worksheets", "captions", "letterhead and file name"],
+)
+def test_the_unit_is_named_around_the_table(load, files):
+    assert totals(load(files(), UNITS)) == {"a": 39.5, "b": 37}
+
+
+@pytest.mark.parametrize(
+    ("edits", "total", "warnings"),
+    [
+        ({"D3": "18,5", "D16": "40,5"}, 39.5, ["W955 D3", "W955 D16"]),
+        ({"D4": "10/12", "D5": "7.5 điểm", "D13": "- 2", "D15": "-1", "D7": "-"}, 39.5, []),
+        ({"D12": "13", "D6": "6"}, 39.5, []),
+        ({"C13": "1"}, 39.5, []),  # the covenant knows that this row takes points
+        ({"D12": "15"}, 39.5, []),
+        ({"D11": "", "D13": ""}, 39.5, []),  # the section as a whole
+        ({"D11": 4.00001}, 39.5, []),
+        ({"B4": "KẾ  HOẠCH (12 điểm)"}, 39.5, []),
+        ({"B4": "Lập kế hoạch", "C5": "9"}, 39.5, ["W957 B4", "W957 B5"]),
+        ({"D4": ""}, None, ["W956 D4"]),
+    ],
+)
+def test_the_rows_count_and_slips_are_named(load, edits, total, warnings):
+    bloc = load({"a.xlsx": as_xlsx(filled(f"Tự chấm|{OWN}", edits=edits))}, UNITS)
+
+    assert totals(bloc)["a"] == total
+    assert sorted(places(bloc.warnings)) == sorted(warnings)
+    assert all("Xã An Hòa" in warning.message("en") for warning in bloc.warnings if warning.code == "W955")
+
+
+def test_all_mistakes_of_all_files_come_at_once(load):
+    files = {
+        "a.docx": as_docx(filled(f"Tự chấm|{OWN}", edits={"D4": "13", "D5": "bảy", "D9": "2", "D12": "9"})),
+        "b.docx": as_docx([*SECOND[:5], ["c", "Việc khác", "3", "3"], *SECOND[5:]]),
+        "c.docx": as_docx(FIRST),
+    }
+    with pytest.raises(cr.CovenantError) as caught:
+        load(files, UNITS)
+    errors = [problem for problem in caught.value.diagnostics if problem.code[0] == "E"]
+
+    assert places(errors) == ["E960 D4", "E151 D5", "E957 D9", "E956 D12", "E955 D6", "E958 A1"]
+    assert "".join(error.span.file[-6] for error in errors) == "aaaabc"
+
+
+def test_a_score_that_may_be_a_loss_is_refused(load):
+    with pytest.raises(cr.CovenantError, match="E961"):
+        load({"a.csv": as_csv(filled(f"Tự chấm|{OWN}", edits={"B13": "Hội nghị quý I", "C13": ""}))})
+
+
+def test_a_row_of_units_of_measure_is_part_of_the_header(load):
+    assert totals(load({"a.csv": as_csv([FIRST[0], ["", "", "(điểm)", "(số)"], *FIRST[1:]])}), "self") == {"a": 39.5}
+
+
+def test_what_is_not_read_is_named(load):
+    files = {"a.xlsx": as_xlsx(filled(f"Tự chấm|{OWN}", f"Khảo sát|{OWN}"), [["Số hộ", 12]]), "b.docx": as_docx(BLANK)}
+
+    assert sorted(places(load(files, UNITS).warnings)) == ["W901 A1", "W958 A1", "W959 E2"]
+
+
+def test_periods_come_from_the_header_and_are_never_guessed(load):
+    periods = [{"id": f"q{n}", "title": f"Quý {n}", "weight": 1} for n in (1, 2)]
+    bloc = load({"a.csv": as_csv(filled(f"Quý 1|{OWN}", f"Quý 2|{APPRAISED}"))}, periods=periods)
+
+    assert totals(bloc) == {"a": (39.5 + 37) / 2}
+    with pytest.raises(cr.CovenantError, match="E959"):
+        load({"a.csv": as_csv(FIRST)}, periods=periods)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "total"), [("lam-dong.docx", "60.5"), ("da-nang.xlsx", "102")])
+def test_a_real_table_scores_itself(name, total):
+    table = shared_file(f"tables/{name}")
+    bloc = cr.load(draft(table).definition(), reports=table)
+
+    assert totals(bloc) == {table.stem: Fraction(total)}
+    assert not [place for place in places(bloc.warnings) if place.startswith("W95")]
+    # Only where some rules were read does a section of entered points stand out.
+    assert ("W316" in {warning.code for warning in bloc.warnings}) == (name == "da-nang.xlsx")
+
+
+@pytest.mark.slow
+def test_five_copies_give_ranks_and_minutes(tmp_path):
+    table = shared_file("tables/lam-dong.docx")
+    assert run(["import", str(table), "--out", str(tmp_path)]) == 0
+    (tmp_path / "reports").mkdir()
+    document = docx.Document(table)
+    for lost in range(5):
+        document.tables[2].rows[2].cells[3].text = f"1,{5 - lost}"
+        document.save(tmp_path / "reports" / f"Tỉnh {lost}.docx")
+
+    assert run(["score", str(tmp_path), "--out", str(tmp_path / "minutes.docx")]) == 0
+    assert [(result.rank, result.total) for result in cr.score(cr.load(tmp_path))] == [(lost + 1, Fraction(605 - lost, 10)) for lost in range(5)]
+    assert "Tỉnh 4" in docx.Document(tmp_path / "minutes.docx").element.xml
+
+
+@pytest.mark.parametrize("header", ["Tự chấm", "Cụm trưởng"])
+def test_one_tick_chooses_a_level(load, header):
+    bloc = load({"a.csv": as_csv(filled(f"{header}|{OWN}", edits={"D8": "x"}))})
+
+    assert totals(bloc) == {"a": 39.5}
+
+
+@pytest.mark.parametrize(("edits", "code"), [({"D7": "x", "D8": "x"}, "E151"), ({"D4": "x"}, "E151"), ({"D6": "10", "D8": "x"}, "E956")])
+def test_a_tick_that_chooses_no_single_level_is_refused(load, edits, code):
+    with pytest.raises(cr.CovenantError, match=code):
+        load({"a.csv": as_csv(filled(f"Tự chấm|{OWN}", edits=edits))})
