@@ -6,6 +6,7 @@ import pickle
 import pytest
 
 import covenant_rules as cr
+import covenant_rules.records.signing
 from covenant_rules import model
 from covenant_rules.text.diagnostics import Span, catalogue, diagnostic
 
