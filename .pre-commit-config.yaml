@@ -8,10 +8,10 @@ repos:
         language: system
         types: [python]
       - id: ruff-format
-        name: ruff format
-        entry: .venv/bin/ruff format
+        name: ruff format --force-exclude
+        entry: .venv/bin/ruff format --force-exclude
         language: system
-        files: ^src/.*\.py$
+        files: ^(src|tests|server|plugins)/.*\.py$
       - id: mypy
         name: mypy
         entry: .venv/bin/mypy

@@ -37,7 +37,7 @@ wheels:
 # Style, types, layers, dependencies.
 lint:
     .venv/bin/ruff check
-    .venv/bin/ruff format --check src
+    .venv/bin/ruff format --check src tests server plugins
     .venv/bin/mypy
     .venv/bin/lint-imports
     .venv/bin/deptry src
