@@ -6,7 +6,7 @@ import pickle
 import pytest
 
 import covenant_rules as cr
-import covenant_rules.records.signing
+import covenant_rules.records.signing  # `__subclasses__` finds its error only once it is imported
 from covenant_rules import model
 from covenant_rules.text.diagnostics import Span, catalogue, diagnostic
 
@@ -39,7 +39,12 @@ def detailed_values(tmp_path):
     criterion = cr.Criterion("1.1", "Dự họp", 4, graded=1)
     awards = model.read(cr.Awards, "specs/kien-giang/khoi-1/2017/awards.yaml")
     steps = []
-    batch = cr.batch(bloc, "specs/nghi-dinh-335/2026/to-chuc/reports.csv", tmp_path / "scores.csv", watch=lambda step: steps.append(step))  # noqa: PLW0108
+    batch = cr.batch(
+        bloc,
+        "specs/nghi-dinh-335/2026/to-chuc/reports.csv",
+        tmp_path / "scores.csv",
+        watch=lambda step: steps.append(step),  # noqa: PLW0108
+    )
     return [
         criterion, cr.Content("1", "Một", 4, [criterion]), cr.Line(award="core.graded"), cr.Measure("Số vụ"),
         bloc.awards, cr.questions(bloc, "so-a")[0], cr.compare_editions(bloc, bloc), cr.TableColumns(), steps[0],
