@@ -112,6 +112,24 @@ def test_only_a_half_year_that_ranks_reminds_the_head_of_blanks(bloc, others, is
     assert ("còn thiếu số liệu" in head.submit("", {"unit": ["xa-a"], "pressed": ""}, having="approve").text) == is_asked
 
 
+@pytest.mark.parametrize(("form", "has_ranks"), [(IN_PART, False), (IN_FULL, True)])
+def test_ranks_are_called_public_only_if_there_are_any(bloc, form, has_ranks):
+    bloc.set(audience="summary")
+    head = june(bloc, [form] * 3)
+    summary = head.submit("", {"pressed": ""}, having="publish")
+    pages = [head.get(), Person().get(summary.url), Person().get("/results")]
+    Publication.objects.update(audience="members")  # so that the head is offered to make it public
+    for page in (*pages, head.get(summary.url)):
+        assert "Công khai" in page.text
+        assert ("Công khai xếp hạng" in page.text) == has_ranks, page.url
+
+
+def test_the_head_is_told_to_approve_a_silent_unit_too(bloc):
+    open_june(bloc)
+    bloc.enter("xa-a").fill("xa-a", IN_PART, then="hand-in")
+    assert "Đơn vị không nộp phiếu cũng cần được phê duyệt" in bloc.enter("@head").get().text
+
+
 def test_the_board_has_no_totals_before_anybody_reports(bloc):
     open_june(bloc)
     assert not RANGE.search(bloc.enter("@head").get().text)
@@ -126,6 +144,7 @@ def test_no_page_of_a_review_has_a_range_a_rank_or_a_demand(bloc):
     clerk = bloc.enter("xa-a")
     own_account = clerk.get(f"{summary.url}/units/xa-a")
     assert "1.1 Hồ sơ: 20 / 50" in own_account.text
+    assert "tạm tính" in own_account.text
     public = Person().get(summary.url)
     assert [item.text for item in public.main.iter("li")] == ["Xã A", "Xã B", "Xã C"]
     assert "100" not in public.text

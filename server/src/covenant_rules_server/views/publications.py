@@ -71,9 +71,10 @@ def listing(request: HttpRequest) -> HttpResponse:
     publications = _publications().defer("summary").order_by("-pk")
     visible = [published for published in publications if access[published.round.year_id].reads_summary(published)]
     page = Paginator(visible, PER_PAGE).get_page(request.GET.get("page"))
-    # Each with whether the reader may open its details, and whether it is replaced or outdated.
+    # Each with whether the reader may open its details, whether it is replaced or outdated, and whether it ranks.
     rows = [
-        (published, access[published.round.year_id].reads_details(published), age_of(published)) for published in page
+        (published, access[published.round.year_id].reads_details(published), age_of(published), _has_ranks(published))
+        for published in page
     ]
     return render(request, "results.html", {"page": page, "rows": rows})
 
@@ -104,8 +105,7 @@ def summary(request: Request, number: int) -> HttpResponse:
         "publication": publication,
         "units": rows,
         "is_review": is_review,
-        # A half-year that awaits a late unit has totals, but no ranks yet.
-        "has_ranks": publication.round.kind != Round.Kind.MIDYEAR or any(row["rank"] for row in rows),
+        "has_ranks": _has_ranks(publication),
         "newer": newer if newer and access.reads_summary(newer) else None,
         "has_details": access.reads_details(publication),
         "audiences": audiences if access.is_head else (),
@@ -143,14 +143,21 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     if publication.round.period:  # the publication of a month or quarter explains only that period
         standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
     is_six_months = publication.round.kind == Round.Kind.MIDYEAR and not standings.covenant.themed
-    if is_six_months and standings[unit].card.total.exact is None:
+    is_open_june = is_six_months and standings[unit].card.total.exact is None
+    if is_open_june:
         lines = list(_lines_without_ranges(standings[unit]))
     else:
         text = standings[unit].ledger.text(language())
         # Each line of the account as (indentation, text).
         lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
     sentences = _own_sentences(standings, result, names_rivals=access.reads_details(publication))
-    context = {"publication": publication, "result": result, "sentences": sentences, "lines": lines}
+    context = {
+        "publication": publication,
+        "result": result,
+        "sentences": sentences,
+        "lines": lines,
+        "is_open_june": is_open_june,
+    }
     return render(request, "account.html", context)
 
 
@@ -184,6 +191,11 @@ def _own_sentences(standings: cr.Standings, published: dict[str, Any], *, names_
         return []  # A later correction decides otherwise, so today's reasons would contradict the publication.
     paper: Literal["account", "staff_form"] = "account" if names_rivals else "staff_form"
     return cr.conclude(standings).why(unit, paper=paper, language=language()).splitlines()
+
+
+def _has_ranks(publication: Publication) -> bool:
+    """Say whether a summary shows ranks. A half-year has none if it reviews progress, or awaits a late unit."""
+    return publication.round.kind != Round.Kind.MIDYEAR or any(row["rank"] for row in results.summary_of(publication))
 
 
 def _publications() -> QuerySet[Publication]:
