@@ -148,6 +148,7 @@ def test_stages_stand_side_by_side(tmp_path):
         ("17,00", "−3,00"),
     ]
     assert speaker.delta(speaker.printed_review.inflation[0].units["d"]).en == "+3.00"
+    assert "Tự chấm cao hơn" in cr.render(cr.score(bloc), "html").decode()  # the heading says why its sign is the other one
 
 
 def test_what_is_missing_says_where_and_why(tmp_path):
