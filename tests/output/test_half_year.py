@@ -364,6 +364,47 @@ def test_a_rate_of_completion_is_no_shortfall_in_junes_account():
     assert "short of" in june(**year, stage="final")["an"].ledger.text("en")
 
 
+CEILING = REVENUE | {"rule": "core.target_met", "with": {"target": 1100, "better": "lower"}}  # only Binh is above it
+
+
+@pytest.mark.parametrize(("year", "is_advised"), [({}, False), ({"stage": "final"}, True), (DRIVE, True)])
+def test_june_does_not_advise_undoing_what_has_happened(year, is_advised):
+    assert ("fell to 1,100" in june(criteria=(CEILING, PARTY), **year)["binh"].ledger.text("en")) == is_advised
+
+
+@pytest.mark.parametrize(("target", "advice"), [(FOREST, "rose to 120"), (("Late", "percent", "lower", 5, 8), "fell to 5 %")])
+def test_june_advises_what_the_other_months_can_bring(target, advice):
+    assert advice in own_targets(target)["an"].ledger.text("en")
+
+
+@pytest.mark.slow
+def test_a_review_does_not_call_a_content_reached_while_its_ceiling_may_break():
+    contents = [
+        {"id": "1", "title": "Order", "points": 60, "criteria": [CEILING]},
+        {"id": "2", "title": "Building", "points": 40, "criteria": [PARTY]},
+    ]
+    report = paper(june(contents=contents), "bao-cao-so-ket")
+    assert "reached the standard points" not in report
+    assert "3/4 units are still within the year's limit. 1/4 units broke the limit" in report
+    assert "broke the limit" not in paper(june(contents=contents, **DRIVE), "bao-cao-so-ket")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("done", "results"),
+    [
+        ({"An": 52, "Binh": 61, "Cam": 44}, "the results of 3 units range from 44 % to 61 %."),
+        ({"An": 50, "Binh": 50}, "2 units each have a result of 50 %."),
+    ],
+)
+def test_junes_summary_gives_the_rates_that_it_cannot_add_and_calls_nobody_ranked(done, results):
+    plan = REVENUE | {"with": {"target": 100}}
+    measures = {"done": {"title": "Plan done", "unit": "percent", "low": 0, "high": 999}}
+    summary = paper([june(criteria=(plan, PARTY), measures=measures, done=done)], "tong-hop")
+    assert f"Revenue: {results}" in summary
+    assert "ranked" not in summary
+
+
 def test_the_account_of_a_movement_keeps_its_shortfall():
     assert "short of the target of 2,000 by 1,126" in june(**DRIVE)["an"].ledger.text("en")
 
@@ -372,7 +413,7 @@ def test_the_account_of_a_movement_keeps_its_shortfall():
 @pytest.mark.parametrize(
     ("targets", "count"),
     [
-        ((ACCIDENTS, ACCIDENTS, BROKEN), "After six months, 2/3 units are still within the year's limit."),
+        ((ACCIDENTS, ACCIDENTS, BROKEN), "After six months, 2/3 units are still within the year's limit.1/3 units broke the limit, and so missed the target."),
         ((ACCIDENTS, FOREST, ("Wells", "count", "higher", 9, 9)), "1/3 units met the target."),
         ((ACCIDENTS, FOREST, FOREST), ""),
         ((BROKEN, FOREST, FOREST), ""),
@@ -406,8 +447,7 @@ def test_the_page_and_the_account_of_a_review_ask_for_nothing_and_have_no_range(
     rows = [{"unit": unit.lower(), "stage": stage, "done": DONE[unit]} for unit in THREE for stage in ("self", "half_year")]
     review = cr.score(cr.load(files.pop("covenant"), **files, reports=rows), stage="half_year")
     page = english_page(review)
-    for figures in page.find_class("facts"):  # these have the values that a missing figure may take
-        figures.drop_tree()
+    assert "Collected: 874" in page.find_class("facts")[0].text_content()
     for text in (page.get_element_by_id("main").text_content(), word_text(write_account(Year(review, "en"), "an"))):
         assert "26.22" in text
         assert not re.search(r"\d–\d|\d to [+−]\d|[Mm]issing|A range holds", text)
@@ -483,3 +523,9 @@ def test_a_result_says_its_unit_once_after_the_number(title, unit, said):
     assert f"Đã đạt chỉ tiêu đăng ký: “{bare}” {result} (" in word_text(report)
     (row,) = (row for table in word_tables(report) for row in table if row[0] == f"1. {bare}")
     assert row[1].startswith(f"{result}, ")
+
+
+@pytest.mark.slow
+def test_the_report_says_in_what_its_units_take_part():
+    report = word_text(cr.papers(june(), warnings=[])["bao-cao-so-ket.docx"])
+    assert "Có 4 đơn vị tham gia giao ước thi đua: " in report

@@ -17,6 +17,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.account.applying_standards import reduced_standards
 from covenant_rules.account.means import weights_text
+from covenant_rules.account.mid_year import is_six_months
 from covenant_rules.account.sentences import Sentences
 from covenant_rules.account.sums import (
     RowKind,
@@ -28,11 +29,12 @@ from covenant_rules.account.sums import (
 from covenant_rules.advice.requirements import Requirement, requirement_of
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiled.printed_numbers import format_number, format_points, printed_points
+from covenant_rules.compiled.setting_units import AMOUNT_UNITS
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.language import Language, say
@@ -87,9 +89,20 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
         points = card.criteria[criterion.id].points.exact if criterion.id in shown else None
         if points is not None and points < criterion.points:
             requirement = requirement_of(criterion, evidence)
-            if requirement is not None:
+            if requirement is not None and not _is_too_late(requirement, evidence):
                 requirements[criterion.id] = requirement
     return requirements
+
+
+def _is_too_late(requirement: Requirement, evidence: UnitEvidence) -> bool:
+    """Say whether June's advice needs an amount to fall: nine accidents will not be eight by December."""
+    if not is_six_months(evidence.bloc_evidence.stage, themed=evidence.covenant.themed):
+        return False
+    for name, needed in requirement.values.items():
+        measure = evidence.covenant.measures[name.partition("@")[0]]  # without its period
+        if measure.quantity.unit in AMOUNT_UNITS and needed < evidence.report.values[name]:
+            return True
+    return False
 
 
 def _ready_notes(ready: Ready | None, language: Language) -> list[str]:

@@ -16,9 +16,11 @@ from attrs import evolve, frozen
 from covenant_rules.account.outcomes import GoalVerdict, Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.titles import bare_title, upper_first
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
+from covenant_rules.output.wording.half_year import is_half_year_of_bloc
 from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
 from covenant_rules.output.wording.report_phrases import title_before
 from covenant_rules.output.wording.typed_targets import measure_of
@@ -290,8 +292,7 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
         cell = upper_first(first.overview.result(first.card, first.criterion)) + "."
         title = title_before(cell, title)
     else:
-        # At mid-year it may be too early to count: "3 units are still working on the target."
-        cell = " ".join(_counts(entries)) or say("overview.under_way", language, len(entries))
+        cell = " ".join(_counts(entries)) or _progress(entries)
         if is_ambiguous and first.figures.casefold() != title.casefold():
             title = f"{title} ({first.figures})"
     return JointResult(
@@ -303,6 +304,30 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
         position=first.position,
         is_blank=all(entry.is_blank for entry in entries),
     )
+
+
+def _progress(entries: Sequence[_Entry]) -> str:
+    """Return how far the units have come, while it is too early to count those that met the target.
+
+    That is their lowest and highest result, if each has one rate of six months; else just how many they are.
+    """
+    overview = entries[0].overview
+    language = overview.language
+    outcomes = [outcome for entry in entries for outcome in entry.outcomes]
+    rates = [
+        outcome.result
+        for outcome in outcomes
+        if outcome.result is not None and outcome.indicator.quantity.unit is Unit.PERCENT
+    ]
+    has_one_rate_each = len(rates) == len(outcomes) == len(entries)
+    if not has_one_rate_each or not is_half_year_of_bloc(overview.standings):
+        return say("overview.under_way", language, len(entries))
+    quantity = outcomes[0].indicator.quantity
+    lowest = format_figure(min(rates), quantity, language)
+    highest = format_figure(max(rates), quantity, language)
+    if lowest == highest:
+        return say("overview.same_rate", language, len(entries), lowest)
+    return say("overview.rates_between", language, len(entries), lowest, highest)
 
 
 def _counts(entries: Sequence[_Entry]) -> Iterator[str]:

@@ -128,7 +128,14 @@ class Overview:
 
         The units' points are not told, since points against the year's targets would be a ranking.
         """
-        if cards and all(card.score(content.id).points.exact is not None for card in cards):
+        are_known = all(card.score(content.id).points.exact is not None for card in cards)
+        # The points for a yearly ceiling, as on accidents, may still be lost.
+        rests_on_ceiling = any(
+            self.is_under_ceiling_so_far(self.outcomes(card, criterion))
+            for criterion in content.criteria
+            for card in self.scored_in(content, criterion)
+        )
+        if cards and are_known and not rests_on_ceiling:
             yield from self._at_standard(content, cards)
         yield from self._exempt(content)
         if blank := self.without_figures(content):
@@ -585,6 +592,9 @@ class Overview:
             # "After six months, 2/3 units are still within the year's limit."
             key = "within_movement" if self.standings.covenant.themed else "within_so_far"
             yield self._say(key, met + holding, len(units))
+            broken = sum(map(is_over_ceiling, units))
+            if broken and not self.standings.covenant.themed:
+                yield self._say("beyond", broken, len(units))
         elif are_limits:  # "… met the target by staying within the limit", "… broke the limit"
             if met:
                 yield self._say("within", met, len(units))

@@ -10,11 +10,13 @@ from collections.abc import Mapping
 
 from attrs import evolve
 
-from covenant_rules.account.ledger import Ledger
+from covenant_rules.account.ledger import Figure, Ledger
 from covenant_rules.account.mid_year import is_six_months
 from covenant_rules.account.rows import StatementRow, statement_rows
 from covenant_rules.account.sums import RowKind
 from covenant_rules.advice.requirements import Requirement
+from covenant_rules.compiled.switches import split_variable_name
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.language import Language
 
 
@@ -30,7 +32,21 @@ def printed_rows(
     card = ledger.card
     if not is_six_months(card.stage, themed=card.filled.themed):
         return rows
+    if ledger.bloc is not None:
+        evidence = evidence_of(ledger.bloc, card.stage).of(card.unit)
+        rows = [_without_missing_figures(row, evidence) for row in rows]
     return [_without_range(row) for row in rows]
+
+
+def _without_missing_figures(row: StatementRow, evidence: UnitEvidence) -> StatementRow:
+    """Return a row whose entries list only known figures, since a missing one reads as "0–1,000,000,000"."""
+
+    def is_known(figure: Figure) -> bool:
+        value = evidence.symbol_value(*split_variable_name(figure.name))
+        return value is not None and value.exact is not None
+
+    entries = (evolve(entry, facts=tuple(filter(is_known, entry.facts))) for entry in row.entries)
+    return evolve(row, entries=tuple(entries))
 
 
 def _without_range(row: StatementRow) -> StatementRow:
