@@ -115,6 +115,10 @@ TABLES = {
         "1|Báo cáo¶(theo quý)|4||Sổ văn bản\n||||Không gửi trừ 4 điểm\n2|Dự họp¶(cả năm)|6||- Có: 6 điểm¶- Không: 0 điểm",
         ["Sổ văn bản", None],
     ),
+    "a document may speak of other points": (
+        "1|Lớp học|4||Danh sách học viên đạt từ 5 điểm trở lên\n2|Tiếp dân|6||Ảnh chụp 3 điểm tiếp công dân",
+        ["Danh sách học viên đạt từ 5 điểm trở lên", "Ảnh chụp 3 điểm tiếp công dân"],
+    ),
     "a document stays one with a remark on points in brackets": (
         "1|Trung tâm|4||Quyết định (không có trụ sở tối đa 3 điểm)\n2|Dự họp|6||Vắng trừ 1 điểm (mỗi buổi)",
         ["Quyết định (không có trụ sở tối đa 3 điểm)", None],

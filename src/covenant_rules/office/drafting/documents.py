@@ -31,7 +31,12 @@ _ABOUT_CHECKING = re.compile(
     r"(don vi|co quan|bo phan|nguoi|ngay|thoi (gian|han))\b.*(minh|kiem) chung"
     r"|ket qua kiem chung|co minh chung"
 )
-_SCORING = re.compile(r"(?i)chấm|điểm|\d ?đ\b|scor|points?\b")
+_ABOUT_SCORING = re.compile(r"(?i)chấm|điểm|scor|points?\b")
+# Points that are given or taken, as in `Có: 6 điểm` (yes: 6 points) or `trừ 2đ`; `3 điểm tiếp dân` are three places.
+_GIVES_POINTS = re.compile(
+    r"(?i)(:|=|\b(trừ|cộng|thưởng|được|tính|cho|tối đa|deducts?|earns?|loses?)\b)\D{0,12}[\d.,/%]+ ?(điểm|đ|points?)\b"
+    r"|\d ?(điểm|đ|points?) ?(?m:[.;/]|$)|không (được |có |tính |cho )*điểm|trừ hết"
+)
 _WORD = re.compile(r"[^\W\d_]\w")  # a dash, dots or an `x` name no document
 _TICKS = ("x", "X", "✓", "✔")
 
@@ -127,15 +132,14 @@ def _requested_documents(
 def _is_rule(row: PrintedRow, column: int) -> bool:
     """Say whether a cell was read as its row's rule, as under `Cách chấm và minh chứng` (scoring and evidence).
 
-    In a column of evidence alone, a cell that speaks of points only in brackets still names a document.
+    In a column of evidence alone, a cell still names a document unless it gives or takes points outside brackets.
     """
     text = row.cell(column)[:MAX_RULE_TEXT]
     if text not in rules_in_remarks(row):
         return False
     header = " ".join(row.table.headers[column])
     outside_brackets = re.sub(r"\([^()]*\)", "", text)
-    is_aside = outside_brackets != text and not _SCORING.search(f"{header} {outside_brackets}")
-    return not is_aside
+    return bool(_ABOUT_SCORING.search(header) or _GIVES_POINTS.search(outside_brackets))
 
 
 def _document_columns(table: ScoringTable) -> list[int]:
