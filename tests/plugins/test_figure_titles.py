@@ -7,6 +7,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.compiled.titles import title_ends_in_parameter
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 Count = Annotated[Number, Quantity("count", low=0, high=9)]
@@ -95,6 +96,14 @@ def test_two_criteria_with_one_rule_stay_distinct_on_a_form(scoring):
     asked = [row.title for page in cr.questions(bloc, "a") for row in page.rows if row.kind == "measure"]
 
     assert asked == [f"{criterion} ({title.vi})" for criterion in ("Báo cáo", "Thống kê") for title in (LATE, MISSING)]
+
+
+def test_a_report_takes_no_title_in_brackets_for_a_unit_of_measure():
+    bloc = load(AFTER, REPORTS, m.Criterion("d", "Thống kê", 10, like="c"))
+    alone = load(release(cr.Text.same("Báo cáo chậm (văn bản)"), MISSING))
+
+    assert title_ends_in_parameter(bloc.covenant, "d_late")
+    assert not title_ends_in_parameter(alone.covenant, "c_late")
 
 
 def test_figures_with_one_title_keep_their_names():

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.formula.quantity import declared_title
 from covenant_rules.text.language import Text, word
 
 # As `import` spells the letters of a list, since ids have no accents.
@@ -163,11 +164,14 @@ def title_ends_in_parameter(covenant: Covenant, name: str) -> bool:
     """Say whether the brackets that end a measure's title hold a rule's parameter, and no unit of measure.
 
     Where a criterion has several figures, `covenant_of` gives each the id `CRITERION_PARAMETER`, and the
-    criterion's title with `(PARAMETER)` after it.
+    criterion's title with `(PARAMETER)` after it. If the rule titles that parameter, the brackets may hold its title.
     """
     title = measure_title(covenant, name).vi
     if not title.endswith(")"):
         return False
+    titled = covenant.measures.get(name)
+    if titled is not None and declared_title(titled) != titled.title:
+        return any(title.startswith(f"{criterion.title.vi} (") for criterion in covenant.criteria)
     # `covenant_of` adds the brackets only if the criterion has several figures, so that is checked too.
     for criterion in covenant.criteria:
         parameter = name.removeprefix(f"{criterion.id}_")
