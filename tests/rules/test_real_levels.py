@@ -8,6 +8,7 @@ import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
+from covenant_rules.formula.reading import Reader
 from covenant_rules.plugin import Band, Row, Table
 from covenant_rules.rules.rule import fingerprint_of, reading_by_guess
 
@@ -85,9 +86,6 @@ def test_a_level_is_its_real_value_and_keeps_its_rank(body, figures, points):
         ("{(2, 2): 5}.get((level, other), 0)", "level other"),
         ("logging.debug(f'{day} {level}')\nreturn x if level == 'tốt' else 0", "level x day"),
         ("day <= start + (end - start) / 2", "day start end"),
-        ("day < start + 2 * (end - start)", "day start end"),
-        ("day < start + 1.5", "day start"),
-        ("10 - (end - start) * 0.5", "start end"),
     ],
 )
 def test_a_rule_that_was_right_keeps_its_fingerprint(body, figures):
@@ -146,9 +144,9 @@ def test_a_look_up_that_never_finds_a_level_is_still_named():
     assert [warning.code for warning in rule.reading.warnings] == ["W346"]
 
 
-@pytest.mark.parametrize(("start", "codes"), [(0, []), (1, ["W346"])])
-def test_an_enum_of_numbers_that_are_not_the_ranks_must_name_the_levels(start, codes):
-    before = f"""Mark = enum.IntEnum("Mark", ["POOR", "FAIR", "GOOD"], start={start})
+@pytest.mark.parametrize(("members", "start", "codes"), [("POOR FAIR GOOD", 0, []), ("FAIR GOOD", 1, []), ("POOR FAIR GOOD", 1, ["W346"])])
+def test_an_enum_of_numbers_that_are_not_the_ranks_must_name_the_levels(members, start, codes):
+    before = f"""Mark = enum.IntEnum("Mark", "{members}", start={start})
 FIGURES["mark"] = Annotated[Mark, Quantity("level", names=NAMES)]"""
 
     _, rule = declared("mark == Mark.FAIR", "mark", before=before)
@@ -180,9 +178,47 @@ def test_the_text_of_an_answer_beside_a_members_number_is_refused():
     "body",
     ["day < start + (end - start) / 2", "(0.5 * (end - start) + start - day).days", "day > end - (end - start) * 2 / 3"],
 )
-def test_points_that_depend_on_a_fraction_of_a_day_are_refused(body):
-    with pytest.raises(cr.CovenantError, match="P180"):
-        declared(body, "day start end")
+def test_a_fraction_of_a_day_is_named_beside_a_date_but_not_beside_a_number(body):
+    _, of_dates = declared(body, "day start end")
+    _, of_numbers = declared(body, "day start end", before=BEFORE.replace("[datetime.date,", "[Number,"))
+
+    (warning,) = of_dates.reading.warnings
+    assert (warning.code, "fraction of a day" in warning.message("en")) == ("W359", True)
+    assert of_numbers.reading.warnings == ()
+    assert of_dates.fingerprint == of_numbers.fingerprint
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "end < start + 1.5",
+        "end < start + n * 0.5",
+        "day < start + 2 * (end - start)",
+        "day < start + n * (end - start)",
+        "day < start + (end - start) // 2",
+        "day < start + datetime.timedelta(days=(end - start).days // 2)",
+        "day - start < (end - start) / 2",
+        "10 - (end - start) * 0.5",
+        "logging.debug(f'{end - start:.0f}')\nreturn end > start",
+        "Decimal(str(end - start))",
+    ],
+)
+def test_right_arithmetic_on_days_gets_no_warning(body):
+    assert declared(body, "day start end n")[1].reading.warnings == ()
+
+
+@pytest.mark.parametrize(("start", "has_few_calls"), [(0, True), (1, False)])
+def test_six_members_are_traced_one_by_one_only_if_they_are_not_their_ranks(start, has_few_calls, monkeypatch):
+    before = f"""Mark = enum.IntEnum("Mark", ["KÉM", "KHÁ", "TỐT"], start={start})
+FIGURES |= dict.fromkeys("abcdef", Annotated[Mark, Quantity("level", names=NAMES)])"""
+    calls = []
+    on_symbols = Reader._on_symbols
+    monkeypatch.setattr(Reader, "_on_symbols", lambda *arguments: calls.append(1) or on_symbols(*arguments))
+
+    _, rule = declared("a + b + c + d + e + f", "a b c d e f", before=before)
+
+    assert rule.points(*NAMES, *NAMES) == 6 + 6 * start
+    assert (len(calls) < 3**6) == has_few_calls
 
 
 @pytest.mark.parametrize(

@@ -11,8 +11,6 @@ from datetime import date, timedelta
 from functools import partial
 from typing import Any, TypeVar
 
-from covenant_rules.text.semantics import REAL_VALUES, undone
-
 F = TypeVar("F", bound="MayBeDays")
 
 DAY = timedelta(days=1)
@@ -31,24 +29,13 @@ class MayBeDays:
         """Return the same figure, standing for neither a date nor a duration."""
         raise NotImplementedError
 
-    def as_added_to_date(self) -> Any:
-        """Return what moves a date if this `_ScaledDuration` is added to it: Python drops a fraction of a day."""
-        raise NotImplementedError
-
-
-class _ScaledDuration:
-    """What a figure such as `(end - start) / 2` stands for. It is a plain number everywhere but beside a date."""
-
 
 def day_type_of(value: object) -> type | None:
     """Return `date` or `timedelta` if *value* is one or stands for one; None for a `datetime` too."""
-    real_type = _real_type(value)
+    real_type = type(value)
+    if issubclass(real_type, MayBeDays):
+        return getattr(value, "stands_for", None)
     return real_type if real_type in EXAMPLE_BY_DAY_TYPE else None
-
-
-def _real_type(value: object) -> type | None:
-    is_figure = issubclass(type(value), MayBeDays)
-    return getattr(value, "stands_for", None) if is_figure else type(value)
 
 
 def day_attribute(figure: MayBeDays, name: str) -> object | None:
@@ -87,8 +74,6 @@ def with_days(figure_class: type[F]) -> type[F]:
         extend(f"__{name}__", _binary, real_operator=operator.lt)
     for name in ("__neg__", "__abs__"):
         extend(name, _unary)
-    for name in ("__mul__", "__rmul__", "__truediv__"):
-        extend(name, _scaling)
     return figure_class
 
 
@@ -110,30 +95,10 @@ def _binary(
             return method(figure, other)
         # Only a figure that stands for days accepts a real date. A plain figure leaves it for *method* to refuse.
         operand = other if day_type_of(figure) is None else _in_days(other)
-        if result_type is date and not undone(REAL_VALUES):
-            figure, operand = _beside_date(figure), _beside_date(operand)
         result = method(figure, operand)
         is_date_or_duration = result_type in EXAMPLE_BY_DAY_TYPE
         if is_date_or_duration and result is not NotImplemented:
             result.stands_for = result_type
-        return result
-
-    return extended
-
-
-def _beside_date(value: Any) -> Any:
-    return value.as_added_to_date() if _real_type(value) is _ScaledDuration else value
-
-
-def _scaling(method: Callable[..., Any]) -> Callable[..., Any]:
-    """Return the *method* of `*` or `/`, extended to note that a duration was multiplied or divided by a number."""
-    durations = (timedelta, _ScaledDuration)
-
-    def extended(figure: MayBeDays, other: object) -> Any:
-        result = method(figure, other)
-        has_one_duration = (_real_type(figure) in durations) != (_real_type(other) in durations)
-        if has_one_duration and isinstance(result, MayBeDays):
-            result.stands_for = _ScaledDuration  # type: ignore[attr-defined]
         return result
 
     return extended

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 MAY_DIVIDE_BY_ZERO = "P103"
 LEAST_SAMPLES = 256
+FEW_COMBINATIONS = 128
 
 
 @frozen
@@ -72,13 +73,36 @@ def faithful_trace(guessing: Reader) -> Traced:
         return guess.result()
     if guess.traced is None:
         return _in_place_of_refusal(guess, types).result()
-    if _uses_only_ranks(guessing, types) or _takes_same_paths(guess.traced, types):
+    if (
+        _uses_only_ranks(guessing, types)
+        or _is_right_on_drawn_levels(guess.traced, types)
+        or _takes_same_paths(guess.traced, types)
+    ):
         return guess.traced
     # A rule is read literally only after a refusal, which must stay if a misspelt name caused it.
     real = _real_attempt(guessing, types, refuses_typos=guessing.literally)
     if real is None or not _differs(real, guess.traced):
         return guess.traced
     return real.result()
+
+
+def _is_right_on_drawn_levels(guessed: Traced, types: Mapping[str, LevelType]) -> bool:
+    """Say whether samples confirm a rule that computes with the ranks of many levels.
+
+    A sum of six ranks has one path, but 729 on real values, and a plugin's loading has a limit of time.
+    Samples are not trusted where a rank was looked up, since a wrong guess there may show on one combination only.
+    """
+    guessing = guessed.reader
+    paths = guessed.trace.paths
+    are_few = _combinations(types) <= max(FEW_COMBINATIONS, len(paths))
+    if are_few or guessing.literally or guessing.spellings.has_sought_a_rank:
+        return False
+    watching = _with_levels(guessing, types, plain=set())
+    return not watching.trial(guessed.formula).differs_on(paths, LEAST_SAMPLES)
+
+
+def _combinations(types: Mapping[str, LevelType]) -> int:
+    return prod(len(own_type.values) for own_type in types.values())
 
 
 def _takes_same_paths(guessed: Traced, types: Mapping[str, LevelType]) -> bool:
@@ -180,7 +204,7 @@ def _with_levels(guessing: Reader, types: Mapping[str, LevelType], plain: set[st
 
 def _check_combinations(reader: Reader) -> None:
     """Refuse at once what a trace would find only after its last path: each combination of real levels takes one."""
-    if prod(len(own_type.values) for own_type in reader.real_levels.types.values()) > MAX_PATHS:
+    if _combinations(reader.real_levels.types) > MAX_PATHS:
         place = definition_place(reader.function.__code__)
         raise FormulaError(diagnostic(TOO_MANY_PATHS, place, most=MAX_PATHS))
 

@@ -86,7 +86,7 @@ def unmatched_enum(annotation: object, names: Sequence[str]) -> str | None:
     if not is_of_numbers or members_of(annotation, names):
         return None
     enum = cast("type[IntEnum]", annotation)
-    return None if sorted(enum) == list(range(len(names))) else enum.__name__
+    return None if set(enum) <= set(range(len(names))) else enum.__name__
 
 
 def is_own_number(real: object) -> bool:

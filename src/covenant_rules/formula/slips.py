@@ -5,18 +5,21 @@ The function and its formula share such a *slip*, so comparing the two would not
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
+from itertools import permutations
 
+from covenant_rules.formula.expression import UNKNOWN_TYPE
 from covenant_rules.formula.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
 from covenant_rules.formula.paths import NoneTest
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.stand_ins import is_declared_whole
 from covenant_rules.formula.table import Table, coverage
-from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, rewrite, symbols
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, rewrite, symbols
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
-from covenant_rules.text.language import exact_text
+from covenant_rules.text.language import exact_text, word
 
 IDLE_FIGURE = "W345"
 HIDDEN_BAND = "W347"
@@ -35,6 +38,29 @@ def slips_in(formulas: Sequence[Node], consulted: Sequence[str], place: Span) ->
         *_reversed_clamps(nodes),
         *_inexact_constants(nodes, place),
     ]
+
+
+def fractions_of_days(formulas: Sequence[Node], dates: Collection[str]) -> Iterator[Diagnostic]:
+    """Yield a warning where one of the *dates* is moved by a divided duration, as in `start + (end - start) / 2`.
+
+    This slip is the formula's alone: it keeps the half day that Python's `date` drops.
+    """
+    for node in arrange(formulas):
+        if not isinstance(node, Apply) or node.op not in (Op.ADD, Op.SUBTRACT):
+            continue
+        for day, duration in permutations(node.args, 2):
+            if isinstance(day, Symbol) and day.name in dates and _is_divided_duration(duration):
+                advice = word("calls.whole_days").filled()
+                yield diagnostic(
+                    UNKNOWN_TYPE, node.place, used="timedelta", moved=day.name, own_help=advice
+                )
+
+
+def _is_divided_duration(node: Node) -> bool:
+    if not isinstance(node, Apply) or node.op not in (Op.MULTIPLY, Op.DIVIDE, Op.RATIO):
+        return False
+    is_of_dates = any(symbol.quantity.unit is Unit.DATE for symbol in symbols(node))
+    return is_of_dates and not is_declared_whole(node)
 
 
 def vain_none_tests(

@@ -152,7 +152,7 @@ def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> obj
         return timedelta(float(total), *map(float, others), **floats)
     # Python ignores the half day in `date + timedelta(1.5)`, but keeps it in a sum of durations. One number cannot do
     # both, so the days must be whole.
-    if not _is_declared_whole(total.node):
+    if not is_declared_whole(total.node):
         raise refusal(UNSUPPORTED, used="timedelta(days=x)", word="timedelta(days=int(x))")
     duration = Expression(total.node, stands_for=timedelta)
     if not others and not named:
@@ -161,7 +161,7 @@ def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> obj
     return duration + fixed_part
 
 
-def _is_declared_whole(node: Node) -> bool:
+def is_declared_whole(node: Node) -> bool:
     """Say whether *node* is whole if each figure has only the decimals that the rule declares.
 
     `is_whole` is stricter: it trusts no count, since a covenant may give the rule a measure with more decimals.
@@ -169,7 +169,7 @@ def _is_declared_whole(node: Node) -> bool:
     if isinstance(node, Symbol):
         return node.quantity.decimals == 0
     if isinstance(node, Apply) and node.op in _KEEP_WHOLE:
-        return all(map(_is_declared_whole, node.args))
+        return all(map(is_declared_whole, node.args))
     return is_whole(node)
 
 

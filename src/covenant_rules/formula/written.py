@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import decimal
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from numbers import Integral
@@ -88,10 +88,6 @@ class Written(Fraction, MayBeDays):
     def __divmod__(self, other: Any) -> tuple[Any, Any]:
         return self // other, self % other
 
-    def as_added_to_date(self) -> Written:
-        """Return the whole days of this duration."""
-        return Written(self // 1)
-
     def as_plain_number(self) -> Written:
         """Return the same number, standing for neither a date nor a duration."""
         return Written(self)
@@ -132,13 +128,12 @@ class Written(Fraction, MayBeDays):
     def __repr__(self) -> str:
         return f"Fraction({self.numerator}, {self.denominator})"
 
-    def _day(self) -> date | timedelta | None:
-        """Return the date or duration that the number stands for, whose text it has; None for a plain number."""
-        day_type = day_type_of(self)
-        if day_type is None or not self.is_integer() or undone(REAL_VALUES):
+    def _day(self) -> date | None:
+        """Return the date that the number stands for, whose text it has; None for any other number."""
+        if day_type_of(self) is not date or not self.is_integer() or undone(REAL_VALUES):
             return None
         try:
-            return date.fromordinal(int(self)) if day_type is date else timedelta(int(self))
+            return date.fromordinal(int(self))
         except (ValueError, OverflowError):  # a sample may lie outside the calendar
             return None
 
