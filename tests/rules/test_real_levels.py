@@ -192,6 +192,9 @@ def test_a_fraction_of_a_day_is_named_beside_a_date_but_not_beside_a_number(body
     "body",
     [
         "end < start + 1.5",
+        "5 if day <= start + (end - start) / 2 else 0",
+        "5 if day > start + (end - start) * 0.75 else 0",
+        "5 if day >= end - (end - start) / 4 else 0",
         "end < start + n * 0.5",
         "day < start + 2 * (end - start)",
         "day < start + n * (end - start)",

@@ -45,15 +45,30 @@ def fractions_of_days(formulas: Sequence[Node], dates: Collection[str]) -> Itera
 
     This slip is the formula's alone: it keeps the half day that Python's `date` drops.
     """
-    for node in arrange(formulas):
-        if not isinstance(node, Apply) or node.op not in (Op.ADD, Op.SUBTRACT):
+    operations = [node for node in arrange(formulas) if isinstance(node, Apply)]
+    for node in operations:
+        if node.op not in (Op.ADD, Op.SUBTRACT):
             continue
         for day, duration in permutations(node.args, 2):
             if isinstance(day, Symbol) and day.name in dates and _is_divided_duration(duration):
+                uses = [use for use in operations if node in use.args]
+                if uses and all(_ignores_fraction(use, node) for use in uses):
+                    continue
                 advice = word("calls.whole_days").filled()
                 yield diagnostic(
                     UNKNOWN_TYPE, node.place, used="timedelta", moved=day.name, own_help=advice
                 )
+
+
+def _ignores_fraction(use: Apply, moved: Apply) -> bool:
+    """Say whether the *use* of a *moved* date is a test such as `sent <= middle`, which half a day cannot change."""
+    if use.op not in (Op.AT_LEAST, Op.MORE):
+        return False
+    # `a > b` is the denial of `b >= a`, so both ask whether the earlier day is at most the later one.
+    later, earlier = use.args if use.op is Op.AT_LEAST else use.args[::-1]
+    if moved.op is Op.ADD:
+        return later == moved and is_declared_whole(earlier)
+    return earlier == moved and is_declared_whole(later)
 
 
 def _is_divided_duration(node: Node) -> bool:
