@@ -526,6 +526,19 @@ def test_a_result_says_its_unit_once_after_the_number(title, unit, said):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("title", "goal"), [("Thu so với dự toán năm", "dự toán"), ("Lập dự toán đúng hạn", "chỉ tiêu")])
+def test_a_report_calls_a_budgets_target_what_its_title_does(title, goal):
+    plan = REVENUE | {"with": {"target": 100}}
+    measures = {"done": {"title": title, "unit": "percent", "low": 0, "high": 999}}
+    standings = june(criteria=(plan, PARTY), measures=measures, done={"An": 52, "Binh": 61, "Cam": 44})
+
+    report = word_text(cr.papers(standings, warnings=[])["bao-cao-so-ket.docx"])
+
+    assert f"Binh (61% {goal})" in report
+    assert f"Đạt 44% {goal}" in report
+
+
+@pytest.mark.slow
 def test_the_report_says_in_what_its_units_take_part():
     report = word_text(cr.papers(june(), warnings=[])["bao-cao-so-ket.docx"])
     assert "Có 4 đơn vị tham gia giao ước thi đua: " in report

@@ -188,7 +188,7 @@ class Highlights:
             return self._points(card, criterion)  # the units have no one result to compare
         # An amount such as revenue says little without its plan: "120 % of the plan".
         if _is_planned_amount(goal) or self._is_percent_of_target(card, goal):
-            return self._percent_done(goal)
+            return self._percent_done(card, goal)
         result = self._result(card, goal)
         other_goals = (self._goal(other, criterion) for other in rest)
         if goal.reference is None or not any(
@@ -212,12 +212,17 @@ class Highlights:
         points = self.overview.points(card, criterion).exact
         return "" if points is None else format_figure(points, POINTS, self.overview.language)
 
-    def _percent_done(self, goal: Outcome) -> str:
+    def _percent_done(self, card: Scorecard, goal: Outcome) -> str:
         """Return "120 % of the plan", or of the target. The per cent is of the whole, also if only a share is due."""
         _, due_share = goal.indicator.reference_and_due_share
         percent_due = 100 * due_share
         done = round_without_crossing(percent_due * (1 + _excess(goal)), percent_due)
-        return self._say(f"of_{goal.indicator.basis}", format_number(done, self.overview.language))
+        key = f"of_{goal.indicator.basis}"
+        if self._is_percent_of_target(card, goal) and self.overview.phrases(card).is_of_estimate(
+            goal
+        ):
+            key = "of_estimate"
+        return self._say(key, format_number(done, self.overview.language))
 
     def _result(self, card: Scorecard, outcome: Outcome) -> str:
         """Return a result with its unit of measure. An amount takes it from its title: "120 ha" for "Forest (ha)"."""
@@ -261,10 +266,10 @@ class Highlights:
         # An index, or a rate of completion, is itself a per cent of the plan.
         is_index_to_reach = indicator.is_index and indicator.more_is_better
         if is_index_to_reach or self._is_percent_of_target(card, goal):
-            return self._percent_done(goal)
+            return self._percent_done(card, goal)
         result = self._result(card, goal)
         if _is_planned_amount(goal):
-            return f"{result} ({self._percent_done(goal)})"
+            return f"{result} ({self._percent_done(card, goal)})"
         if goal.verdict is GoalVerdict.JUST_MET and indicator.more_is_better:
             return result  # the target is that same number
         assert goal.reference is not None
