@@ -19,7 +19,7 @@ from covenant_rules.formula.paths import Path
 from covenant_rules.formula.tree import CONDITIONS, ONE, ZERO, Apply, Constant, Node, Op, rewrite
 from covenant_rules.text.diagnostics import CovenantError
 
-_NEUTRAL = {Op.ADD: ZERO, Op.SUBTRACT: ZERO, Op.MULTIPLY: ONE}
+NEUTRAL = {Op.ADD: ZERO, Op.SUBTRACT: ZERO, Op.MULTIPLY: ONE}
 
 
 def join(paths: Sequence[Path], depth: int = 0) -> Node:
@@ -44,14 +44,14 @@ def _choice(condition: Node, then: Node, otherwise: Node) -> Node:
     """Return a formula that equals `when(condition, then, otherwise)`."""
     if then == otherwise:
         return then
-    for shorter in (_as_extreme, _as_connective, _in_one_argument, _as_term, _as_offset):
+    for shorter in (as_extreme, _as_connective, _in_one_argument, _as_term, _as_offset):
         formula = shorter(condition, then, otherwise)
         if formula is not None:
             return formula
     return Apply(Op.WHEN, (condition, then, otherwise))
 
 
-def _as_extreme(condition: Node, then: Node, otherwise: Node) -> Node | None:
+def as_extreme(condition: Node, then: Node, otherwise: Node) -> Node | None:
     """Return `f(min(a, b))` for `f(b) if a > b else f(a)`, and likewise with `max`."""
     if not isinstance(condition, Apply) or condition.op not in (Op.AT_LEAST, Op.MORE):
         return None
@@ -108,13 +108,17 @@ def _as_connective(condition: Node, then: Node, otherwise: Node) -> Node | None:
         case Apply(Op.WHEN, (inner, met, unmet)) if unmet == otherwise:
             return Apply(Op.WHEN, (_connected(Op.ALL, condition, inner), met, otherwise))
         case Apply(Op.WHEN, (inner, met, unmet)) if met == otherwise:
-            return Apply(Op.WHEN, (_connected(Op.ALL, condition, _opposite(inner)), unmet, met))
+            return Apply(
+                Op.WHEN, (_connected(Op.ALL, condition, opposite_condition(inner)), unmet, met)
+            )
     # `x if a else (x if b else y)` is `x if a or b else y`.
     match otherwise:
         case Apply(Op.WHEN, (inner, met, unmet)) if met == then:
             return Apply(Op.WHEN, (_connected(Op.ANY, condition, inner), then, unmet))
         case Apply(Op.WHEN, (inner, met, unmet)) if unmet == then:
-            return Apply(Op.WHEN, (_connected(Op.ANY, condition, _opposite(inner)), then, met))
+            return Apply(
+                Op.WHEN, (_connected(Op.ANY, condition, opposite_condition(inner)), then, met)
+            )
     return None
 
 
@@ -128,7 +132,8 @@ def _connected(op: Op, first: Node, rest: Node) -> Node:
     return Apply(op, (first, rest))
 
 
-def _opposite(condition: Node) -> Node:
+def opposite_condition(condition: Node) -> Node:
+    """Return the condition that *condition* fails: `b > a` for `a >= b`."""
     match condition:
         case Apply(Op.AT_LEAST, (left, right)):
             return Apply(Op.MORE, (right, left), place=condition.place)
@@ -156,11 +161,11 @@ def _in_one_argument(condition: Node, then: Node, otherwise: Node) -> Node | Non
 def _as_term(condition: Node, then: Node, otherwise: Node) -> Node | None:
     """Return `total + (x if c else 0)` for `if c: total += x`, and likewise with `-=` and `*=`."""
     match then:
-        case Apply(op, (base, term)) if op in _NEUTRAL and base == otherwise:
-            return evolve(then, args=(base, _choice(condition, term, _NEUTRAL[op])))
+        case Apply(op, (base, term)) if op in NEUTRAL and base == otherwise:
+            return evolve(then, args=(base, _choice(condition, term, NEUTRAL[op])))
     match otherwise:
-        case Apply(op, (base, term)) if op in _NEUTRAL and base == then:
-            return evolve(otherwise, args=(base, _choice(condition, _NEUTRAL[op], term)))
+        case Apply(op, (base, term)) if op in NEUTRAL and base == then:
+            return evolve(otherwise, args=(base, _choice(condition, NEUTRAL[op], term)))
     return None
 
 

@@ -49,12 +49,43 @@ def _present_source(function: FunctionType) -> str:
 def recompiled(function: FunctionType, kept_source: str | None) -> CodeType | None:
     """Return the rewritten code of *function*; None where no text at hand is what Python compiled."""
     code = function.__code__
+    source = _true_source(function, kept_source)
+    return None if source is None else _recompiled(code, code.co_filename, source)
+
+
+def definition_of(
+    function: FunctionType, kept_source: str | None
+) -> ast.FunctionDef | ast.Lambda | None:
+    """Return the syntax tree of *function*; None without its source, or if two lambdas share its line."""
+    code = function.__code__
+    source = _true_source(function, kept_source)
+    if source is None:
+        return None
+    definitions = [
+        node
+        for node in ast.walk(ast.parse(_statement_at(source, code.co_firstlineno)))
+        if isinstance(node, ast.FunctionDef | ast.Lambda)
+        and _name_and_line(node) == (code.co_name, code.co_firstlineno)
+    ]
+    return definitions[0] if len(definitions) == 1 else None
+
+
+def _name_and_line(definition: ast.FunctionDef | ast.Lambda) -> tuple[str, int]:
+    """Return the name and the first line that Python gives the code of a *definition*."""
+    if isinstance(definition, ast.Lambda):
+        return "<lambda>", definition.lineno
+    first = definition.decorator_list[0] if definition.decorator_list else definition
+    return definition.name, first.lineno
+
+
+def _true_source(function: FunctionType, kept_source: str | None) -> str | None:
+    """Return the text of the file from which Python compiled *function*, if it is at hand."""
+    code = function.__code__
     # The text that was kept at the declaration, then Python's cached one, then the file as it is now.
     for source_of in (lambda _: kept_source, _cached_source, _present_source):
         source = source_of(function)
-        rewritten = _recompiled(code, code.co_filename, source) if source else None
-        if rewritten is not None:
-            return rewritten
+        if source and _recompiled(code, code.co_filename, source) is not None:
+            return source
     return None
 
 

@@ -1,0 +1,111 @@
+"""The ways in which statements end, and how those of two branches are joined in the author's order."""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from attrs import evolve, frozen
+
+from covenant_rules.formula.structure.evaluation import Scope
+from covenant_rules.formula.structure.merging import (
+    Item,
+    all_hold,
+    chosen,
+    first_that_holds,
+    opposite,
+)
+from covenant_rules.formula.tree import ONE, ZERO, Node
+
+
+@frozen(eq=False)
+class Exit:
+    """A `return`, `break` or `continue`, which is taken if its *test* holds and no earlier exit was.
+
+    Attributes:
+        value: what is returned; for the other two kinds, the scope at that point.
+    """
+
+    test: Node
+    kind: type[ast.stmt]
+    value: Any
+
+
+@frozen(eq=False)
+class Flow:
+    """The *exits* of some statements, and the *scope* at their end, which is None if that is never reached."""
+
+    exits: Sequence[Exit]
+    scope: Scope | None
+
+    def followed_by(self, later: Flow) -> Flow:
+        """Return the flow of these statements and *later* ones."""
+        return Flow((*self.exits, *later.exits), later.scope)
+
+
+Side = Callable[[Scope], Flow]
+
+
+def branched(test: Node, run_then: Side, run_otherwise: Side, scope: Scope) -> Flow:
+    """Return the flow of an if-else. A side is not run if the test is known to rule it out."""
+    if test in (ONE, ZERO):
+        return run_then(scope) if test == ONE else run_otherwise(scope)
+    then, otherwise = run_then(scope), run_otherwise(scope)
+    for holds, side, other in ((test, then, otherwise), (opposite(test), otherwise, then)):
+        kinds = {way.kind for way in side.exits}
+        if side.scope is None and not kinds:  # a guard, which only raises
+            return other
+        if side.scope is None and len(kinds) == 1:
+            # A side that always leaves in one way is a single case, with its own cases inside.
+            kind = kinds.pop()
+            value = returned_value(side) if kind is ast.Return else _scope_after(side.exits, scope)
+            return Flow((Exit(holds, kind, value), *other.exits), other.scope)
+    exits = [evolve(way, test=all_hold(test, way.test)) for way in then.exits]
+    exits += [evolve(way, test=all_hold(opposite(test), way.test)) for way in otherwise.exits]
+    return Flow(exits, _merged(test, then.scope, otherwise.scope, scope))
+
+
+def returned_value(flow: Flow) -> Any:
+    """Return the result of statements that always end in a `return`.
+
+    An `if … elif …` that covers all cases seems here to return None after them, so that last exit is left out.
+    """
+    cases = [Item(way.test, way.value) for way in flow.exits]
+    if len(cases) > 1 and cases[-1].value is None:
+        cases.pop()
+    return first_that_holds(cases)
+
+
+def rejoined(flow: Flow, kind: type[ast.stmt], before: Scope) -> Flow:
+    """Return *flow* once its exits of *kind* have met its end again, as each `continue` meets that of a loop's body."""
+    joining: list[Exit] = []
+    leaving = []
+    for way in flow.exits:
+        if way.kind is kind:
+            joining.append(way)
+        else:
+            not_taken = (opposite(earlier.test) for earlier in joining)
+            leaving.append(evolve(way, test=all_hold(*not_taken, way.test)))
+    if flow.scope is not None:
+        joining.append(Exit(ONE, kind, flow.scope))
+    return Flow(leaving, _scope_after(joining, before))
+
+
+def _scope_after(exits: Sequence[Exit], before: Scope) -> Scope | None:
+    """Return the variables where *exits* meet. The last is taken if no other is."""
+    scope = None
+    for way in reversed(exits):
+        scope = _merged(way.test, way.value, scope, before)
+    return scope
+
+
+def _merged(test: Node, then: Scope | None, otherwise: Scope | None, before: Scope) -> Scope | None:
+    """Return the variables after a choice; one that only one side has set keeps that value."""
+    if then is None or otherwise is None:
+        return otherwise if then is None else then
+    merged = otherwise.copy()
+    for name, value in then.maps[0].items():
+        other_value = otherwise.maps[0].get(name, value)
+        merged[name] = chosen(test, value, other_value, before.maps[0].get(name))
+    return merged
