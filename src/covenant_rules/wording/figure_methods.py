@@ -21,6 +21,7 @@ from covenant_rules.text.language import Language, say
 from covenant_rules.wording.clause_words import ClauseWords
 from covenant_rules.wording.figure_names import FigureNames, walk_computed_measures
 from covenant_rules.wording.line_clauses import NO_TARGETS, LineClause, Targets, line_clause_of
+from covenant_rules.wording.outline_words import printer_of
 from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
 
@@ -33,7 +34,8 @@ def words_for(
 ) -> ClauseWords:
     """Return the printer for the clauses of *line*, with the *names* of their figures."""
     by_symbol = {symbol: names.name(source) for symbol, source in rule.figures.items()}
-    return ClauseWords(rule, by_symbol, line.effect, names.language, gives, standard=standard)
+    printer = printer_of(rule)
+    return printer(rule, by_symbol, line.effect, names.language, gives, standard=standard)
 
 
 def figure_texts(

@@ -79,7 +79,7 @@ class FigureNames:
             figure, *work = names
             return self._say(WITH_WORK, figure, " + ".join(work))
         if making.kind == "ratio":
-            return self._ratio(making, names)
+            return self._ratio(making)
         if making.kind == "days" and sorted(making.numbers) == [-1, 1]:
             # One date minus another: "the days by which A is after B (else 0)"
             later_first = names if making.numbers[0] > 0 else names[::-1]
@@ -187,9 +187,9 @@ class FigureNames:
         is_changed = figure.making != ratio
         return is_changed and worst is not None and figure.making == evolve(ratio, numbers=(worst,))
 
-    def _ratio(self, making: Making, names: list[str]) -> str:
+    def _ratio(self, making: Making) -> str:
         """Return "A in per cent of B", with what a B of 0 means unless the general terms say so."""
-        text = self._say("ratio", *names)
+        text = self._share_name(*making.parts)
         # A short name leaves the case of zero out, and so does a ratio whose whole is never zero.
         if not (self.in_full and whole_can_be_zero(making)):
             return text
@@ -202,6 +202,29 @@ class FigureNames:
             return text
         # This adds "(counted as 100 % where the divisor is 0)".
         return self._say("if_zero", text, format_figure(if_zero, PERCENT, self.language))
+
+    def _share_name(self, part: Source, whole: Source) -> str:
+        """Return "A in per cent of B", or "the rise of A over B in per cent" for (A − B) / B."""
+        total = self._untitled_sum(part)
+        if total and total.numbers == (1, -1) and total.parts[1] == whole:
+            return self._say(
+                "excess_ratio", *(self._inner_name(side, total) for side in total.parts)
+            )
+        key = "ratio_of_sum" if total else "ratio"
+        return self._say(key, self._name_in_ratio(part), self._name_in_ratio(whole))
+
+    def _name_in_ratio(self, source: Source) -> str:
+        total = self._untitled_sum(source)
+        if total is None:
+            return self.name(source)
+        names = [self._inner_name(part, total) for part in total.parts]
+        key = "difference_in_ratio" if min(total.numbers) < 0 else "sum_in_ratio"
+        return self._say(key, self.weighted(names, total.numbers))
+
+    def _untitled_sum(self, source: Source) -> Making | None:
+        making = source.making
+        is_sum = making is not None and making.kind == "sum" and len(making.parts) > 1
+        return making if is_sum and not self.title(source) else None
 
     def weighted(self, names: list[str], weights: Iterable[Fraction]) -> str:
         """Return the sum of *names*, each times its weight, such as "A + 2 × B − C"."""

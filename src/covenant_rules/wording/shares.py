@@ -26,18 +26,25 @@ from covenant_rules.formula.tree import (
     Symbol,
     arrange,
     rewrite,
+    symbols,
 )
+from covenant_rules.wording.choices import is_choice
 from covenant_rules.wording.clauses import GUARDED, quotient
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
+from covenant_rules.wording.folding import Product, product_of, split_sum
+from covenant_rules.wording.tidying import compared_with_numbers
 
 PAIR = 2
 
 
-def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
+def with_shares_named(
+    formula: Node, figures: dict[Symbol, Source], *, is_for_outline: bool
+) -> Node:
     """Return *formula* with a symbol in per cent for each quotient of like figures, entered among *figures*."""
+    banded = {product_of(node).core for node, _ in compared_with_numbers(formula)}
 
     def name_share(node: Node) -> Node:
-        share = _share(node, figures)
+        share = _share(node, figures, is_banded=is_for_outline and node in banded)
         if share is None:
             # It may compare a share that was just named: `share / 100 >= 0.9` becomes `share >= 90`.
             return _without_hundredths(node)
@@ -52,6 +59,9 @@ def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
     # `100 * a >= 93 * b` hides a share, which is brought out first.
     formula = rewrite(formula, _comparison_as_share)
     formula = rewrite(formula, name_share)
+    has_lines = len(symbols(formula)) > 1 or any(map(is_choice, arrange([formula])))
+    if is_for_outline and has_lines:  # each line says its own cap
+        return formula
     # `min(share, 100)` reads better as a figure that counts as at most 100 %.
     for share in [figure for figure in figures if figure not in original_figures]:
         formula = _with_cap_in_figure(formula, share, figures)
@@ -106,15 +116,17 @@ def _multiple(node: Node) -> tuple[Constant, Symbol] | None:
     return None
 
 
-def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | None:
+def _share(
+    node: Node, figures: dict[Symbol, Source], *, is_banded: bool
+) -> tuple[Source, bool] | None:
     """Return the share that *node* is, and whether it is in per cent already, as `100 * a / b` is."""
     if not isinstance(node, Apply) or node.op not in (Op.DIVIDE, Op.RATIO):
         return None
     dividend, divisor = node.args[:2]
     if_zero = node.args[2] if node.op is Op.RATIO else ZERO
     bare_dividend, is_per_cent = _without_factor_100(dividend)
-    part = _figure_or_sum(bare_dividend, figures)
-    whole = _figure_or_sum(divisor, figures)
+    part = _figure_or_sum(bare_dividend, figures, is_banded=is_banded)
+    whole = _figure_or_sum(divisor, figures, is_banded=is_banded)
     # A share is one figure or simple sum over another in the same unit, with a fixed value for a whole of 0.
     if part is None or whole is None or not isinstance(if_zero, Constant):
         return None
@@ -145,21 +157,32 @@ def _share_figure(
     return Source(share, PERCENT.within(limits.low, limits.high), making=making)
 
 
-def _figure_or_sum(node: Node, figures: dict[Symbol, Source]) -> Source | None:
-    """Return the figure that *node* is, or the sum or difference of two like ones."""
-    if isinstance(node, Symbol):
-        return figures[node]
+def _figure_or_sum(node: Node, figures: dict[Symbol, Source], *, is_banded: bool) -> Source | None:
+    """Return the figure that *node* is, or the sum or difference of two like ones.
+
+    A longer or weighted sum reads better as a formula, unless its share *is_banded* and so would be repeated.
+    """
     match node:
+        case Symbol():
+            return figures[node]
         case Apply(Op.ADD | Op.SUBTRACT as op, (Symbol() as first, Symbol() as second)):
-            if first.quantity.unit is second.quantity.unit:
-                parts = (figures[first], figures[second])
-                weights = (Fraction(1), Fraction(1 if op is Op.ADD else -1))
-                # Each part counts as the rule sees it, held to its own limits. These do not bind the total.
-                total = Apply(op, tuple(part.clamped for part in parts))
-                quantity = first.quantity.within(low=None, high=None)
-                # The making lets the words call it "the sum A + B" or "the difference A − B".
-                return Source(total, quantity, making=Making("sum", parts, weights))
-    return None
+            addends = [
+                Product(first),
+                Product(second) if op is Op.ADD else Product(second).negated(),
+            ]
+        case Apply(Op.ADD | Op.SUBTRACT) if is_banded and not split_sum(node)[0]:
+            _, addends = split_sum(node)
+        case _:
+            return None
+    operands = [addend.core for addend in addends if isinstance(addend.core, Symbol)]
+    if len(operands) < len(addends) or len({figure.quantity.unit for figure in operands}) != 1:
+        return None
+    # Each operand counts as the rule sees it, held to its own limits. These do not bind the total.
+    total = tree.substitute(node, {figure.name: figures[figure].clamped for figure in operands})
+    # The making lets the words call it "the sum A + B" or "the difference A − B".
+    parts = tuple(figures[figure] for figure in operands)
+    making = Making("sum", parts, tuple(addend.rate for addend in addends))
+    return Source(total, operands[0].quantity.within(low=None, high=None), making=making)
 
 
 def _without_hundredths(node: Node) -> Node:
@@ -167,6 +190,10 @@ def _without_hundredths(node: Node) -> Node:
 
     `share / 100 >= 0.9` becomes `share >= 90`, and `min(share / 100, 1)` becomes `min(share, 100) / 100`.
     """
+    match node:
+        case Apply(Op.STEPS, (Apply(Op.DIVIDE, (share, Constant(100))), start, step)):
+            in_per_cent = (tree.multiply(HUNDRED, number) for number in (start, step))
+            return Apply(Op.STEPS, (share, *in_per_cent))
     if not isinstance(node, Apply) or len(node.args) != PAIR:
         return node
     args: tuple[Node, Node]
@@ -182,7 +209,7 @@ def _without_hundredths(node: Node) -> Node:
         return share
     if node.op in (Op.AT_LEAST, Op.MORE, Op.EQUAL):
         return Apply(node.op, args)
-    if node.op in (Op.MINIMUM, Op.MAXIMUM):
+    if node.op in (Op.MINIMUM, Op.MAXIMUM, Op.SUBTRACT):
         return Apply(Op.DIVIDE, (Apply(node.op, args), HUNDRED))
     return node
 

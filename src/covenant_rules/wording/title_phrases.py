@@ -1,0 +1,50 @@
+"""Fit the quoted title of a figure into a sentence. The catalogue has the patterns of each language.
+
+A title that fits no pattern stays whole, in its quotes. No pattern bears on what the sentence computes.
+"""
+
+from __future__ import annotations
+
+import re
+
+from covenant_rules.text.language import Language, say
+
+
+def _match(key: str, name: str, language: Language) -> re.Match[str] | None:
+    return re.fullmatch(say(f"clauses.title_{key}", language), name, re.IGNORECASE)
+
+
+def counted_thing(name: str, language: Language) -> str:
+    """Return what a title counts, to follow "each"; "" if it does not say.
+
+    >>> counted_thing("“Số báo cáo chậm”", "vi")  # the number of late reports
+    'báo cáo chậm'
+    """
+    counting = _match("counting", name, language)
+    return counting[1] if counting else ""
+
+
+def counted_noun(name: str, language: Language) -> str:
+    """Return the bare noun of what a title counts, such as "report"; "" unless it is a usual one."""
+    counting = _match("noun", name, language)
+    return counting[1].lower() if counting else ""
+
+
+def answer_text(name: str, language: Language, *, is_yes: bool) -> str:
+    """Return that the question *name* is answered yes or no.
+
+    >>> answer_text("“Có kế hoạch”", "vi", is_yes=False)  # has a plan
+    'không có kế hoạch'
+    """
+    deed = _match("deed", name, language)
+    # "Not" before "a and b" could be read as "neither", so such a title keeps its quotes.
+    if deed is None or _match("compound", name, language):
+        return say("clauses.answer_yes" if is_yes else "clauses.answer_no", language, name)
+    phrase = name.strip("“”") if is_yes else deed[1]
+    phrase = phrase[0].lower() + phrase[1:]
+    return phrase if is_yes else say("clauses.not_done", language, phrase)
+
+
+def is_benchmark(name: str, language: Language) -> bool:
+    """Say whether a title names what results are held against, such as a plan, and so stands last in a comparison."""
+    return _match("benchmark", name, language) is not None
