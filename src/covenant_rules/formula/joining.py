@@ -19,7 +19,7 @@ from covenant_rules.formula.paths import Path
 from covenant_rules.formula.tree import CONDITIONS, ONE, ZERO, Apply, Constant, Node, Op, rewrite
 from covenant_rules.text.diagnostics import CovenantError
 
-NEUTRAL = {Op.ADD: ZERO, Op.SUBTRACT: ZERO, Op.MULTIPLY: ONE}
+NEUTRAL: dict[Op, Node] = {Op.ADD: ZERO, Op.SUBTRACT: ZERO, Op.MULTIPLY: ONE}
 
 
 def join(paths: Sequence[Path], depth: int = 0) -> Node:

@@ -6,7 +6,7 @@ A sum has each term once, in a fixed order: both `(a + 1) + (b + a)` and `b + 2 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
 from functools import partial, reduce
@@ -77,7 +77,7 @@ class NormalForms:
         if not isinstance(node, Apply):
             return None
         if node not in self._first_comparisons:
-            inner = filter(None, map(self.first_comparison, node.args))
+            inner: Iterator[Node] = filter(None, map(self.first_comparison, node.args))
             self._first_comparisons[node] = next(inner, node if _is_comparison(node) else None)
         return self._first_comparisons[node]
 

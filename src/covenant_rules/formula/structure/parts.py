@@ -1,4 +1,4 @@
-"""Gives the formula that a rule's source spells, where it has parts and is proved equal to the traced one."""
+"""Gives the formula that a rule's source spells, where it is proved equal to the traced one."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from covenant_rules.formula.copying import as_declared
 from covenant_rules.formula.expression import node_of, ranges_for_sample_points
 from covenant_rules.formula.narrowing import without_narrowing
 from covenant_rules.formula.paths import IntPaths
-from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.reading import Reading, call_on_symbols, level_annotations
 from covenant_rules.formula.real_levels import members_of
 from covenant_rules.formula.structure.equality import are_proved_equal
@@ -17,24 +16,22 @@ from covenant_rules.formula.structure.merging import on_each_side
 from covenant_rules.formula.structure.operators import rank_if_level
 from covenant_rules.formula.structure.statements import Interpreter, UnforkedTrace
 from covenant_rules.formula.tracing import check_tables
-from covenant_rules.formula.tree import CONDITIONS, Apply, Node, Op, arrange, symbols
+from covenant_rules.formula.tree import Apply, Node, arrange
 
 # Words repeat a part wherever it is used, so each `if total > 5: total -= 1` doubles them.
 MAX_PRINTED_NODES = 2000
-_CHOOSING = (Op.WHEN, Op.TABLE, *CONDITIONS)
 
 
-def formula_with_parts(
+def proved_formula(
     function: Callable[..., object], reading: Reading, words: Mapping[str, str]
 ) -> Node | None:
     """Return the formula of *function* as it is written, for these *words* of its choices.
 
-    None means that the traced formula serves: the rule is a plain tree of cases, which tracing does not multiply out,
-    or its source is missing, not understood, or not proved to mean the same.
+    None means that the traced formula serves: the source is missing, not understood, or not proved to mean the same.
     """
     try:
         formula = interpreted_formula(function, reading, words)
-        if not _has_parts(formula) or _printed_nodes(formula) > MAX_PRINTED_NODES:
+        if _printed_nodes(formula) > MAX_PRINTED_NODES:
             return None
         # Both sides of a choice are computed. These raise if one may divide by zero, or miss the rows of a table.
         ranges_for_sample_points(formula)
@@ -64,30 +61,6 @@ def interpreted_formula(
 
     trace.explore(formula)
     return trace.paths[0].result
-
-
-def _has_parts(formula: Node) -> bool:
-    """Say whether a result of *formula* computes with a choice, or a test compares a sum of choices or an extreme."""
-    answers = [symbol for symbol in symbols(formula) if symbol.quantity.unit is Unit.YES_NO]
-    # Several answers that are computed with, as in `plan + audit`, are choices too.
-    with_choice: set[Node] = set(answers) if len(answers) > 1 else set()
-    with_parts: set[Node] = set()
-    for node in arrange([formula]):
-        if not isinstance(node, Apply):
-            continue
-        choices = sum(arg in with_choice for arg in node.args)
-        adds_choices = node.op in (Op.ADD, Op.SUBTRACT) and choices > 1
-        if adds_choices or node.op in (Op.MINIMUM, Op.MAXIMUM):
-            return True
-        if node.op in _CHOOSING or choices:
-            with_choice.add(node)
-        if node.op is Op.WHEN:
-            _test, *results = node.args
-            if with_parts.intersection(results):
-                with_parts.add(node)
-        elif node in with_choice and node.op not in (Op.TABLE, *CONDITIONS):
-            with_parts.add(node)
-    return formula in with_parts
 
 
 def _printed_nodes(formula: Node) -> int:
