@@ -2,6 +2,7 @@
 
 import covenant_rules as cr
 import pytest
+from django.template import Context, Template
 
 from covenant_rules_server.services.editions import draft_of
 
@@ -180,3 +181,14 @@ def test_the_rule_of_a_slot_replaces_the_proposal(head):
     page = head.change("setup/criteria/1", {"way": "registered", "below": "proportion", "each": "1", "at_most": "8"})
 
     assert "Còn 1 dòng chưa rõ" not in page.text
+
+
+def test_each_line_of_a_rule_keeps_its_depth_and_stays_text():
+    question = {"key": "late", "how": "Chấm <b>:\n+ Có họp:\n  • Mỗi <i> bớt 1 điểm"}
+    html = Template("{{ question.how|listed_lines }}").render(Context({"question": question}))
+
+    assert html.split("<br>") == [
+        "Chấm &lt;b&gt;:",
+        '<span class="listed" style="--depth: 0">+ Có họp:</span>',
+        '<span class="listed" style="--depth: 1">• Mỗi &lt;i&gt; bớt 1 điểm</span>',
+    ]

@@ -82,7 +82,8 @@ def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator
         example["with"] = case["with"]
     yield "  " + say("ready.on_the_form", language, _inline_yaml(example))
     (criterion,) = covenant.criteria
-    yield from (f"    {text}" for text in Method(criterion, covenant, language).texts())
+    for paragraph in Method(criterion, covenant, language).texts():
+        yield from (f"    {line}" for line in paragraph.split("\n"))
     if covenant.measures:
         yield "  " + say("ready.figures", language)
     for measure in covenant.measures.values():

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 
 from django import forms, template
 from django.urls import reverse
-from django.utils.html import format_html
+from django.utils.html import escape, format_html
+from django.utils.safestring import SafeString
 
 from covenant_rules_server import wording
 from covenant_rules_server.state.keys import Key, Mark
@@ -32,6 +34,19 @@ register.filter(value_text)
 def criterion_id(rules: Rules, number: str) -> str:
     """Return the id by which a page's script knows the criterion *number*, and which stays if it is renumbered."""
     return question_id(rules, str(Key(Mark.POINTS, number)))
+
+
+@register.filter
+def listed_lines(text: object) -> SafeString:
+    """Return the lines of a rule's words as HTML, in which a list's item keeps its depth even where it wraps."""
+    lines = []
+    for line in str(text).splitlines():
+        if item := re.fullmatch(r"( *)([+•◦] .*)", line):
+            depth = len(item[1]) // 2  # the library indents by two spaces
+            lines.append(format_html('<span class="listed" style="--depth: {}">{}</span>', depth, item[2]))
+        else:
+            lines.append(escape(line))
+    return SafeString("<br>".join(lines))
 
 
 @register.filter

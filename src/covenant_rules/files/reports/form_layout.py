@@ -446,15 +446,15 @@ class RuleColumn:
                 quoted = [] if criterion.is_read_whole else quotations.of(criterion)
                 # Documents are named in full for every criterion, since the clerk gathers them there.
                 documents = documents_text(criterion.documents, self.language)
-                yield _with_rule(row, "\n".join(filter(None, [*quoted, texts.rest, documents])))
+                yield with_rule(row, "\n".join(filter(None, [*quoted, texts.rest, documents])))
             elif row.kind in (Kind.MEASURE, Kind.REMARK) and criteria[number].items:
                 # A remark in place of a figure has a key like `#1.2:late@h1`. An unfilled slot has no items.
                 measure = row.key.removeprefix(f"{REMARK_KEY_PREFIX}{number}:").partition("@")[0]
                 if own_rule := texts.by_measure.get(measure):
-                    yield _with_rule(row, own_rule)
+                    yield with_rule(row, own_rule)
                 else:  # it is `shared`: it counts together with other figures
                     see_above = say("papers.how_above", self.language, number)
-                    yield _with_rule(row, see_above, shared=True)
+                    yield with_rule(row, see_above, shared=True)
             else:
                 yield row
 
@@ -473,7 +473,8 @@ class RuleColumn:
         return self.worded[cache_key]
 
 
-def _with_rule(row: Row, rule: str, *, shared: bool = False) -> Row:
+def with_rule(row: Row, rule: str, *, shared: bool = False) -> Row:
+    """Return *row* with the words of *rule* in its column on scoring."""
     texts = list(row.texts)
     texts[HOW_SCORED_COLUMN] = rule
     return evolve(row, texts=tuple(texts), shared=shared)

@@ -15,9 +15,14 @@ from textwrap import wrap
 from attrs import frozen
 from markupsafe import Markup
 
+from covenant_rules.wording.lists import INDENT, ITEM_MARKERS
+
 TEXT_WIDTH = 165  # millimetres between the margins
 MAX_KEPT_TOGETHER = 12  # rows of a table that is not broken across pages
 MAX_UNBROKEN = 46  # lines of a row that surely fits a page; Word cuts off one that does not
+LIST_INDENT = 3  # millimetres for each depth of a list
+MAX_LIST_DEPTH = 6  # deeper lines would leave no room in their column
+_LIST_ITEM = re.compile(rf" *[{ITEM_MARKERS}] ")
 _ALIGNMENTS = {"l": "left", "c": "center", "r": "right"}
 _NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
@@ -82,7 +87,7 @@ def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -
     cell_widths = [widths[0], sum(widths[1:third_cell]), *widths[third_cell:]]
     cell_alignments = alignments[:2] + alignments[third_cell:]
     cells = [
-        _paragraph(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
+        _cell(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
         for text, side in zip(row.cells, cell_alignments, strict=True)
     ]
     line_counts = list(map(_count_lines, row.cells, cell_widths))
@@ -94,8 +99,36 @@ def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -
     return _row(cells, cell_widths, "<w:cantSplit/>" if fits_page else "", spans=spans)
 
 
+def _cell(text: str, side: str, *, bold: bool, keep: bool) -> str:
+    """Return the paragraphs of a cell. A nested list gets one for each line, so that a wrapped line keeps its depth."""
+    if not _has_nested_list(text):
+        return _paragraph(text, side, bold=bold, keep=keep)
+    paragraphs = []
+    for line in text.split("\n"):
+        hanging = LIST_INDENT if _LIST_ITEM.match(line) else 0
+        layout = '<w:spacing w:before="20" w:after="20"/>'
+        layout += f'<w:ind w:left="{_twips(_indent_of(line))}" w:hanging="{_twips(hanging)}"/>'
+        paragraphs.append(_paragraph(line.lstrip(" "), side, bold=bold, keep=keep, more=layout))
+    return "".join(paragraphs)
+
+
+def _has_nested_list(text: str) -> bool:
+    return any(line.startswith(INDENT) and _LIST_ITEM.match(line) for line in text.split("\n"))
+
+
+def _indent_of(line: str) -> int:
+    """Return how far from the left the words of a *line* in a list begin, after its marker."""
+    depth = (len(line) - len(line.lstrip(" "))) // len(INDENT)
+    if _LIST_ITEM.match(line):
+        depth += 1
+    return LIST_INDENT * min(depth, MAX_LIST_DEPTH)
+
+
 def _count_lines(text: str, width: int) -> int:
     """Return how many lines *text* takes at most in a column of *width* millimetres."""
+    if _has_nested_list(text):
+        lines = text.split("\n")
+        return sum(_count_lines(line.lstrip(" "), width - _indent_of(line)) for line in lines)
     # The margins take 2 mm, a capital 2.8 mm, and a letter of ordinary text 1.9 mm.
     letters = max(1, (width - 2) * 10 // (28 if text.isupper() else 19))
     return sum(1 if len(line) <= letters else len(wrap(line, letters)) for line in text.split("\n"))

@@ -74,7 +74,7 @@ class Table:
     def add_row(self, cells: Sequence[Value], styles: Sequence[str]) -> None:
         """Write a row; the last of *styles* holds for all further cells. A text too long for one row goes on below."""
         parts_by_column: list[Sequence[Value]] = [
-            _split_over_rows(value, width) if isinstance(value, str) else [value]
+            split_over_rows(value, width) if isinstance(value, str) else [value]
             for value, width in zip(cells, self.widths, strict=True)
         ]
         for values in zip_longest(*parts_by_column):
@@ -88,7 +88,7 @@ class Table:
 
     def add_note(self, words: str, style: str = "note") -> None:
         """Write a line across the table."""
-        for part in _split_over_rows(words, sum(self.widths)):
+        for part in split_over_rows(words, sum(self.widths)):
             self.book.write_merged(self.sheet, self.row, self.widths, part, style)
             self.row += 1
 
@@ -178,7 +178,7 @@ class Table:
             self.sheet.set_portrait()
 
 
-def _split_over_rows(words: str, width: int) -> list[str]:
+def split_over_rows(words: str, width: int) -> list[str]:
     """Return *words* in parts of at most `MAX_LINES` lines of *width*, since Excel limits the height of a row."""
     # A wrapped line is on average at least half full, so a short text need not be wrapped to tell.
     if 2 * len(words) // width + words.count("\n") < MAX_LINES:
