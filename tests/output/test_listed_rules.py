@@ -33,6 +33,7 @@ def test_a_rule_too_long_for_one_row_goes_on_below_and_the_form_is_still_read(tm
 
     cells = [cell for cell in sheet["E"] if "\n  • " in (cell.value or "")]
 
+    assert len(cells) > 1
     assert " ".join(cell.value for cell in cells).split() == cr.rule_in_words(bloc, "c", language="vi").split()
     for cell in cells:
         assert len(cell.value.splitlines()) * cell.font.size < sheet.row_dimensions[cell.row].height < HIGHEST_ROW

@@ -189,6 +189,11 @@ def fit_row(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[i
         sheet.set_row(row, min(LINE_HEIGHT * lines + 2, MAX_HEIGHT))
 
 
+def fits_one_row(words: str, width: int) -> bool:
+    """Say whether Excel's highest row shows all of *words* in a column of *width*."""
+    return LINE_HEIGHT * _line_count(words, width) <= MAX_HEIGHT
+
+
 def _line_count(words: str, width: int) -> int:
     """Return how many lines *words* take in a column of *width*."""
     room = width * 21 // 20  # letters are a little narrower than a column counts them
