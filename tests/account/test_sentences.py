@@ -157,10 +157,10 @@ def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
         {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}},
     ]
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
-    assert (
-        "“Grave” là có: điểm trừ = “Done” × 2; “Grave” là không: điểm trừ = “Done”; mọi trường hợp trừ tối đa 5 điểm"
-        in " ".join(row.how for row in page.rows)
-    )
+    *_, grave, other = " ".join(row.how for row in page.rows).splitlines()
+    assert "“Grave”" in grave
+    assert "mỗi trường hợp trừ 2 điểm, trừ tối đa 5 điểm" in grave
+    assert "mỗi trường hợp trừ 1 điểm, trừ tối đa 5 điểm" in other
 
 
 def test_points_that_round_to_the_standard_say_that_they_miss_it():
@@ -225,10 +225,10 @@ def own_rules():
     ("rule", "figures", "expected"),
     [
         ("stepped", {"done": 7}, "the result is 18 or less: 10 points."),
-        ("stepped", {"done": 22}, "(22 − 18) / 2 = 2; 10 × (1 − 2 / 10) = 8."),
-        ("stepped", {"done": 23}, "(23 − 18) / 2 = 2.5, or 2 full steps; 10 × (1 − 2 / 10) = 8."),
-        ("excess", {"done": 1, "due": 2}, "1 + 2 / 2 = 2."),
-        ("excess", {"done": 3, "due": 9}, "9, counted as at most 4; 3 + 4 / 2 = 5."),
+        ("stepped", {"done": 22}, "(22 − 18) / 2 = 2; 10 − 2 = 8."),
+        ("stepped", {"done": 23}, "(23 − 18) / 2 = 2.5, or 2 full steps; 10 − 2 = 8."),
+        ("excess", {"done": 1, "due": 2}, "“Done”: 1 point; “Due”: 2 × 0.5 = 1; 1 + 1 = 2."),
+        ("excess", {"done": 3, "due": 9}, "“Done”: 3 points; “Due”: 9 × 0.5 = 4.5, at most 2 points; 3 + 2 = 5."),
     ],
 )
 def test_a_working_leaves_out_what_changes_nothing(rule, figures, expected):

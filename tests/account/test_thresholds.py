@@ -38,7 +38,7 @@ STEPS = "points if share >= 99 else points / 2 if share >= 95 else points / 4 if
         (
             "points if share >= (90 if hard else 95) else 0",
             {"hard": "yes"},
-            "“Hard” is yes: 90; “Share” is 90 % or more: 10 points",
+            "“Hard” is yes and “Share” is 90 % or more: 10 points",
             "95",
         ),
         ("0 if done > 3 else points", {}, "more than 3: 0 points", "short"),
@@ -54,7 +54,7 @@ STEPS = "points if share >= 99 else points / 2 if share >= 95 else points / 4 if
             "“Due” is exactly 0: 10 points",
             "counted as",
         ),
-        ("points * min(100 * done / (due + 1), 50) / 50", {}, "≈ 72.73, counted as at most 50;", "7,272"),
+        ("points * min(100 * done / (due + 1), 50) / 50", {}, "/ 50 ≈ 14.55, at most 10 points", "7,272"),
         ("points * min((2 * done + due) / (due + 1), 1)", {}, "one: 8", "236"),
         ("points * bands(share, {'>= 95': 1, 'otherwise': 0})", {}, "less than 95 %", "threshold"),
     ],
