@@ -51,6 +51,13 @@ def test_pages_for_authors_are_true(reader):
         reader.follow(block)
 
 
+def test_a_new_plugin_quotes_the_words_that_the_guide_prints():
+    template = (ROOT / "src/covenant_rules/cli/templates/module.py.tmpl").read_text(encoding="utf-8")
+    words = "\n".join(re.findall(r"^#   (.*)", template, re.MULTILINE))
+
+    assert f'language="vi"))\n{words}\n>>>' in REFERENCE
+
+
 def test_the_tutorial_is_short():
     """The way to a first plugin with a ready criterion takes less than 240 lines."""
     assert len(section("Tutorial").splitlines()) < 240
