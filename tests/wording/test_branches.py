@@ -1,5 +1,6 @@
 """What forms and accounts say of rules that an author wrote with branches."""
 
+import re
 from typing import Annotated
 
 import pytest
@@ -55,9 +56,7 @@ def test_a_factor_of_a_rule_is_not_tried_as_a_level():
 def test_a_form_calls_levels_by_their_names():
     page, _ = cr.questions(bloc_of("forest.burnt"), "a", language="en")
 
-    assert any(
-        "is low and" in text and "is high and" in text for row in page.rows for text in row.texts
-    )
+    assert any("is low:" in text and "is high:" in text for row in page.rows for text in row.texts)
 
 
 @pytest.mark.parametrize(("effect", "names_zero"), [("award", True), ("bonus", False)])
@@ -92,13 +91,10 @@ def test_each_limit_stands_beside_its_own_zones(first, limits):
     by_zone = dict(zip(("kém", "khá", "tốt"), limits, strict=True))
     body = f"{first}top = {by_zone}[level]\nif x <= top:\n    return 10\nreturn 5 if x <= top + 3 else 0"
 
-    cases = words_of(body, "x", "n", "level").split(";")
+    words = words_of(body, "x", "n", "level").lower()
 
-    for limit in limits:
-        (case,) = [case for case in cases if f"{limit} % or less: 10 points" in case]
-        assert [word for word in case.split() if word in by_zone] == [
-            zone for zone in by_zone if by_zone[zone] == limit
-        ]
+    beside = re.findall(r"(kém|khá|tốt):.*\n.* (\d+) % or less: 10 points", words)
+    assert {zone: int(limit) for zone, limit in beside} == by_zone
 
 
 @pytest.mark.parametrize(("test", "can_be_zero"), [("x >= n", False), ("x > n", True)])

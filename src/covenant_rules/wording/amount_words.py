@@ -18,7 +18,7 @@ from covenant_rules.wording.condition_words import ConditionWords
 from covenant_rules.wording.conditions import ALWAYS, HUNDRED, PERCENT, Condition, is_day, is_tally
 from covenant_rules.wording.counting import COUNTED_UNITS
 from covenant_rules.wording.folding import is_short, product_of
-from covenant_rules.wording.title_phrases import counted_noun, counted_thing
+from covenant_rules.wording.title_phrases import counted_noun, counted_thing, has_qualifier
 
 
 class Verb(StrEnum):
@@ -155,7 +155,7 @@ class AmountWords(ConditionWords):
             return self._say("one_tallied")
         if unit is not Unit.COUNT:
             return self._say("day") if unit is Unit.DAY else ""
-        if not isinstance(figure, Symbol):
+        if not isinstance(figure, Symbol) or has_qualifier(self.names[figure]):
             return self._say("case")
         return counted_noun(self.names[figure], self.language) or self._counted_noun(figure)
 

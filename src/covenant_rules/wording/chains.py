@@ -1,8 +1,8 @@
 """Recover the if-elif-else that an author wrote from the nested choices in a rule's formula.
 
-A *choice* is `when(condition, then, otherwise)`, and a *test* is one comparison in its condition. A formula is traced
-from Python, which repeats the later cases under each failed part of an `and`: `10 if a and b else 5` becomes
-`when(a, when(b, 10, 5), 5)`. A *chain* has further cases only in its `otherwise`: `when(a and b, 10, 5)`.
+A *test* is one comparison in the condition of a choice. A formula is traced from Python, which repeats the later cases
+under each failed part of an `and`: `10 if a and b else 5` becomes `when(a, when(b, 10, 5), 5)`.
+Its chain is `when(a and b, 10, 5)`.
 
 *Answers* say which tests hold, and a *path* is one way through the formula, with its answers and its result.
 This is for the words alone: a stored formula stays as it was traced.

@@ -124,7 +124,7 @@ def _possible_subtotals(formula: Node) -> Iterator[Node]:
         # A factor or a limit that depends on other figures: "halved if late", "at most 5 if disciplined".
         case Apply(Op.MULTIPLY | Op.MINIMUM | Op.MAXIMUM, (a, b)) if product.rate == 1:
             for points, choice in ((a, b), (b, a)):
-                is_share = (range_of(points).high or 0) == 1  # it is the factor, not the points
+                is_share = range_of(points).high == 1  # it is the factor, not the points
                 is_apart = set(symbols(points)).isdisjoint(symbols(choice))
                 if is_choice(choice) and is_apart and not is_share:
                     yield points

@@ -79,8 +79,15 @@ class ConditionWords(ClauseWords):
 
     def _should_swap(self, figure: Node, other: Node) -> bool:
         """Say whether a sentence on two figures is really about the *other*, as in `required - held`."""
-        if not isinstance(figure, Symbol) or not isinstance(other, Symbol):
-            return isinstance(other, Symbol) and not has_name(figure)
+        if not isinstance(other, Symbol) or self.rule.line is None:
+            return False
+        if not isinstance(figure, Symbol):  # `0.8 * due <= done` is about what is done
+            is_result = other.name in self.rule.line.sources
+            return (
+                is_result
+                and not has_name(figure)
+                and not is_benchmark(self.names[other], self.language)
+            )
         return self._rank_as_subject(other) < self._rank_as_subject(figure)
 
     def _rank_as_subject(self, figure: Symbol) -> tuple[bool, int]:
@@ -109,7 +116,7 @@ class ConditionWords(ClauseWords):
         if test.figure == subject:
             return predicate
         name = self.operand(test.figure)
-        if is_answer(test.figure) and not self.has_short_names:
+        if is_answer(test.figure):
             return answer_text(name, self.language, is_yes=is_yes(test))
         return figure_is(name, predicate, quantity, self.language)
 

@@ -4,8 +4,7 @@ A function has the name and the parameters of its rule. A test compares the two 
 A parameter is a node of a formula: a `Constant` where the covenant fixes it, and else a symbol with its limits.
 *better* is `higher` or `lower`. A case that those limits rule out is left out, so that it needs no words.
 
-A *clause* is an `Amount`, so much for `Each` step, a `Limit`, `Cases` of which the first that holds applies, or a
-`CornerCase`, which `unless(condition, usual, instead=…)` makes.
+A rare exception is a `CornerCase`, which `unless(condition, usual, instead=…)` makes.
 """
 
 from __future__ import annotations

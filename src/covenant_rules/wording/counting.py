@@ -70,7 +70,7 @@ def _whole_steps(addend: Product, premise: Condition) -> Each | None:
         case _:
             return None
     distance = _distance(quotient, premise, is_held=is_held)
-    each = distance and distance.at_rate(abs(addend.rate), step=1 / distance.scale)
+    each = distance.at_rate(abs(addend.rate), step=1 / distance.scale) if distance else None
     if each is None:
         return None
     return evolve(each, whole_steps_only=not is_rounded_up, started_steps_count=is_rounded_up)
@@ -93,7 +93,8 @@ def _even_steps(addend: Product, premise: Condition, *, has_base: bool) -> Each 
     if has_threshold and (has_base or not distance.is_downwards):
         is_step_of_one = is_short(rate) and (whole > MOST_CASES_IN_WHOLE or rate >= 1)
         step = ONE.value if is_step_of_one else whole
-        return distance.at_rate(rate * step, step)
+        is_relative = distance.start == Constant(step)  # as in `(result - 4000) / 4000`
+        return None if is_relative and step != 1 else distance.at_rate(rate * step, step)
     return None
 
 

@@ -206,7 +206,7 @@ class FigureNames:
     def _share_name(self, part: Source, whole: Source) -> str:
         """Return "A in per cent of B", or "the rise of A over B in per cent" for (A − B) / B."""
         total = self._untitled_sum(part)
-        if total and total.numbers == (1, -1) and total.parts[1] == whole:
+        if total and list(total.numbers) == [1, -1] and total.parts[1] == whole:
             return self._say(
                 "excess_ratio", *(self._inner_name(side, total) for side in total.parts)
             )

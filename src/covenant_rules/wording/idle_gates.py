@@ -1,7 +1,7 @@
-"""Find where a bonus's *gate*, `only_if: full`, decides nothing and needs no words.
+"""Find where a bonus's gate, `only_if: full`, decides nothing and needs no words.
 
 The gate grants the bonus only with the full standard points, but whoever beats a target has the points for meeting it.
-An *award* here is a scoring line. `line.bound` holds its settings, and *targets* are those that a unit registered.
+An *award* here is a scoring line. `line.bound` holds its settings.
 """
 
 from __future__ import annotations

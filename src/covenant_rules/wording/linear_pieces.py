@@ -1,4 +1,4 @@
-"""Split a formula of one figure into straight *pieces*.
+"""Split a formula of one figure into straight pieces.
 
 A *cut* is a value of the figure at which the formula may turn or jump. Between two neighbouring cuts lies a *span*,
 over which the formula is a straight line, so two samples inside it give that line.

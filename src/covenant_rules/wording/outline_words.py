@@ -220,7 +220,7 @@ def _key_of_denial(printed: Sequence[Case], cases: Cases) -> str:
     if len(printed) != PAIR or len(cases.cases) != PAIR:
         return ""
     if is_yes(printed[0].condition):
-        return "if_not"
+        return "if_not" if _is_one_amount(printed[0].clause) else "otherwise"
     return "otherwise" if _is_wordy(printed[1].condition) else ""
 
 

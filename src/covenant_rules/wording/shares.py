@@ -1,13 +1,13 @@
 """Find the shares that a plugin's rule computes for itself, and make them figures like a ratio that a covenant writes.
 
 In `10 if done / due >= 0.9 else 0`, the quotient becomes one symbol in per cent, which is compared with 90.
-A formula is a tree of a `Constant`, a `Symbol`, or an `Apply` of an operator to its `args`. *figures* maps each symbol
-to its `Source`, the formula over measures; *like* figures have the same unit. `Op.RATIO` is a division with a third
-argument, its value for a divisor of 0, and is `GUARDED` if the words need not mention that value.
+`figures` maps each symbol to its `Source`, the formula over measures; *like* figures have the same unit. `Op.RATIO` is
+a division with a third argument, its value for a divisor of 0, and is `GUARDED` if the words need not mention that.
 """
 
 from __future__ import annotations
 
+from collections.abc import Container
 from fractions import Fraction
 
 from attrs import evolve
@@ -38,9 +38,12 @@ PAIR = 2
 
 
 def with_shares_named(
-    formula: Node, figures: dict[Symbol, Source], *, is_for_outline: bool
+    formula: Node, figures: dict[Symbol, Source], settings: Container[str], *, is_for_outline: bool
 ) -> Node:
-    """Return *formula* with a symbol in per cent for each quotient of like figures, entered among *figures*."""
+    """Return *formula* with a symbol in per cent for each quotient of like figures, entered among *figures*.
+
+    *settings* are the names of those symbols that no unit reports, such as a target.
+    """
     banded = {product_of(node).core for node, _ in compared_with_numbers(formula)}
 
     def name_share(node: Node) -> Node:
@@ -59,7 +62,8 @@ def with_shares_named(
     # `100 * a >= 93 * b` hides a share, which is brought out first.
     formula = rewrite(formula, _comparison_as_share)
     formula = rewrite(formula, name_share)
-    has_lines = len(symbols(formula)) > 1 or any(map(is_choice, arrange([formula])))
+    reported = [figure for figure in symbols(formula) if figure.name not in settings]
+    has_lines = len(reported) > 1 or any(map(is_choice, arrange([formula])))
     if is_for_outline and has_lines:  # each line says its own cap
         return formula
     # `min(share, 100)` reads better as a figure that counts as at most 100 %.

@@ -11,7 +11,15 @@ from covenant_rules.text.language import Language, say
 
 
 def _match(key: str, name: str, language: Language) -> re.Match[str] | None:
+    # In “Sessions (late reports)”, the first words are the title of a criterion, and not of the figure.
+    if key != "benchmark" and has_qualifier(name):
+        return None
     return re.fullmatch(say(f"clauses.title_{key}", language), name, re.IGNORECASE)
+
+
+def has_qualifier(name: str) -> bool:
+    """Say whether a title ends in brackets, so that its first words may not say what it counts."""
+    return name.endswith(")”")
 
 
 def counted_thing(name: str, language: Language) -> str:
