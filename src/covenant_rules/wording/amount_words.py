@@ -17,8 +17,10 @@ from covenant_rules.wording.compound_figures import compound_of, figure_quantity
 from covenant_rules.wording.condition_words import ConditionWords
 from covenant_rules.wording.conditions import ALWAYS, HUNDRED, PERCENT, Condition, is_day, is_tally
 from covenant_rules.wording.counting import COUNTED_UNITS
-from covenant_rules.wording.folding import is_short, product_of
+from covenant_rules.wording.folding import Product, is_short, product_of
 from covenant_rules.wording.title_phrases import counted_noun, counted_thing, has_qualifier
+
+LOWEST_TARGET = 10  # per cent
 
 
 class Verb(StrEnum):
@@ -95,7 +97,7 @@ class AmountWords(ConditionWords):
                 operands = product.core.args
             case figure:
                 pass
-        whole = HUNDRED if product.whole == 1 else Constant(product.whole)
+        whole = _rate_for_full_points(product)
         points = Constant(product.rate * whole.value)
         if not has_name(figure) or points.value <= 0:
             return ""
@@ -202,6 +204,12 @@ class AmountWords(ConditionWords):
         quantity = figure_quantity(each.figure)
         beyond = self._say(f"is_{side}", self._benchmark(start, quantity))
         return self._say("if_then", self._say("in_band", name, beyond) if name else beyond, steps)
+
+
+def _rate_for_full_points(product: Product) -> Constant:
+    """Return the 80 of `10 * rate / 80`, but 100 where the divisor only scales, as in `rate / 20` or `rate / 200`."""
+    is_target = LOWEST_TARGET < product.whole < HUNDRED.value and product.rate * product.whole != 1
+    return Constant(product.whole) if is_target or not is_short(100 * product.rate) else HUNDRED
 
 
 def _swapped(each: Each, threshold: Node) -> Each:

@@ -79,10 +79,10 @@ class ConditionWords(ClauseWords):
 
     def _should_swap(self, figure: Node, other: Node) -> bool:
         """Say whether a sentence on two figures is really about the *other*, as in `required - held`."""
-        if not isinstance(other, Symbol) or self.rule.line is None:
+        if not isinstance(other, Symbol):
             return False
         if not isinstance(figure, Symbol):  # `0.8 * due <= done` is about what is done
-            is_result = other.name in self.rule.line.sources
+            is_result = self.rule.line is not None and other.name in self.rule.line.sources
             return (
                 is_result
                 and not has_name(figure)
