@@ -32,7 +32,11 @@ def test_a_share_is_named_once_and_has_one_value_without_cases(settings):
 
 
 def test_a_bonus_has_its_own_line_and_keeps_to_the_cap():
-    assert "\n+ Từ 100% trở lên: cộng 8 điểm;" in cr.rule_in_words(wanted(target=30, each=1), "a")
+    words = cr.rule_in_words(wanted(target=30, each=1), "a")
+
+    assert "\n+ Nếu vượt 30% thì cứ thêm 1 điểm phần trăm cộng 1 điểm" in words
+    assert "70 điểm" not in words
+    assert words.endswith("thưởng tối đa 8 điểm")
 
 
 def test_the_covenant_of_a_cluster_names_its_year_and_no_bloc_or_newspaper():
