@@ -7,7 +7,7 @@ import zipfile
 
 import openpyxl
 import pytest
-from tests.properties.office_rules import (
+from tests.properties.office_year import (
     Files,
     filled_form,
     reply_time,

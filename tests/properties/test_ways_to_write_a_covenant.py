@@ -14,7 +14,7 @@ from attrs import evolve, frozen
 from hypothesis import given
 from hypothesis import strategies as st
 from tests.properties.effort import examples, seeded
-from tests.properties.office_rules import (
+from tests.properties.office_year import (
     filled_form,
     office,
     reply_time,
