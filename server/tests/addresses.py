@@ -11,7 +11,10 @@ def routes(resolver=None, prefix="/"):
         if isinstance(entry, URLPattern):
             if (entry.name, prefix) == ("api-root", "/"):  # the first page answers in its place
                 continue
-            yield "record@api" if resolver.app_name and entry.name == "record" else entry.name, f"{prefix}{entry.pattern}"
+            yield (
+                "record@api" if resolver.app_name and entry.name == "record" else entry.name,
+                f"{prefix}{entry.pattern}",
+            )
         else:
             yield from routes(entry, f"{prefix}{entry.pattern}")
 

@@ -33,7 +33,9 @@ def pytest_addoption(parser):
     parser.addoption("--kills", type=int, default=1, help="how often the server is killed in the storm")
     parser.addoption("--sequences", type=int, default=2, help="how many sequences are drawn from each of 12 openings")
     parser.addoption("--acts", type=int, default=6, help="how many acts a sequence has at most")
-    parser.addoption("--long-sequences", type=int, default=2, help="how many sequences of 50 acts begin in an empty year")
+    parser.addoption(
+        "--long-sequences", type=int, default=2, help="how many sequences of 50 acts begin in an empty year"
+    )
     parser.addoption("--first-seed", type=int, default=0, help="the seed of the first of them")
     parser.addoption("--edited-years", type=int, default=1, help="how many years are edited, from that seed on")
     parser.addoption("--pictures", type=Path, help="add the pictures of pages that this folder lacks")

@@ -334,7 +334,15 @@ class EditSteps(YearEditor):
         assert self.standing() == before
 
     def edit_meanwhile(self, n):
-        edits = (self.insert_row, self.shuffle_rows, self.delete_row, self.change_points, self.add_or_exchange_headings, self.reword_heading, self.copy_row)
+        edits = (
+            self.insert_row,
+            self.shuffle_rows,
+            self.delete_row,
+            self.change_points,
+            self.add_or_exchange_headings,
+            self.reword_heading,
+            self.copy_row,
+        )
         pick(edits, n)(n=n // len(edits))
 
     @step
@@ -392,7 +400,9 @@ class EditSteps(YearEditor):
         self.complete(n)
         voters = len(model.units)
         model.votes = {unit: voters - (place == n % 4) for place, unit in enumerate(model.units)}
-        self.at().submit("votes", {f"{row}:phieu-{FLAG}": count for row, count in (model.votes | {"@present": voters}).items()})
+        self.at().submit(
+            "votes", {f"{row}:phieu-{FLAG}": count for row, count in (model.votes | {"@present": voters}).items()}
+        )
 
     def correct_ballot(self, n):
         """Follow the warning that the ballot no longer fits the bloc."""

@@ -103,7 +103,9 @@ class Year:
         return [other.title for other in self.criteria].count(criterion.title) > 1
 
     def total(self, unit):
-        earned = [one.earned(self.figures["final"].get((one, unit)), self.targets.get((one, unit))) for one in self.criteria]
+        earned = [
+            one.earned(self.figures["final"].get((one, unit)), self.targets.get((one, unit))) for one in self.criteria
+        ]
         return None if None in earned else sum(earned)
 
     def winners(self, deciding):
@@ -120,7 +122,10 @@ class Year:
         return winners
 
     def table(self):
-        rows = [("TT", "Nội dung", "Điểm", "Cách chấm"), ("I", "Nhiệm vụ", sum(one.points for one in self.criteria), "")]
+        rows = [
+            ("TT", "Nội dung", "Điểm", "Cách chấm"),
+            ("I", "Nhiệm vụ", sum(one.points for one in self.criteria), ""),
+        ]
         plain = self.under("")
         rows += [(number, one.title, one.points, one.words) for number, one in enumerate(plain, 1)]
         for number, heading in enumerate(self.headings(), len(plain) + 1):

@@ -77,7 +77,9 @@ def assert_decided(year):
     assert [result.unit for result in counted if result.total is None] == []
     assert [result.unit for result in counted if result.rank is None and result.position.best] == []
     if len({result.total for result in counted}) == len(counted):
-        assert [(verdict.name, verdict.who) for verdict in cr.conclude(standings).verdicts if verdict.state == "open"] == []
+        assert [
+            (verdict.name, verdict.who) for verdict in cr.conclude(standings).verdicts if verdict.state == "open"
+        ] == []
     return standings
 
 
@@ -86,9 +88,13 @@ def finish_form(person, page, questions, random):
     pages = []
     for _ in range(MAX_TRIES):
         typed = {}
-        for row in page.main.xpath(".//div[contains(@class, ' due')][textarea or (contains(@class, ' cell') and (input or select))]"):
+        for row in page.main.xpath(
+            ".//div[contains(@class, ' due')][textarea or (contains(@class, ' cell') and (input or select))]"
+        ):
             key = row.get("id")
-            for box in row.xpath("textarea | ../p[contains(@class, 'reason')]/textarea"):  # the cells of a target share one
+            for box in row.xpath(
+                "textarea | ../p[contains(@class, 'reason')]/textarea"
+            ):  # the cells of a target share one
                 typed[box.name] = f"theo sổ {random.random()}"
             is_empty = not row.xpath(".//input[@value != ''] | .//option[@selected]")
             is_figure = questions[key].kind in ("measure", "tasks")  # cleared stated points only need a reason
@@ -129,7 +135,9 @@ def value_of(question, random):
 
 def give_marks(person, page, snapshot, random):
     typed = {}
-    for field in page.main.xpath(".//input[starts-with(@name, 'value:')][@value = ''] | .//select[not(option[@selected])]"):
+    for field in page.main.xpath(
+        ".//input[starts-with(@name, 'value:')][@value = ''] | .//select[not(option[@selected])]"
+    ):
         unit, key = field.name.removeprefix("value:").split("/")
         typed[field.name] = value_of(questionnaire(snapshot, unit).by_key[key], random)
     return person.submit(page, typed)

@@ -59,7 +59,9 @@ class Visitor:
     def submit(self, page, typed=None, *, having=None, to=None):
         """Send a form of a page, or of the page at an address, with *typed* over what it shows; None unticks."""
         action, fields = (self.get(page) if isinstance(page, str) else page).form(having)
-        return self.post(to or action, {name: text for name, text in (fields | (typed or {})).items() if text is not None})
+        return self.post(
+            to or action, {name: text for name, text in (fields | (typed or {})).items() if text is not None}
+        )
 
     def fill(self, unit, values=None, note=None, *, then=None, page=None):
         typed = {f"value:{key}": value for key, value in (values or {}).items()}
@@ -76,7 +78,9 @@ class Visitor:
         return self.submit("", having="publish")
 
     def sign_up(self, link, name):
-        return self.submit(link, {"full_name": name.title(), "name": name, "password1": PASSWORD, "password2": PASSWORD})
+        return self.submit(
+            link, {"full_name": name.title(), "name": name, "password1": PASSWORD, "password2": PASSWORD}
+        )
 
     def sign_in(self, name, password=PASSWORD, door="/welcome"):
         return self.submit(door, {"username": name, "password": password})

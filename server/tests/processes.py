@@ -52,12 +52,16 @@ class Installation:
         self.process = None
 
     def run(self, *arguments):
-        return subprocess.run([*COMMAND, *arguments], env=self.environment, capture_output=True, encoding="utf-8", check=False)
+        return subprocess.run(
+            [*COMMAND, *arguments], env=self.environment, capture_output=True, encoding="utf-8", check=False
+        )
 
     def start(self, *arguments):
         with self.log.open("ab") as log:
             command = [*COMMAND, *arguments, *self.address]
-            self.process = subprocess.Popen(command, env=self.environment, stdout=subprocess.PIPE, stderr=log, encoding="utf-8")
+            self.process = subprocess.Popen(
+                command, env=self.environment, stdout=subprocess.PIPE, stderr=log, encoding="utf-8"
+            )
         self.links = {}
         for line in self.process.stdout:
             name, _, link = line.strip().partition("\t")

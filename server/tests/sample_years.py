@@ -34,7 +34,12 @@ def covenant(kind):
         second = {"rule": "core.proportional", "with": {"target": 40, "exceed": "stop"}, "from": {"actual": marks}}
     first = {"rule": "core.proportional", "with": {"target": 100, "exceed": "stop"}, "from": {"actual": "rate"}}
     contents = [
-        {"id": number, "title": title, "points": points, "criteria": [{"id": f"{number}.1", "title": title, "points": points, "not_applicable": "full", **rule}]}
+        {
+            "id": number,
+            "title": title,
+            "points": points,
+            "criteria": [{"id": f"{number}.1", "title": title, "points": points, "not_applicable": "full", **rule}],
+        }
         for number, title, points, rule in (("1", "Hồ sơ", 60, first), ("2", "Phối hợp", 40, second))
     ]
     return {
@@ -65,8 +70,20 @@ def awards(kind):
     """Classes for the staff; for a bloc, a flag that needs a ballot, and an election."""
     policy = {"covenant": "thu", "compare": "rounded"}
     if kind == "staff":
-        return policy | {"classes": [{"id": "tot", "title": "Tốt", "points": ">= 70"}, {"id": "dat", "title": "Đạt", "points": "< 70"}]}
-    ballot = {"members": 3, "denominator": "members", "passes": "> 50 %", "manner": "secret", "written": False, "quorum": {"share": "none"}}
+        return policy | {
+            "classes": [
+                {"id": "tot", "title": "Tốt", "points": ">= 70"},
+                {"id": "dat", "title": "Đạt", "points": "< 70"},
+            ]
+        }
+    ballot = {
+        "members": 3,
+        "denominator": "members",
+        "passes": "> 50 %",
+        "manner": "secret",
+        "written": False,
+        "quorum": {"share": "none"},
+    }
     quota = {"at_most": 1, "order": "rank", "ties": "all", "unused": "lost"}
     return policy | {
         "ballots": [{"id": "xet", "title": "Bình xét", **ballot}, {"id": "bau", "title": "Bầu", **ballot}],
@@ -77,7 +94,10 @@ def awards(kind):
 
 def open_sample(kind, *, with_awards=False, adapt=None, **settings):
     """Open a year; *adapt* may change its parts first."""
-    parts = {"covenant": covenant(kind), "registrations": {"covenant": "thu", "units": [{"unit": unit, "title": NAMES[unit]} for unit in UNITS]}}
+    parts = {
+        "covenant": covenant(kind),
+        "registrations": {"covenant": "thu", "units": [{"unit": unit, "title": NAMES[unit]} for unit in UNITS]},
+    }
     if kind == "staff":
         parts["links"] = {"sources": {"staff": {"path": ".", "match": {"a": ["b"]}}}, "figures": {"failing": FAILING}}
     if with_awards:

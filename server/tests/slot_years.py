@@ -1,6 +1,5 @@
 """Years of three units, with slots that the units fill on their page of targets."""
 
-
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.services import years
 from covenant_rules_server.services.acts import Actor

@@ -439,7 +439,9 @@ def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, 
     head.press("Công bố kết quả")
 
     assert clerks[2].next_thing() == "Xem kết quả đã công bố"
-    clerks[2].see("1 Sở A 92,50 Cờ 2 Sở B 90,00 3 Sở C 87,50")  # 80, 75 and 70, and the mean of the two other jurors' marks
+    clerks[2].see(
+        "1 Sở A 92,50 Cờ 2 Sở B 90,00 3 Sở C 87,50"
+    )  # 80, 75 and 70, and the mean of the two other jurors' marks
     with ZipFile(clerks[2].download("Biên bản (Word)")) as minutes:
         assert "92,5" in minutes.read("word/document.xml").decode()
 
@@ -588,7 +590,9 @@ def test_unsaved_text_comes_back_under_its_own_question_or_is_only_shown(enter, 
     clerk.press("Lưu").see("Giao ước vừa được sửa").press("Quay lại")
     clerk.page.locator("#figures .recover").click()
     assert (shown("value"), shown("note")) == (["2", "3", "", ""], ["theo sổ", "", "", ""])
-    expect(clerk.page.locator(".unplaced li")).to_have_text([*map(re.compile, ("Giờ giấc.*: 1", "Khác.*: 4", "Khác.*: 5"))])
+    expect(clerk.page.locator(".unplaced li")).to_have_text(
+        [*map(re.compile, ("Giờ giấc.*: 1", "Khác.*: 4", "Khác.*: 5"))]
+    )
     clerk.look("unplaced").press("Lưu").see("Đã lưu 2 mục")
 
     head.press("1 Báo cáo").write("Điểm chuẩn", "35")
@@ -618,7 +622,9 @@ def test_a_double_click_sends_a_form_once(enter, installation):
         line.detach()
         assert len(posts) == 1
 
-    head.press("Mở khối mới").write("Tên khối", "Cụm").write("Năm", "2026").attach("Bảng điểm", "bang.docx", word_table())
+    head.press("Mở khối mới").write("Tên khối", "Cụm").write("Năm", "2026").attach(
+        "Bảng điểm", "bang.docx", word_table()
+    )
     double_click("Đọc bảng điểm")
     head.press("Làm tròn, xếp hạng")  # Its form has a field named `method`.
     double_click("Lưu")

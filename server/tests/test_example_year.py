@@ -14,7 +14,9 @@ from .conftest import FOLDER
 @pytest.mark.slow
 def test_one_link_opens_a_published_year(any_database):
     browser = build_opener(ProxyHandler({}), HTTPCookieProcessor())
-    with subprocess.Popen([sys.executable, "-m", "covenant_rules_server.example", FOLDER], stdout=subprocess.PIPE, text=True) as server:
+    with subprocess.Popen(
+        [sys.executable, "-m", "covenant_rules_server.example", FOLDER], stdout=subprocess.PIPE, text=True
+    ) as server:
         try:
             link = server.stdout.readline().strip()
             assert link.startswith("http://127.0.0.1:")

@@ -94,7 +94,10 @@ class Office(RuleBasedStateMachine):
     def state(self, period):
         if period not in self.known:
             snapshot = Snapshot.of(self.rounds[period])
-            self.known[period] = snapshot, {unit: progress.status for unit, progress in progress_of_all(snapshot).items()}
+            self.known[period] = (
+                snapshot,
+                {unit: progress.status for unit, progress in progress_of_all(snapshot).items()},
+            )
         return self.known[period]
 
     def totals(self, period):
@@ -102,7 +105,9 @@ class Office(RuleBasedStateMachine):
         return {unit: results.scorecard(snapshot, unit).total for unit in UNITS}
 
     def post(self, who, period, path, fields):
-        response = self.people[who].client.post(f"/rounds/{self.rounds[period].pk}/{path}", {"seen": str(self.snapshot(period).version), **fields})
+        response = self.people[who].client.post(
+            f"/rounds/{self.rounds[period].pk}/{path}", {"seen": str(self.snapshot(period).version), **fields}
+        )
         self.known.clear()
         self.last_period = period
         self.search(who, path, response.getvalue())
@@ -121,7 +126,10 @@ class Office(RuleBasedStateMachine):
 
     def search(self, who, path, content):
         text = text_of(content)
-        assert not [planted for planted, readers in self.readers.items() if planted in text and who not in readers], (who, path)
+        assert not [planted for planted, readers in self.readers.items() if planted in text and who not in readers], (
+            who,
+            path,
+        )
         if self.kind == "staff":
             assert not [unit for unit in UNITS if NAMES[unit] in text and who not in self.insiders(unit)], (who, path)
 
@@ -130,7 +138,12 @@ class Office(RuleBasedStateMachine):
         period = self.period(period)
         key = f"{subject}@{period}" if period else subject
         note = self.plant(who, unit)
-        self.post(who, period if form is None else self.period(form), f"units/{unit}", {f"value:{key}": value, f"note:{key}": note})
+        self.post(
+            who,
+            period if form is None else self.period(form),
+            f"units/{unit}",
+            {f"value:{key}": value, f"note:{key}": note},
+        )
         return Figure.objects.filter(note=note).exists()
 
     def is_open(self, period, unit, *statuses):
@@ -158,7 +171,12 @@ class Office(RuleBasedStateMachine):
             self.refused.append(("appraiser", unit, period))
 
     @precondition(lambda self: self.kind != "staff")
-    @rule(unit=units, period=periods, value=st.sampled_from(["10", "30"]), jurors=st.sampled_from([UNITS, UNITS[:1], UNITS[1:]]))
+    @rule(
+        unit=units,
+        period=periods,
+        value=st.sampled_from(["10", "30"]),
+        jurors=st.sampled_from([UNITS, UNITS[:1], UNITS[1:]]),
+    )
     def jurors_mark(self, unit, period, value, jurors):
         period = self.scored_period(period)
         for juror in sorted(set(jurors) - {unit}):
@@ -174,7 +192,9 @@ class Office(RuleBasedStateMachine):
     def unit_attaches(self, unit, period):
         period = self.scored_period(period)
         secret = self.plant(unit, unit)
-        self.post(unit, period, f"units/{unit}", {f"file:rate@{period}".removesuffix("@"): upload(f"{secret}.txt", secret)})
+        self.post(
+            unit, period, f"units/{unit}", {f"file:rate@{period}".removesuffix("@"): upload(f"{secret}.txt", secret)}
+        )
 
     @rule(unit=units, period=periods)
     def unit_hands_in(self, unit, period):
@@ -254,10 +274,15 @@ class Office(RuleBasedStateMachine):
         if self.kind == "staff":
             return
         statuses = {period: self.statuses(period) for period in self.rounds}
-        standing = {(figure.unit, figure.stage, figure.measure): figure for figure in Figure.objects.filter(round=self.rounds[""])}
+        standing = {
+            (figure.unit, figure.stage, figure.measure): figure
+            for figure in Figure.objects.filter(round=self.rounds[""])
+        }
         for figure in standing.values():
             period = figure.measure.partition("@")[2]
-            if figure.note in self.readers and (statuses[period][figure.unit] != "draft" or statuses[""][figure.unit] == "approved"):
+            if figure.note in self.readers and (
+                statuses[period][figure.unit] != "draft" or statuses[""][figure.unit] == "approved"
+            ):
                 self.readers[figure.note] |= set(UNITS)
 
 
@@ -269,7 +294,16 @@ class Promises(Office):
                 assert self.totals(period)[unit] == total
             elif unit in (self.last_unit, "a"):
                 page = self.people["head"].get(f"/rounds/{self.rounds[period].pk}/units/{unit}")
-                assert any(words in page.text for words in ("Phê duyệt không còn hiệu lực:", "Hủy phê duyệt:", "Trả lại phiếu:", "Đã thẩm định", "Phải thẩm định lại"))
+                assert any(
+                    words in page.text
+                    for words in (
+                        "Phê duyệt không còn hiệu lực:",
+                        "Hủy phê duyệt:",
+                        "Trả lại phiếu:",
+                        "Đã thẩm định",
+                        "Phải thẩm định lại",
+                    )
+                )
         for period, round_ in self.rounds.items():
             if publication := Publication.objects.filter(round=round_).only("summary").last():
                 now = {unit: total.exact for unit, total in self.totals(period).items()}
@@ -293,7 +327,10 @@ class Promises(Office):
             self.search(who, page.url, page.content)
             if page.status == 200 and not period and self.statuses("")[unit] != "approved":
                 drafts = [month for month in self.rounds if month and self.statuses(month)[unit] == "draft"]
-                if any(Figure.objects.filter(round=self.rounds[""], unit=unit, measure__endswith=f"@{month}") for month in drafts):
+                if any(
+                    Figure.objects.filter(round=self.rounds[""], unit=unit, measure__endswith=f"@{month}")
+                    for month in drafts
+                ):
                     assert not page.main.findall(".//output"), "the points give a draft away"
 
     @invariant()
@@ -334,7 +371,9 @@ class Promises(Office):
     def compare(self, period, standings):
         assert self.totals(period) == {result.unit: result.card.total for result in standings}
         positions = results.positions(self.snapshot(period))
-        assert {unit: position.rank for unit, position in positions.items()} == {result.unit: result.rank for result in standings}
+        assert {unit: position.rank for unit, position in positions.items()} == {
+            result.unit: result.rank for result in standings
+        }
 
     @rule(who=st.sampled_from([*UNITS, "assessor", "board", "visitor", "program"]), period=periods)
     def somebody_opens_everything(self, who, period):
@@ -345,11 +384,17 @@ class Promises(Office):
             headers = {"Authorization": f"Bearer {accounts.make_token(Actor(), None, 'x')}"}
         paths = ["", "history", "export", "preview", "papers", "cross-scores", "members", "facts", "votes"]
         paths += [f"units/{unit}{page}" for unit in UNITS for page in ("", "/review")]
-        paths += [f"units/{self.last_unit}/excel", f"papers?name=mau-01-{self.last_unit}.docx", "papers?name=bien-ban.docx"]
+        paths += [
+            f"units/{self.last_unit}/excel",
+            f"papers?name=mau-01-{self.last_unit}.docx",
+            "papers?name=bien-ban.docx",
+        ]
         urls = [f"/rounds/{self.rounds[self.period(period)].pk}/{path}" for path in paths]
         urls += ["/years", "/board", "/results", *(f"/evidence/{file.pk}" for file in Evidence.objects.defer("data"))]
         for number in Publication.objects.values_list("pk", flat=True):
-            urls += [f"/results/{number}{part}" for part in ("", "/page", "/minutes", "/record", f"/units/{self.last_unit}")]
+            urls += [
+                f"/results/{number}{part}" for part in ("", "/page", "/minutes", "/record", f"/units/{self.last_unit}")
+            ]
             urls.append(f"/api/v1/results/{number}")
         for url in urls:
             self.search(who, url, person.client.get(url, headers=headers).getvalue())
@@ -358,19 +403,70 @@ class Promises(Office):
 PROMISES = [name for name, member in vars(Promises).items() if hasattr(member, "hypothesis_stateful_invariant")]
 # Sequences that once broke a promise: the kind of year, and each act with its arguments.
 KNOWN = {
-    "a unit scores itself for its jurors": ("bloc", [("enter", "a", "a", "", "points:2.1", "40"), ("jurors_mark", "a", "", "10", UNITS)]),
+    "a unit scores itself for its jurors": (
+        "bloc",
+        [("enter", "a", "a", "", "points:2.1", "40"), ("jurors_mark", "a", "", "10", UNITS)],
+    ),
     "a unit exempts itself from its jurors": ("bloc", [("enter", "a", "a", "", "not_applicable:2.1", "có")]),
-    "stated points block the appraiser": ("bloc", [("enter", "a", "a", "", "points:1.1", "48"), ("appraiser_corrects", "a", "", "5")]),
-    "the appraiser's points block the jurors": ("bloc", [("enter", "appraiser", "a", "", "points:2", "40"), ("jurors_mark", "a", "", "10", UNITS)]),
+    "stated points block the appraiser": (
+        "bloc",
+        [("enter", "a", "a", "", "points:1.1", "48"), ("appraiser_corrects", "a", "", "5")],
+    ),
+    "the appraiser's points block the jurors": (
+        "bloc",
+        [("enter", "appraiser", "a", "", "points:2", "40"), ("jurors_mark", "a", "", "10", UNITS)],
+    ),
     "a draft is replaced": ("bloc", [("enter", "a", "a", "", "rate", "10"), ("unit_hands_in", "a", "")]),
     "the year-end is handed in before a month": ("bloc with months", [("unit_hands_in", "a", "")]),
-    "a subordinate fails": ("staff", [("head_approves", ["a"], "t1"), ("appraiser_corrects", "b", "t1", "5"), ("enter", "b", "b", "t1", "failing", "1"), ("enter", "appraiser", "b", "t1", "agreed:2.1", "0")]),
-    "a year-end note follows a published month": ("bloc with months", [("head_approves_all_and_publishes", "t1"), ("enter", "a", "a", "", "points:1", "")]),
-    "a month follows the published year": ("bloc with months", [("head_approves_all_and_publishes", ""), ("enter", "a", "a", "t2", "rate", "10")]),
-    "a month contradicts the year's points": ("bloc with months", [("enter", "a", "a", "", "points:1.1", "48"), ("enter", "a", "a", "t2", "rate", "10"), ("enter", "a", "a", "t2", "points:1.1", "6")]),
-    "two months contradict the year's points": ("bloc with months", [("enter", "a", "a", "", "points:1.1", "48"), ("enter", "a", "a", "t2", "rate", "80"), ("appraiser_corrects", "a", "t2", "100")]),
-    "a subordinate contradicts the leader's points": ("staff", [("enter", "a", "a", "t1", "points:2.1", "40"), ("enter", "b", "b", "t1", "rate", "10"), ("enter", "b", "b", "t1", "points:2.1", "40")]),
-    "an assessor looks around": ("staff", [("head_approves_all_and_publishes", "t1"), ("somebody_opens_everything", "assessor", "t1"), ("somebody_opens_everything", "board", "t1")]),
+    "a subordinate fails": (
+        "staff",
+        [
+            ("head_approves", ["a"], "t1"),
+            ("appraiser_corrects", "b", "t1", "5"),
+            ("enter", "b", "b", "t1", "failing", "1"),
+            ("enter", "appraiser", "b", "t1", "agreed:2.1", "0"),
+        ],
+    ),
+    "a year-end note follows a published month": (
+        "bloc with months",
+        [("head_approves_all_and_publishes", "t1"), ("enter", "a", "a", "", "points:1", "")],
+    ),
+    "a month follows the published year": (
+        "bloc with months",
+        [("head_approves_all_and_publishes", ""), ("enter", "a", "a", "t2", "rate", "10")],
+    ),
+    "a month contradicts the year's points": (
+        "bloc with months",
+        [
+            ("enter", "a", "a", "", "points:1.1", "48"),
+            ("enter", "a", "a", "t2", "rate", "10"),
+            ("enter", "a", "a", "t2", "points:1.1", "6"),
+        ],
+    ),
+    "two months contradict the year's points": (
+        "bloc with months",
+        [
+            ("enter", "a", "a", "", "points:1.1", "48"),
+            ("enter", "a", "a", "t2", "rate", "80"),
+            ("appraiser_corrects", "a", "t2", "100"),
+        ],
+    ),
+    "a subordinate contradicts the leader's points": (
+        "staff",
+        [
+            ("enter", "a", "a", "t1", "points:2.1", "40"),
+            ("enter", "b", "b", "t1", "rate", "10"),
+            ("enter", "b", "b", "t1", "points:2.1", "40"),
+        ],
+    ),
+    "an assessor looks around": (
+        "staff",
+        [
+            ("head_approves_all_and_publishes", "t1"),
+            ("somebody_opens_everything", "assessor", "t1"),
+            ("somebody_opens_everything", "board", "t1"),
+        ],
+    ),
 }
 
 
@@ -458,7 +554,11 @@ def test_the_promises_hold_whatever_anybody_does(any_database, database, pytestc
         run_state_machine_as_test(partial(Sequence, opening), settings=options)
 
 
-ACTS = {name: member.hypothesis_stateful_rule for name, member in (vars(Office) | vars(Promises)).items() if hasattr(member, "hypothesis_stateful_rule")}
+ACTS = {
+    name: member.hypothesis_stateful_rule
+    for name, member in (vars(Office) | vars(Promises)).items()
+    if hasattr(member, "hypothesis_stateful_rule")
+}
 LONG_SEQUENCE = 50
 
 

@@ -1,6 +1,6 @@
 """All units save at once while the server is backed up, killed and started again. The whole storm:
 
-    python -m pytest server/tests/test_saves_survive_kills.py -s --units 50 --kills 10 --saves 100 [--postgresql NAME]
+python -m pytest server/tests/test_saves_survive_kills.py -s --units 50 --kills 10 --saves 100 [--postgresql NAME]
 """
 
 from collections import defaultdict
@@ -96,7 +96,9 @@ def test_what_was_acknowledged_is_kept_once(installation, folder, tmp_path, pyte
 
     assert_holds(server, acknowledged)
     exported = server.enter("@head").verified().bloc.at("self")
-    assert {unit: report.notes["rate"] for unit, report in exported.items()} == dict(server.rows("figure", "unit, note"))
+    assert {unit: report.notes["rate"] for unit, report in exported.items()} == dict(
+        server.rows("figure", "unit, note")
+    )
     elsewhere = installation()
     for backup, before in backups.items():
         elsewhere.run("restore", backup).check_returncode()

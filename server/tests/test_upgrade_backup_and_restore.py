@@ -42,7 +42,10 @@ def test_the_migrations_match_the_models(database):
 
 @pytest.mark.slow
 def test_the_command_names_both_versions(any_database, installation):
-    assert re.fullmatch(rf"covenant-rules-server \S+, covenant-rules {version('covenant-rules')}\n", installation().run("--version").stdout)
+    assert re.fullmatch(
+        rf"covenant-rules-server \S+, covenant-rules {version('covenant-rules')}\n",
+        installation().run("--version").stdout,
+    )
 
 
 @pytest.mark.slow
@@ -65,8 +68,16 @@ def upgrade_whole(server, packed, migration):
     with closing(sqlite3.connect(file)) as stored:
         stored.execute("UPDATE covenant_rules_server_member SET key = 'old-link-' || id WHERE password = ''")
         stored.commit()
-        names = [name for (name,) in stored.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'covenant_rules_server_%'")]
-        columns = {name.rpartition("_")[2]: ", ".join(f'"{row[1]}"' for row in stored.execute(f"PRAGMA table_info({name})")) for name in names}
+        names = [
+            name
+            for (name,) in stored.execute(
+                "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'covenant_rules_server_%'"
+            )
+        ]
+        columns = {
+            name.rpartition("_")[2]: ", ".join(f'"{row[1]}"' for row in stored.execute(f"PRAGMA table_info({name})"))
+            for name in names
+        }
         if server.postgresql:
             copy_to_postgresql(server, stored, columns, migration)
     if server.postgresql:
@@ -108,7 +119,11 @@ def test_the_data_of_version_0_2_migrate_whole_and_a_restore_is_announced(instal
 
 
 def copy_to_postgresql(server, stored, tables, migration):
-    subprocess.run([sys.executable, "-m", "django", "migrate", "covenant_rules_server", migration], env=server.environment, check=True)
+    subprocess.run(
+        [sys.executable, "-m", "django", "migrate", "covenant_rules_server", migration],
+        env=server.environment,
+        check=True,
+    )
     with server.connect() as database:
         for table in (f"covenant_rules_server_{name}" for name in tables):
             rows = stored.execute(f"SELECT * FROM {table}")
@@ -180,7 +195,11 @@ def test_backup_and_restore_by_button_and_a_clean_stop(installation):
     assert link.removeprefix("?name=") in admin.get("admin/history?kind=restore").text
     server.process.terminate()
     assert server.process.wait() == 0
-    assert {path.name for path in server.data.iterdir()} <= {"backups", "secret.key", "postgresql.txt" if server.postgresql else "year.sqlite3"}
+    assert {path.name for path in server.data.iterdir()} <= {
+        "backups",
+        "secret.key",
+        "postgresql.txt" if server.postgresql else "year.sqlite3",
+    }
 
 
 @pytest.mark.slow
@@ -206,7 +225,9 @@ def test_shared_links_stay_out_of_the_journal(any_database, installation):
     server = installation()
     reader, writer = os.pipe()
     journal = {"JOURNAL_STREAM": f"{os.fstat(writer).st_dev}:{os.fstat(writer).st_ino}"}
-    server.process = subprocess.Popen([*COMMAND, SMALL, *server.address], env=server.environment | journal, stdout=writer)
+    server.process = subprocess.Popen(
+        [*COMMAND, SMALL, *server.address], env=server.environment | journal, stdout=writer
+    )
     os.close(writer)
     with os.fdopen(reader, encoding="utf-8") as logged:
         assert logged.readline().endswith("links.txt\n")
@@ -260,7 +281,11 @@ def test_the_documented_service_behind_nginx(any_database, installation, tmp_pat
 def test_an_oversize_form_gets_our_own_notice(any_database, installation):
     server = installation().start()
     with closing(HTTPConnection("127.0.0.1", server.port)) as connection:
-        connection.request("POST", "/welcome", headers={"Content-Type": "multipart/form-data; boundary=x", "Content-Length": str(70 * 2**20)})
+        connection.request(
+            "POST",
+            "/welcome",
+            headers={"Content-Type": "multipart/form-data; boundary=x", "Content-Length": str(70 * 2**20)},
+        )
         response = connection.getresponse()
         assert (response.status, "chỉ gửi được 60 MB" in response.read().decode()) == (413, True)
 

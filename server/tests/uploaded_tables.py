@@ -7,7 +7,10 @@ TRAFFIC = "An toàn giao thông;20;Mỗi trường hợp vi phạm trừ 5 đi�
 
 
 def table(*rows):
-    return upload("bang.csv", "\n".join(["TT;Nội dung;Điểm;Cách chấm", *(f"{number};{row}" for number, row in enumerate(rows, 1))]))
+    return upload(
+        "bang.csv",
+        "\n".join(["TT;Nội dung;Điểm;Cách chấm", *(f"{number};{row}" for number, row in enumerate(rows, 1))]),
+    )
 
 
 def open_table(*rows):

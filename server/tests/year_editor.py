@@ -31,7 +31,9 @@ def pick(things, n):
 
 def compiled(rules, name):
     criteria = rules.bloc.covenant.criteria
-    return next(one for one in criteria if ("".join(heading.title.vi for heading in one.headings), one.title.vi) == name)
+    return next(
+        one for one in criteria if ("".join(heading.title.vi for heading in one.headings), one.title.vi) == name
+    )
 
 
 def keys_of(rules, name, unit):
@@ -83,7 +85,9 @@ class YearEditor(RuleBasedStateMachine):
             page = self.head.submit(page)
         if page.url.endswith("/setup"):
             return True
-        problems = " ".join(problem.text_content() for problem in page.main.xpath(".//*[contains(@class, 'problem')][not(@hidden)]"))
+        problems = " ".join(
+            problem.text_content() for problem in page.main.xpath(".//*[contains(@class, 'problem')][not(@hidden)]")
+        )
         if not (excuse and excuse in problems):
             raise WronglyRefusedError(f"{path}: {problems or page.text[:600]}")
         self.was_told = True
@@ -182,7 +186,9 @@ class YearEditor(RuleBasedStateMachine):
 
     def standing(self):
         """Return how far each form is, and when each unit signed its targets."""
-        statuses = [progress.status for kind in ("targets", "final") for progress in progress_of_all(self.now(kind)).values()]
+        statuses = [
+            progress.status for kind in ("targets", "final") for progress in progress_of_all(self.now(kind)).values()
+        ]
         return statuses, [registration.signed for registration in self.now().rules.bloc.registrations]
 
     def questions(self, unit):

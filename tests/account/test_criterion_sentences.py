@@ -24,12 +24,7 @@ MEASURES = {
 
 
 def ledger(line, figures, registry=None):
-    criterion = {
-        "id": "1.1",
-        "title": "Work",
-        "points": 10,
-        "lines": line if isinstance(line, list) else [line],
-    }
+    criterion = {"id": "1.1", "title": "Work", "points": 10, "lines": line if isinstance(line, list) else [line]}
     covenant = {
         "covenant": "k", "edition": "1", "title": "K", "when_missing": "pending", "measures": MEASURES,
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
@@ -37,9 +32,7 @@ def ledger(line, figures, registry=None):
         "contents": [{"id": "1", "title": "All", "points": 10, "criteria": [criterion]}],
     }  # fmt: skip
     units = {"covenant": "k", "units": [{"unit": "a", "title": "A"}]}
-    bloc = cr.load(
-        covenant, registrations=units, reports=[{"unit": "a", **figures}], registry=registry
-    )
+    bloc = cr.load(covenant, registrations=units, reports=[{"unit": "a", **figures}], registry=registry)
     return cr.score(bloc)["a"].ledger
 
 
@@ -51,11 +44,7 @@ def sentence(account, language="en"):
 
 
 def target(actual, value, better="higher"):
-    return {
-        "award": "core.target_met",
-        "with": {"target": value, "better": better},
-        "from": {"actual": actual},
-    }
+    return {"award": "core.target_met", "with": {"target": value, "better": better}, "from": {"actual": actual}}
 
 
 @pytest.mark.parametrize(
@@ -131,8 +120,7 @@ def test_a_plugin_gets_a_sentence_and_no_target_is_guessed(rule, settings, wordi
 
 
 @pytest.mark.parametrize(
-    "wording",
-    [{"vi": "{guest}", "en": ""}, {"vi": "{guests.real}", "en": ""}, {"vi": "khách"}, "khách"],
+    "wording", [{"vi": "{guest}", "en": ""}, {"vi": "{guests.real}", "en": ""}, {"vi": "khách"}, "khách"]
 )
 def test_a_wrong_wording_is_refused_when_the_rule_is_read(wording):
     line = {"award": "tourism.visitors", "with": {"goal": 1}, "from": {"guests": "done"}}
@@ -142,20 +130,13 @@ def test_a_wrong_wording_is_refused_when_the_rule_is_read(wording):
 
 
 def test_both_ends_of_a_corridor_are_compared_with_the_result():
-    line = {
-        "award": "tourism.occupancy",
-        "with": {"least": 50, "most": 80},
-        "from": {"guests": "done"},
-    }
+    line = {"award": "tourism.occupancy", "with": {"least": 50, "most": 80}, "from": {"guests": "done"}}
     assert "Working: the result is more than 80: 5 points." in sentence(ledger(line, {"done": 100}, tourism()))
     assert "Working: the result is 50 to 80: 10 points." in sentence(ledger(line, {"done": 60}, tourism()))
 
 
 def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
-    lines = [
-        {"award": "core.full"},
-        {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}},
-    ]
+    lines = [{"award": "core.full"}, {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}}]
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
     *_, grave, other = " ".join(row.how for row in page.rows).splitlines()
     assert "“Grave”" in grave
@@ -246,9 +227,14 @@ def test_steps_of_a_per_cent_of_the_standard_are_bare_arithmetic():
 
 
 def test_a_must_beyond_the_standard_says_that_it_includes_the_bonus():
-    lines = [target("done", 1), {"bonus": "core.per_case", "with": {"each": 0.5}, "at_most": 2, "from": {"count": "done"}}]
+    lines = [
+        target("done", 1),
+        {"bonus": "core.per_case", "with": {"each": 0.5}, "at_most": 2, "from": {"count": "done"}},
+    ]
 
-    assert "It would earn 10.5 points (with the bonus) if the result rose to 1." in ledger(lines, {"done": 0}).text("en")
+    assert "It would earn 10.5 points (with the bonus) if the result rose to 1." in ledger(lines, {"done": 0}).text(
+        "en"
+    )
 
 
 def test_a_stored_ledger_still_speaks():
@@ -264,9 +250,7 @@ def test_no_rule_form_shows_a_trace_or_a_fraction(pytestconfig):
     assert len(folders) > 30
     for bloc in map(cr.load, folders):
         for result in cr.score(bloc, stage=bloc.stages[-1]):
-            assert not re.search(
-                r"\d \d+/\d|điều kiện sai|: sai|@|None", result.ledger.text("vi")
-            )
+            assert not re.search(r"\d \d+/\d|điều kiện sai|: sai|@|None", result.ledger.text("vi"))
 
 
 def test_a_remark_beside_a_sum_names_its_line():

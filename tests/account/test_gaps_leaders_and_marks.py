@@ -20,7 +20,9 @@ def test_a_gap_in_per_cent_of_the_target_is_that_of_the_exact_share():
     settings = {"target": 3, "per": 1, "each": 0.1, "better": "higher", "steps_of": "part"}
     lines = [{"award": "core.full"}, {"bonus": "core.exceed_relative", "with": settings, "from": {"actual": SHARE}}]
 
-    assert "above the target of 3 % by 0.46 percentage points (15.34 %)" in account({"lines": lines}, {"done": 10, "due": 289})
+    assert "above the target of 3 % by 0.46 percentage points (15.34 %)" in account(
+        {"lines": lines}, {"done": 10, "due": 289}
+    )
 
 
 def test_the_leader_is_printed_with_as_few_decimals_as_the_others():
@@ -43,14 +45,31 @@ def test_a_mark_stands_once_under_a_heading_and_in_a_sentence_without_one():
     covenant = covenant_of({"title": "One", "graded": 0.5})
     (name,) = cr.load(covenant).covenant.measures
 
-    assert scored(covenant, {"a": {name: 6.5}})["a"].ledger.text("en", "1.1").splitlines()[-1].endswith("One: 6.5 of 10 points")
+    assert (
+        scored(covenant, {"a": {name: 6.5}})["a"]
+        .ledger.text("en", "1.1")
+        .splitlines()[-1]
+        .endswith("One: 6.5 of 10 points")
+    )
     assert "earns 6.5 points" in cr.evaluate(cr.Criterion("1", "One", 10, graded=0.5), {"1": 6.5}).text("en")
 
 
 def test_a_limit_and_a_condition_on_two_amounts_say_that_they_bind_both():
     steps = {"first": 1, "over": 2, "step": 2, "each": 1}
     bonus = {"bonus": "core.stepped", "with": steps, "from": {"value": "done"}, "at_most": 4, "only_if": "full"}
-    award = {"award": "core.base_and_steps", "with": {"base": 5, "threshold": 2, "step": 2, "each": 2.5, "most": 10, "better": "higher", "steps_of": "whole"}, "from": {"value": "done"}}
+    award = {
+        "award": "core.base_and_steps",
+        "with": {
+            "base": 5,
+            "threshold": 2,
+            "step": 2,
+            "each": 2.5,
+            "most": 10,
+            "better": "higher",
+            "steps_of": "whole",
+        },
+        "from": {"value": "done"},
+    }
     bloc = cr.load(covenant_of({"title": "One", "lines": [award, bonus]}, measures=MEASURES))
 
     first, second = cr.rule_in_words(bloc, "1.1", language="en").splitlines()[1:]

@@ -201,12 +201,22 @@ def test_every_step_is_entered(rich):
     """Each line enters what its rule gave, then what a cap, a gate, dates or a waiver changed; each
     criterion and content what it changed itself; what changed nothing is not entered."""
     assert entries(rich) == [
-        ("1.1/1", "award", 20), ("late", "penalty", -6), ("late:cap", "cap", 1),
-        ("found", "bonus", 4), ("found:gate", "gate", -4), ("1.1:penalty", "penalty", 1),
-        ("1.2/1", "award", 10), ("old", "penalty", -3), ("old:out_of_force", "out_of_force", 3),
-        ("lifted", "penalty", -3), ("lifted:waived", "waived", 3), ("empty", "penalty", -4),
+        ("1.1/1", "award", 20),
+        ("late", "penalty", -6),
+        ("late:cap", "cap", 1),
+        ("found", "bonus", 4),
+        ("found:gate", "gate", -4),
+        ("1.1:penalty", "penalty", 1),
+        ("1.2/1", "award", 10),
+        ("old", "penalty", -3),
+        ("old:out_of_force", "out_of_force", 3),
+        ("lifted", "penalty", -3),
+        ("lifted:waived", "waived", 3),
+        ("empty", "penalty", -4),
         ("1.3:slot", "slot", 0),
-        ("2.1:not_applicable", "not_applicable", 0), ("2.2/1", "award", 7), ("2:rescale", "rescale", 7),
+        ("2.1:not_applicable", "not_applicable", 0),
+        ("2.2/1", "award", 7),
+        ("2:rescale", "rescale", 7),
     ]
     assert sum(e.points.exact for e in rich.entries) == rich.card.total.exact == 36
 
@@ -220,9 +230,7 @@ def test_an_entry_says_where_it_belongs(rich):
     assert of["2:rescale"] == ("2",)
 
     def told(named):
-        return [
-            [[e.id for e in part.entries] for part in (*c.parts, c)] for c in rich.chapters(named)
-        ]
+        return [[[e.id for e in part.entries] for part in (*c.parts, c)] for c in rich.chapters(named)]
 
     assert told("2") == [[["2.1:not_applicable"], ["2.2/1"], ["2:rescale"]]]
     assert told("2.2") == [[["2.2/1"], []]]
@@ -235,8 +243,13 @@ def test_nodes_stand_with_their_points(rich, waiting):
     content whose points are stated no criterion is shown."""
     nodes = [(n.id, n.depth, n.standard, n.points.exact) for n in rich.nodes]
     assert nodes == [
-        ("1", 0, 40, 22), ("1.1", 1, 20, 16), ("1.2", 1, 10, 6), ("1.3", 1, 10, 0),
-        ("2", 0, 20, 14), ("2.1", 1, 10, 0), ("2.2", 1, 10, 7),
+        ("1", 0, 40, 22),
+        ("1.1", 1, 20, 16),
+        ("1.2", 1, 10, 6),
+        ("1.3", 1, 10, 0),
+        ("2", 0, 20, 14),
+        ("2.1", 1, 10, 0),
+        ("2.2", 1, 10, 7),
     ]
     assert rich.nodes[0].title == Text(vi="Nhiệm vụ chính", en="Main tasks")
     assert [n.id for n in waiting.nodes] == ["1", "1.1", "1.2", "2", "2.1", "3", "4"]
@@ -246,9 +259,14 @@ def test_nodes_stand_with_their_points(rich, waiting):
 def test_what_is_open_is_entered_as_a_span(waiting):
     """While evidence is missing an entry is a span; what is settled all the same is one entry."""
     assert entries(waiting) == [
-        ("1.1/1", "award", 10), ("slow", "penalty", "-10..0"), ("slow:cap", "cap", "-3..10"),
-        ("none:absent", "absent", 0), ("1.2:settled", "settled", 8), ("2.1:slot", "slot", "0..10"),
-        ("3:stated", "stated", Fraction("7.5")), ("4:stated", "stated", 7),
+        ("1.1/1", "award", 10),
+        ("slow", "penalty", "-10..0"),
+        ("slow:cap", "cap", "-3..10"),
+        ("none:absent", "absent", 0),
+        ("1.2:settled", "settled", 8),
+        ("2.1:slot", "slot", "0..10"),
+        ("3:stated", "stated", Fraction("7.5")),
+        ("4:stated", "stated", 7),
     ]
     assert waiting.card.total == Interval.of("29.5", "42.5")
 
@@ -256,8 +274,11 @@ def test_what_is_open_is_entered_as_a_span(waiting):
 def test_a_year_of_periods_is_entered_once(halves):
     """A line enters its weighted mean over the periods; rounding of the sheet is the last entry."""
     assert entries(halves) == [
-        ("met", "award", Fraction(130, 27)), ("half", "award", Fraction(13, 6)), ("1.1:combine", "combine", Fraction(-13, 6)),
-        ("1.2/1", "award", 3), ("shared", "bonus", Fraction(13, 3)),
+        ("met", "award", Fraction(130, 27)),
+        ("half", "award", Fraction(13, 6)),
+        ("1.1:combine", "combine", Fraction(-13, 6)),
+        ("1.2/1", "award", 3),
+        ("shared", "bonus", Fraction(13, 3)),
         (":rounding", "rounding", Fraction("12.1") - Fraction(328, 27)),
     ]
     assert halves.entries[-1].of == ()
@@ -267,7 +288,9 @@ def test_the_account_reads_from_top_to_bottom(rich):
     """Plain text: the sheet and the unit, each content and criterion with its points of its standard, each
     line with the evidence and its place, the arithmetic, and the amount at column 80; then the total."""
     assert rich.text("en", arithmetic=True) == RICH_TEXT
-    assert {len(line) for line in rich.text("vi", arithmetic=True).splitlines() if "  + " in line or "  − " in line} == {80}
+    assert {
+        len(line) for line in rich.text("vi", arithmetic=True).splitlines() if "  + " in line or "  − " in line
+    } == {80}
 
 
 RICH_TEXT = """\
@@ -441,8 +464,14 @@ Unit A
 def test_the_account_in_markdown(rich, waiting):
     """Markdown: the unit as heading, nested lists, headings and amounts in bold."""
     assert rich.markdown("vi", "2", arithmetic=True) == MARKDOWN
-    assert waiting.markdown("en", "1.2", arithmetic=True).splitlines()[-1] == "    - settled whatever the missing evidence **+ 8**"
-    assert len(rich.markdown("en", arithmetic=True).splitlines()) == len(rich.text("en", arithmetic=True).splitlines()) + 1 - 2  # no empty lines between
+    assert (
+        waiting.markdown("en", "1.2", arithmetic=True).splitlines()[-1]
+        == "    - settled whatever the missing evidence **+ 8**"
+    )
+    assert (
+        len(rich.markdown("en", arithmetic=True).splitlines())
+        == len(rich.text("en", arithmetic=True).splitlines()) + 1 - 2
+    )  # no empty lines between
 
 
 MARKDOWN = """\
@@ -499,78 +528,121 @@ def test_the_account_as_data(halves, waiting):
     assert waiting.to_dict()["total"] == ["29.5", "42.5"]
 
 
-DATA = {"unit": "a",
- "stage": "final",
- "status": "final",
- "total": "12.1",
- "nodes": [{"id": "1", "standard": "20", "points": "328/27"},
-           {"id": "1.1", "standard": "10", "points": "130/27"},
-           {"id": "1.2", "standard": "10", "points": "22/3"}],
- "entries": [{"id": "met",
-              "of": ["1", "1.1", "met"],
-              "kind": "award",
-              "points": "130/27",
-              "text": {"vi": "Điểm đạt: Đạt", "en": "Award: Met"},
-              "facts": [{"name": "n@h1",
-                         "title": {"vi": "Số vụ, Đầu năm", "en": "Cases, H1"},
-                         "value": {"vi": "3", "en": "3"},
-                         "place": "reports.csv:2",
-                         "target": False},
-                        {"name": "target:met:target",
-                         "title": {"vi": "chỉ tiêu đăng ký", "en": "registered target"},
-                         "value": {"vi": "9", "en": "9"},
-                         "place": "registrations.yaml:4",
-                         "target": True},
-                        {"name": "n@h2",
-                         "title": {"vi": "Số vụ, Cuối năm", "en": "Cases, H2"},
-                         "value": {"vi": "5", "en": "5"},
-                         "place": "reports.csv:3",
-                         "target": False}],
-              "steps": [{"vi": "3 / 9 = 1/3", "en": "3 / 9 = 1/3"},
-                        {"vi": "10 × 1/3 = 3 1/3", "en": "10 × 1/3 = 3 1/3"}]},
-             {"id": "shared",
-              "of": ["1", "1.2", "shared"],
-              "kind": "bonus",
-              "points": "13/3",
-              "text": {"vi": "Điểm thưởng: Cả khối", "en": "Bonus: Whole bloc"},
-              "facts": [{"name": "bloc:maximum:n@h1",
-                         "title": {"vi": "giá trị lớn nhất của Số vụ giữa các đơn vị", "en": "the maximum of Cases in the bloc"},
-                         "value": {"vi": "3", "en": "3"},
-                         "place": None,
-                         "target": False},
-                        {"name": "bloc:maximum:n@h2",
-                         "title": {"vi": "giá trị lớn nhất của Số vụ giữa các đơn vị", "en": "the maximum of Cases in the bloc"},
-                         "value": {"vi": "5", "en": "5"},
-                         "place": None,
-                         "target": False}],
-              "steps": [{"vi": "3 × 1/3 = 1", "en": "3 × 1/3 = 1"},
-                        {"vi": "5 × 2/3 = 3 1/3", "en": "5 × 2/3 = 3 1/3"},
-                        {"vi": "1 + 3 1/3 = 4 1/3", "en": "1 + 3 1/3 = 4 1/3"}]},
-             {"id": ":rounding",
-              "of": [],
-              "kind": "rounding",
-              "points": "-13/270",
-              "text": {"vi": "làm tròn", "en": "rounding"},
-              "facts": [],
-              "steps": []}]}
-OPEN_DATA = [{"id": "slow",
-  "of": ["1", "1.1", "slow"],
-  "kind": "penalty",
-  "points": ["-10", "0"],
-  "text": {"vi": "Điểm trừ: Vụ chậm", "en": "Penalty: Slow"},
-  "facts": [{"name": "n",
-             "title": {"vi": "Số vụ", "en": "Cases"},
-             "value": {"vi": "0–10", "en": "0–10"},
-             "place": None,
-             "target": False}],
-  "steps": []},
- {"id": "slow:cap",
-  "of": ["1", "1.1", "slow"],
-  "kind": "cap",
-  "points": ["-3", "10"],
-  "text": {"vi": "giới hạn của dòng", "en": "cap of the line"},
-  "facts": [],
-  "steps": []}]
+DATA = {
+    "unit": "a",
+    "stage": "final",
+    "status": "final",
+    "total": "12.1",
+    "nodes": [
+        {"id": "1", "standard": "20", "points": "328/27"},
+        {"id": "1.1", "standard": "10", "points": "130/27"},
+        {"id": "1.2", "standard": "10", "points": "22/3"},
+    ],
+    "entries": [
+        {
+            "id": "met",
+            "of": ["1", "1.1", "met"],
+            "kind": "award",
+            "points": "130/27",
+            "text": {"vi": "Điểm đạt: Đạt", "en": "Award: Met"},
+            "facts": [
+                {
+                    "name": "n@h1",
+                    "title": {"vi": "Số vụ, Đầu năm", "en": "Cases, H1"},
+                    "value": {"vi": "3", "en": "3"},
+                    "place": "reports.csv:2",
+                    "target": False,
+                },
+                {
+                    "name": "target:met:target",
+                    "title": {"vi": "chỉ tiêu đăng ký", "en": "registered target"},
+                    "value": {"vi": "9", "en": "9"},
+                    "place": "registrations.yaml:4",
+                    "target": True,
+                },
+                {
+                    "name": "n@h2",
+                    "title": {"vi": "Số vụ, Cuối năm", "en": "Cases, H2"},
+                    "value": {"vi": "5", "en": "5"},
+                    "place": "reports.csv:3",
+                    "target": False,
+                },
+            ],
+            "steps": [{"vi": "3 / 9 = 1/3", "en": "3 / 9 = 1/3"}, {"vi": "10 × 1/3 = 3 1/3", "en": "10 × 1/3 = 3 1/3"}],
+        },
+        {
+            "id": "shared",
+            "of": ["1", "1.2", "shared"],
+            "kind": "bonus",
+            "points": "13/3",
+            "text": {"vi": "Điểm thưởng: Cả khối", "en": "Bonus: Whole bloc"},
+            "facts": [
+                {
+                    "name": "bloc:maximum:n@h1",
+                    "title": {
+                        "vi": "giá trị lớn nhất của Số vụ giữa các đơn vị",
+                        "en": "the maximum of Cases in the bloc",
+                    },
+                    "value": {"vi": "3", "en": "3"},
+                    "place": None,
+                    "target": False,
+                },
+                {
+                    "name": "bloc:maximum:n@h2",
+                    "title": {
+                        "vi": "giá trị lớn nhất của Số vụ giữa các đơn vị",
+                        "en": "the maximum of Cases in the bloc",
+                    },
+                    "value": {"vi": "5", "en": "5"},
+                    "place": None,
+                    "target": False,
+                },
+            ],
+            "steps": [
+                {"vi": "3 × 1/3 = 1", "en": "3 × 1/3 = 1"},
+                {"vi": "5 × 2/3 = 3 1/3", "en": "5 × 2/3 = 3 1/3"},
+                {"vi": "1 + 3 1/3 = 4 1/3", "en": "1 + 3 1/3 = 4 1/3"},
+            ],
+        },
+        {
+            "id": ":rounding",
+            "of": [],
+            "kind": "rounding",
+            "points": "-13/270",
+            "text": {"vi": "làm tròn", "en": "rounding"},
+            "facts": [],
+            "steps": [],
+        },
+    ],
+}
+OPEN_DATA = [
+    {
+        "id": "slow",
+        "of": ["1", "1.1", "slow"],
+        "kind": "penalty",
+        "points": ["-10", "0"],
+        "text": {"vi": "Điểm trừ: Vụ chậm", "en": "Penalty: Slow"},
+        "facts": [
+            {
+                "name": "n",
+                "title": {"vi": "Số vụ", "en": "Cases"},
+                "value": {"vi": "0–10", "en": "0–10"},
+                "place": None,
+                "target": False,
+            }
+        ],
+        "steps": [],
+    },
+    {
+        "id": "slow:cap",
+        "of": ["1", "1.1", "slow"],
+        "kind": "cap",
+        "points": ["-3", "10"],
+        "text": {"vi": "giới hạn của dòng", "en": "cap of the line"},
+        "facts": [],
+        "steps": [],
+    },
+]
 
 
 def test_a_unit_without_a_report_still_sees_the_bloc(tmp_path):
@@ -698,12 +770,16 @@ def test_what_is_settled_tells_what_settled_it(tmp_path):
     )
     ledger = account(tmp_path, text, UNKNOWN_UNITS, UNKNOWN_ROWS)
     settled = {e.id: e for e in ledger.entries if e.id.startswith("found")}
-    assert [(e.id, e.points.exact, e.text.en) for e in settled.values()] == [("found:gate", 0, "the condition for it is not met")]
+    assert [(e.id, e.points.exact, e.text.en) for e in settled.values()] == [
+        ("found:gate", 0, "the condition for it is not met")
+    ]
 
 
 def test_a_registered_target_that_is_told_once_hides_no_evidence(tmp_path):
     """A rule that takes the target before the evidence tells the evidence of every period all the same."""
-    text = HALVES.replace("core.proportional, with: {target: registered, exceed: stop}", "core.reduction, with: {target: registered}")
+    text = HALVES.replace(
+        "core.proportional, with: {target: registered, exceed: stop}", "core.reduction, with: {target: registered}"
+    )
     ledger = account(tmp_path, text, HALVES_UNITS, HALVES_ROWS, head=HALVES_HEAD)
     assert [fact.name for fact in ledger.entries[0].facts] == ["target:met:target", "n@h1", "n@h2"]
 

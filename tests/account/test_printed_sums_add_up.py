@@ -66,7 +66,9 @@ def assert_account(rows, result):
 def assert_sentences(text):
     for terms, total in re.findall(r"^(.*); (\S*\d) in all", text, re.MULTILINE):
         amounts = re.findall(r"(?i)(?:^ *|[;,] )(earns|a bonus of|a penalty of|plus|less) (−?[\d.]+)", terms)
-        signed = [-number(value) if kind.lower() in ("a penalty of", "less") else number(value) for kind, value in amounts]
+        signed = [
+            -number(value) if kind.lower() in ("a penalty of", "less") else number(value) for kind, value in amounts
+        ]
         assert sum(signed) == number(total), terms
 
 
@@ -141,7 +143,13 @@ def assert_everything_adds_up(standings):
 @pytest.mark.parametrize("complete", [True, False])
 def test_printed_numbers_add_up(complete):
     @seed(31)
-    @settings(max_examples=EXAMPLES, deadline=None, database=None, phases=[Phase.generate], suppress_health_check=list(HealthCheck))
+    @settings(
+        max_examples=EXAMPLES,
+        deadline=None,
+        database=None,
+        phases=[Phase.generate],
+        suppress_health_check=list(HealthCheck),
+    )
     @given(bloc_years(complete=complete))
     def check(year):
         assert_everything_adds_up(cr.score(year.load()))

@@ -3,31 +3,13 @@
 from typing import Annotated
 
 import pytest
-from tests.support.small_covenants import (
-    COUNT,
-    SHARE,
-    covenant,
-    criterion,
-    per_case,
-    percentage,
-    proportional,
-)
+from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, per_case, percentage, proportional
 
 import covenant_rules as cr
 from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiler.covenant import builder
 from covenant_rules.formula.bytecode import Survey
-from covenant_rules.plugin import (
-    Number,
-    Points,
-    Quantity,
-    Sector,
-    Shape,
-    Table,
-    TableOver,
-    bands,
-    when,
-)
+from covenant_rules.plugin import Number, Points, Quantity, Sector, Shape, Table, TableOver, bands, when
 from covenant_rules.scoring.evidence import evidence_of
 
 Percent = Annotated[Number, Quantity("percent", low=0, high=300, decimals=1)]
@@ -54,9 +36,7 @@ def above_target(rate: Percent, /, *, target: Percent, points: Points) -> Points
 
 def account(line):
     definition = covenant([criterion(10, line)], PLAN)
-    return " ".join(
-        cr.evaluate(definition, {"x": 121}, registry=cr.Registry.of(own)).text("en").split()
-    )
+    return " ".join(cr.evaluate(definition, {"x": 121}, registry=cr.Registry.of(own)).text("en").split())
 
 
 def own_line(rule, **settings):
@@ -91,12 +71,7 @@ def test_only_a_target_to_be_reached_makes_a_per_cent_a_completion(line, is_comp
 
 @pytest.mark.parametrize(
     ("change", "is_changed"),
-    [
-        (lambda state: state.append("c"), True),
-        (list.pop, True),
-        (list.reverse, True),
-        (list.sort, False),
-    ],
+    [(lambda state: state.append("c"), True), (list.pop, True), (list.reverse, True), (list.sort, False)],
 )
 def test_any_change_to_a_container_of_a_rule_is_seen(change, is_changed):
     state = ["a", "b"]

@@ -23,7 +23,11 @@ def overview_of(line, figures):
 
 
 def test_a_bloc_below_its_limit_is_not_short_of_a_plan():
-    line = {"award": "core.target_met", "with": {"target": {"from": "limit"}, "better": "lower"}, "from": {"actual": "cases"}}
+    line = {
+        "award": "core.target_met",
+        "with": {"target": {"from": "limit"}, "better": "lower"},
+        "from": {"actual": "cases"},
+    }
 
     text = overview_of(line, {"a": {"cases": 3, "limit": 4}, "b": {"cases": 4, "limit": 6}})
 
@@ -58,8 +62,12 @@ def test_a_share_of_nothing_misses_no_target():
         return points if 100 * fixed / found >= target else 0
 
     line = {"award": "own.put_right", "with": {"target": 95}, "from": {"fixed": "fixed", "found": "found"}}
-    sheet = covenant([criterion(10, line)], {"fixed": {**COUNT, "title": "Fixed"}, "found": {**COUNT, "title": "Found"}})
-    standings = scored(sheet, {"a": {"fixed": 0, "found": 0}, "b": {"fixed": 1, "found": 2}}, registry=cr.Registry.of(sector))
+    sheet = covenant(
+        [criterion(10, line)], {"fixed": {**COUNT, "title": "Fixed"}, "found": {**COUNT, "title": "Found"}}
+    )
+    standings = scored(
+        sheet, {"a": {"fixed": 0, "found": 0}, "b": {"fixed": 1, "found": 2}}, registry=cr.Registry.of(sector)
+    )
 
     assert standings["a"].total == 10
     assert "short of" not in standings["a"].ledger.text("en")
@@ -100,7 +108,9 @@ def test_a_cap_beside_a_mean_of_periods_is_that_of_each_period():
     """The bonuses are 3 and 0, of which 2 and 0 count; their mean of 1.5 would seem to lie below the cap."""
     lines = [{"award": "core.full"}, {"bonus": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}]
     periods = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
-    sheet = covenant_of({"title": "Work", "lines": lines, "limits": {"bonus": 2}}, measures={"cases": COUNT}, periods=periods)
+    sheet = covenant_of(
+        {"title": "Work", "lines": lines, "limits": {"bonus": 2}}, measures={"cases": COUNT}, periods=periods
+    )
 
     text = scored(sheet, {"a": {"cases@h1": 3, "cases@h2": 0}})["a"].ledger.text("en")
 
@@ -109,10 +119,16 @@ def test_a_cap_beside_a_mean_of_periods_is_that_of_each_period():
 
 def test_advice_promises_the_points_of_its_criterion_and_no_total():
     """The bonus of 1.2 is 3 for a, of which 2 count, so another in 1.1 adds nothing; b has room for it."""
-    bonuses = [{"bonus": "core.per_case", "with": {"each": 1}, "at_most": 5, "from": {"count": name}} for name in ("first", "second")]
+    bonuses = [
+        {"bonus": "core.per_case", "with": {"each": 1}, "at_most": 5, "from": {"count": name}}
+        for name in ("first", "second")
+    ]
     mark = {"award": "core.graded", "with": {"step": 1}, "from": {"given": "mark"}}
     measures = {"first": COUNT, "second": COUNT, "mark": {"title": "Mark", "unit": "points", "low": 0, "high": 10}}
-    criteria = [{"title": "Work", "lines": [award, bonus]} for award, bonus in zip((mark, {"award": "core.full"}), bonuses, strict=True)]
+    criteria = [
+        {"title": "Work", "lines": [award, bonus]}
+        for award, bonus in zip((mark, {"award": "core.full"}), bonuses, strict=True)
+    ]
     sheet = covenant_of(*criteria, measures=measures, limits={"bonus": 2})
     standings = scored(sheet, {"a": {"mark": 9, "first": 0, "second": 3}, "b": {"mark": 9, "first": 0, "second": 1}})
     followed = scored(sheet, {"a": {"mark": 9, "first": 1, "second": 3}, "b": {"mark": 9, "first": 1, "second": 1}})

@@ -59,13 +59,7 @@ def test_the_printed_standards_add_up_and_the_exact_data_stay():
 def test_a_promotion_divides_the_standard_by_the_periods_in_each_post():
     ledger = account("drop", {"p1": "clerk", "p2": "manager"}, periods=PERIODS)
 
-    assert standards(ledger) == {
-        "1": "100",
-        "1.1": "60",
-        "1.2": "40",
-        "1.2.1": "26.67",
-        "1.2.2": "13.33",
-    }
+    assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "26.67", "1.2.2": "13.33"}
 
 
 @pytest.mark.parametrize("policy", ["rescale", "full", "zero"])

@@ -1,39 +1,21 @@
 """An account names the thresholds that stand inside a rule, on the branch that the unit took."""
 
 import pytest
+from tests.properties.rule_covenants import covenant_of
 from tests.properties.rule_source import HEADER, function_of
-from tests.properties.test_rule_source import covenant_of
 
 import covenant_rules as cr
 from covenant_rules.plugin import Sector
 
-FIGURES = {
-    "unit": "a",
-    "share": 92,
-    "done": 8,
-    "due": 10,
-    "change": 0,
-    "hard": "no",
-    "level": "fair",
-}
+FIGURES = {"unit": "a", "share": 92, "done": 8, "due": 10, "change": 0, "hard": "no", "level": "fair"}
 STEPS = "points if share >= 99 else points / 2 if share >= 95 else points / 4 if share > 80 else 0"
 
 
 @pytest.mark.parametrize(
     ("body", "figures", "said", "unsaid"),
     [
-        (
-            "when(share >= 95, points, 0)",
-            {},
-            "less than 95 %: 0 points",
-            "99",
-        ),
-        (
-            STEPS,
-            {},
-            "more than 80 % and less than 95 %: 2.5 points",
-            "99 % or more",
-        ),
+        ("when(share >= 95, points, 0)", {}, "less than 95 %: 0 points", "99"),
+        (STEPS, {}, "more than 80 % and less than 95 %: 2.5 points", "99 % or more"),
         (STEPS, {"share": 99}, "99 % or more: 10 points", "95"),
         (
             "points if share >= (90 if hard else 95) else 0",
@@ -42,12 +24,7 @@ STEPS = "points if share >= 99 else points / 2 if share >= 95 else points / 4 if
             "95",
         ),
         ("0 if done > 3 else points", {}, "more than 3: 0 points", "short"),
-        (
-            "points if due == 0 or done / due >= Fraction(9, 10) else 0",
-            {},
-            "is less than 90 %: 0 points",
-            "of 0",
-        ),
+        ("points if due == 0 or done / due >= Fraction(9, 10) else 0", {}, "is less than 90 %: 0 points", "of 0"),
         (
             "points if due == 0 or done / due >= Fraction(9, 10) else 0",
             {"due": 0},

@@ -14,14 +14,22 @@ def standings_of(parts, figures):
 
 
 CRITERIA = [criterion("1", weight=37), criterion("2", weight=13)]
-CONTENTS = [cr.Content("I", "Tasks", 100, [criterion("1")], weight=37), cr.Content("II", "Movements", 100, [criterion("2")], weight=13)]
+CONTENTS = [
+    cr.Content("I", "Tasks", 100, [criterion("1")], weight=37),
+    cr.Content("II", "Movements", 100, [criterion("2")], weight=13),
+]
 
 
 @pytest.mark.parametrize("parts", [CRITERIA, CONTENTS])
 def test_every_form_of_an_account_works_the_mean_out(parts):
     standings = standings_of(parts, {"1": 90, "2": 60})
     ledger = standings["u"].ledger
-    for text in (ledger.text("en"), ledger.text("en", arithmetic=True), str(ledger.to_dict(language="en")), cr.render(standings, "html").decode()):
+    for text in (
+        ledger.text("en"),
+        ledger.text("en", arithmetic=True),
+        str(ledger.to_dict(language="en")),
+        cr.render(standings, "html").decode(),
+    ):
         assert text.count("(90 × 37 + 60 × 13) / 50 = 82.2") == 1
 
 
@@ -41,7 +49,10 @@ def test_an_open_mean_lists_its_weights(parts):
 
 
 def test_a_mean_of_lines_names_its_weights():
-    lines = [cr.Line(award="core.percentage", from_={"value": name}, weight=weight) for name, weight in (("x", 37), ("y", 13))]
+    lines = [
+        cr.Line(award="core.percentage", from_={"value": name}, weight=weight)
+        for name, weight in (("x", 37), ("y", 13))
+    ]
     for terms in ({"lines": lines, "combine": "mean"}, {"lines": [cr.Line(mean=lines)]}):
         text = cr.evaluate(cr.Criterion("1", "Task", 100, **terms), {"x": 90, "y": 60}).text("en")
         assert "82.2 points (the mean of its parts, weighted 37 : 13" in text

@@ -19,9 +19,7 @@ UNIT = "units: [{unit: a, title: {vi: A, en: A}}]\n"
 TITLE = "title: {vi: Một, en: One}"
 RATE = "{title: {vi: Tỷ lệ, en: Rate}, unit: percent, low: 0, high: 100, decimals: 1}"
 COUNT = "{title: {vi: Số vụ, en: Cases}, unit: count, low: 0, high: 100}"
-BANDS = (
-    'award: core.banded, with: {table: {">= 90": 5, "80 ..< 90": 4, "< 80": 3}}, from: {value: r}'
-)
+BANDS = 'award: core.banded, with: {table: {">= 90": 5, "80 ..< 90": 4, "< 80": 3}}, from: {value: r}'
 
 
 def one_criterion(*lines, measures, points=5, limits="{}", content="{}"):
@@ -115,9 +113,7 @@ def test_a_penalty_far_above_its_cap_must_fall_below_it_first(answer):
 
 def test_steps_over_a_threshold_gain_step_by_step(answer):
     """0.1 over 92 and 0.1 for each whole point more: at 93.4 it is 0.2, and at 94 it is 0.3."""
-    bonus = (
-        "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
-    )
+    bonus = "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
     found = answer(one_criterion(BANDS, bonus, measures={"r": RATE}), "a,final,r,93.4,", "r")
     assert (found[Wish.RISE].after, found[Wish.RISE].exact) == (94, F("0.1"))
     stopped = found[Wish.POINT]  # at 100: 0.1 + 8 x 0.1 = 0.9 against 0.2
@@ -136,10 +132,7 @@ def test_steps_over_a_threshold_gain_step_by_step(answer):
 )
 def test_a_cap_that_takes_the_gain_is_named(answer, limits, content, cap, kind, node):
     """A bonus of 0.2 at 93.4 that may be 0.2 at most gains nothing, and the cap is named with its place."""
-    bonus = (
-        "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
-        + cap
-    )
+    bonus = "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}" + cap
     sheet = one_criterion(BANDS, bonus, measures={"r": RATE}, limits=limits, content=content)
     found = answer(sheet, "a,final,r,93.4,", "r")
     assert (found[Wish.RISE].most, found[Wish.RISE].kind, found[Wish.RISE].node) == (0, kind, node)
@@ -155,9 +148,7 @@ def test_at_the_highest_value_nothing_is_gained(answer):
 def test_a_part_never_grows_beyond_its_whole(answer):
     """18 of 20 settled give 90 per cent; 21 of 20 would be refused, so one case is gained but no third."""
     ratio = "{ratio: {of: n, to: m, if_zero: 100}, low: 0, high: 100}"
-    line = (
-        f"award: core.proportional, with: {{target: 100, exceed: stop}}, from: {{actual: {ratio}}}"
-    )
+    line = f"award: core.proportional, with: {{target: 100, exceed: stop}}, from: {{actual: {ratio}}}"
     sheet = one_criterion(line, measures={"n": COUNT, "m": COUNT}, points=5)
     found = answer(sheet, "a,final,n,18,\na,final,m,20,", "n")
     assert (found[Wish.RISE].after, found[Wish.RISE].exact) == (19, F(1, 4))
@@ -234,7 +225,9 @@ def test_zero_tolerance_asks_for_none(answer):
     ],
 )
 def test_neither_gains_nor_goals_lower_a_plan_or_a_whole(tmp_path, line):
-    bloc = load_bloc(tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,10,\na,final,m,20,")
+    bloc = load_bloc(
+        tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,10,\na,final,m,20,"
+    )
     found = compute_gains(bloc, score(bloc)["a"].card)
     ways = seek_goal(score(bloc), "a", Goal(total=F(5))).ways
     assert ({one.measure for one in found.gains}, found.unproved["m"][1]) == ({"n"}, Unproved.GIVEN)
@@ -249,7 +242,9 @@ def test_no_per_cent_is_advised_that_would_be_taken_for_a_fraction(tmp_path):
     for gain in gains_of(tmp_path, sheet, "a,final,r,0," + others, units).gains:
         advised = load_bloc(tmp_path, sheet, units, f"a,final,r,{float(gain.after)},{others}")
         assert not {"W504", "W655"} & {warning.code for warning in advised.warnings}
-    steep = one_criterion("award: core.banded, with: {table: {'>= 0.8': 5, '< 0.8': 0}}, from: {value: r}", measures={"r": RATE})
+    steep = one_criterion(
+        "award: core.banded, with: {table: {'>= 0.8': 5, '< 0.8': 0}}, from: {value: r}", measures={"r": RATE}
+    )
     (gain,) = gains_of(tmp_path, steep, "a,final,r,0," + others, units).gains
     assert (gain.after, gain.is_smallest) == (F("1.1"), False)
 
@@ -257,7 +252,9 @@ def test_no_per_cent_is_advised_that_would_be_taken_for_a_fraction(tmp_path):
 def test_a_goal_is_reached_by_a_whole_checklist(tmp_path):
     """Only no case of either kind earns the 5 points."""
     line = "award: core.none_allowed, from: {count: {sum: {n: 1, m: 1}}}"
-    bloc = load_bloc(tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,2,\na,final,m,3,")
+    bloc = load_bloc(
+        tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,2,\na,final,m,3,"
+    )
     way = seek_goal(score(bloc), "a", Goal(total=F(5))).combined
     assert ({change.measure: change.after for change in way.changes}, way.total) == ({"n": 0, "m": 0}, 5)
 
@@ -300,8 +297,7 @@ UNITS = "units: [{unit: a, title: {vi: A, en: A}}, {unit: b, title: {vi: B, en: 
 def two_units(tmp_path, *, a, b, head=HEAD):
     """Return the bloc of two units that report cases and rate: half a point a case, 0.05 a per cent."""
     rows = "".join(
-        f"{unit},final,n,{cases},\n{unit},final,r,{rate},\n"
-        for unit, (cases, rate) in {"a": a, "b": b}.items()
+        f"{unit},final,n,{cases},\n{unit},final,r,{rate},\n" for unit, (cases, rate) in {"a": a, "b": b}.items()
     )
     return load_bloc(tmp_path, TWO, UNITS, rows, head=head)
 
@@ -313,9 +309,7 @@ def test_a_rank_is_reached_by_each_measure_alone_the_cheapest_first(tmp_path):
     """
     bloc = two_units(tmp_path, a=(4, 50), b=(5, 50))
     found = seek_goal(score(bloc), "a", Goal(rank=1))
-    ways = {
-        way.changes[0].measure: (way.changes[0].after, way.cost, way.rank) for way in found.ways
-    }
+    ways = {way.changes[0].measure: (way.changes[0].after, way.cost, way.rank) for way in found.ways}
     assert ways == {"n": (5, F(1, 10), 1), "r": (60, F(1, 10), 1)}
     assert found.combined is None
 
@@ -366,12 +360,7 @@ def test_stated_points_are_one_reason(tmp_path):
     bloc = load_bloc(tmp_path, TWO, UNITS, "a,final,points:1,7.5,\nb,final,points:1,8,\n")
     found = find_loss_reasons([result.card for result in score(bloc)], "a")
     (reason,) = found.against_standard
-    assert (reason.node, reason.kind, reason.lost, reason.behind) == (
-        "1",
-        "content",
-        F("2.5"),
-        F("0.5"),
-    )
+    assert (reason.node, reason.kind, reason.lost, reason.behind) == ("1", "content", F("2.5"), F("0.5"))
 
 
 def test_what_a_cap_takes_is_a_reason_of_its_own(tmp_path):
@@ -398,14 +387,7 @@ def test_a_figure_that_gains_only_with_another_is_not_said_to_be_at_its_best(tmp
     assert told == ["There is no advice that changes one figure alone."]
 
 
-@pytest.mark.parametrize(
-    ("limits", "cap"),
-    [
-        ("{}", ", at_most: 0.5"),
-        ("{bonus: 0.5}", ""),
-        ("{ceiling: 5.5}", ""),
-    ],
-)
+@pytest.mark.parametrize(("limits", "cap"), [("{}", ", at_most: 0.5"), ("{bonus: 0.5}", ""), ("{ceiling: 5.5}", "")])
 def test_a_bonus_below_its_cap_is_not_said_to_be_at_it(tmp_path, limits, cap):
     """At 93.4 the bonus is 0.2; at 100 it would be 0.9, of which 0.5 count: 0.3 more."""
     bonus = "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
@@ -463,6 +445,7 @@ def test_a_gain_that_the_total_does_not_show_gives_way_to_a_real_one(language, h
 
 
 # Advice names numbers that a person can aim at, and the near misses first: model-calculated.
+
 
 def advised(criteria, figures):
     bloc = cr.load(cr.covenant_of("Covenant", criteria), reports=[{"unit": "a", **figures}])

@@ -21,12 +21,7 @@ from covenant_rules.testing import told_checks
 from covenant_rules.testing.subject import LAST_CHECK, subject
 
 Count = Annotated[Number, Quantity("count", low=0, high=1000)]
-FITNESS = {
-    "fitness_tested": 200,
-    "fitness_passed": 176,
-    "fitness_good": 90,
-    "fitness_excellent": 31,
-}
+FITNESS = {"fitness_tested": 200, "fitness_passed": 176, "fitness_good": 90, "fitness_excellent": 31}
 MARKS = {f"legal_access_{number}": mark for number, mark in enumerate((8, 26, 11, 17, 17), start=1)}
 MAXIMA = {f"most_{number}": most for number, most in enumerate((10, 30, 15, 20, 25), start=1)}
 TRAFFIC = {
@@ -156,42 +151,29 @@ def test_nothing_is_asked_for_that_costs_more_in_another_criterion():
 
 
 def test_the_part_is_asked_for_and_not_a_smaller_whole():
-    figures = {
-        "one_stop_petitions": 20,
-        "one_stop_petitions_in_time": 18,
-        "one_stop_petitions_dragging": 0,
-    }
+    figures = {"one_stop_petitions": 20, "one_stop_petitions_in_time": 18, "one_stop_petitions_dragging": 0}
 
-    assert "dealt with in time rose to 20" in account(
-        "oversight.one_stop_8", figures, standard=2
-    )
+    assert "dealt with in time rose to 20" in account("oversight.one_stop_8", figures, standard=2)
 
 
 def test_nobody_is_told_to_be_another_kind_of_unit():
-    text = account(
-        "communes.ward_population", {"residents": 22_500, "in_central_city": True}, standard=25
-    )
+    text = account("communes.ward_population", {"residents": 22_500, "in_central_city": True}, standard=25)
 
     assert "rose to 51,000" in text
     assert "must be no" not in text
 
 
 def test_steps_say_their_direction_and_unit():
-    assert "3 + 4,5 − 4 = 3,5" in account(
-        "communes.commune_poverty", {"poverty_rate": 4}, "vi", standard=5
-    )
+    assert "3 + 4,5 − 4 = 3,5" in account("communes.commune_poverty", {"poverty_rate": 4}, "vi", standard=5)
 
 
 def test_a_target_of_the_bloc_is_called_so():
     covenant = covenant_of({"use": "police.clearance", "with": {"against": "mean"}})
-    figures = {
-        unit: {"police.solved_cases": solved, "police.offences": 100}
-        for unit, solved in (("a", 90), ("b", 70))
-    }
+    figures = {unit: {"police.solved_cases": solved, "police.offences": 100} for unit, solved in (("a", 90), ("b", 70))}
 
-    assert "short of the bloc's mean of 80 % by 10 percentage points" in scored(covenant, figures)[
-        "b"
-    ].ledger.text("en")
+    assert "short of the bloc's mean of 80 % by 10 percentage points" in scored(covenant, figures)["b"].ledger.text(
+        "en"
+    )
 
 
 def library(terms=None):
@@ -206,10 +188,7 @@ def library(terms=None):
         return points
 
     quantity = Quantity("count", low=0, high=1000)
-    measures = {
-        name: sector.measure(name, quantity, vi=f"Số {name}", en=name)
-        for name in ("returned", "lent", "lost")
-    }
+    measures = {name: sector.measure(name, quantity, vi=f"Số {name}", en=name) for name in ("returned", "lent", "lost")}
     sector.criterion(
         "standard",
         vi="Đạt chuẩn",
@@ -224,9 +203,7 @@ def library(terms=None):
 def test_a_plugin_without_any_wording_is_explained():
     figures = {"a": {"library.returned": 90, "library.lent": 100, "library.lost": 5}}
 
-    text = scored(covenant_of({"use": "library.standard"}), figures, registry=library())[
-        "a"
-    ].ledger.text("en")
+    text = scored(covenant_of({"use": "library.standard"}), figures, registry=library())["a"].ledger.text("en")
 
     assert "returned rose to 93" in text
     assert "“lost” is more than 3 and 90/100 is less than 93 %" in text
@@ -274,13 +251,13 @@ def test_the_kit_follows_the_advice_of_an_account_from_the_next_commit(returned,
 
     failures = list(told_checks.advice_is_true(plugin, registry.ready("library.standard")))
 
-    assert failures == ([] if is_true or not committed else ["case 1 does not earn more with the figures that its account asks for"])
+    assert failures == (
+        [] if is_true or not committed else ["case 1 does not earn more with the figures that its account asks for"]
+    )
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "sector", ["police", "courts", "military", "oversight", "districts", "communes"]
-)
+@pytest.mark.parametrize("sector", ["police", "courts", "military", "oversight", "districts", "communes"])
 def test_on_other_figures_the_advice_is_true(sector):
     """Worked cases are shaken. Nine in ten who then lack points get advice, and doing as told earns more."""
     chance = random.Random(sector)
@@ -290,17 +267,10 @@ def test_on_other_figures_the_advice_is_true(sector):
         if not ready.id.startswith(sector) or not case.get("figures"):
             continue
         covenant = covenant_of(
-            {
-                "use": ready.id,
-                "with": case.get("with", {}),
-                "points": 10 if ready.points is None else ready.points,
-            }
+            {"use": ready.id, "with": case.get("with", {}), "points": 10 if ready.points is None else ready.points}
         )
         measures = cr.load(covenant).covenant.measures
-        given = {
-            name if "." in name else f"{sector}.{name}": value
-            for name, value in case["figures"].items()
-        }
+        given = {name if "." in name else f"{sector}.{name}": value for name, value in case["figures"].items()}
         figures = {f"u{number}": shaken(given, measures, chance) for number in range(8)}
         bloc = cr.load(covenant, reports=[{"unit": unit, **row} for unit, row in figures.items()])
         (criterion,) = bloc.covenant.criteria
@@ -320,11 +290,7 @@ def test_on_other_figures_the_advice_is_true(sector):
                 values = requirement.values.items()
                 advised[unit] = row | {name: typed(value, measures[name].quantity) for name, value in values}
         after = points(scored(covenant, advised)) if advised else {}
-        assert [
-            (ready.id, figures[unit], advised[unit])
-            for unit in advised
-            if after[unit] <= before[unit]
-        ] == []
+        assert [(ready.id, figures[unit], advised[unit]) for unit in advised if after[unit] <= before[unit]] == []
     assert sum(has_advice) >= 0.9 * len(has_advice) > 0
 
 
@@ -339,9 +305,7 @@ def shaken(figures, measures, chance):
         if quantity.names or quantity.unit == "yes_no":
             result[name] = typed(Fraction(chance.randint(0, int(quantity.high))), quantity)
         else:
-            value = int(Fraction(str(figures[name])) * chance.randint(7, 11) / 10) + chance.randint(
-                0, 1
-            )
+            value = int(Fraction(str(figures[name])) * chance.randint(7, 11) / 10) + chance.randint(0, 1)
             result[name] = min(max(Fraction(value), quantity.low), quantity.high)
     return result
 

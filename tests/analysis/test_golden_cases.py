@@ -12,7 +12,9 @@ from tests.support.folders import HEAD
 from covenant_rules import load, score
 from covenant_rules.cli import run
 
-SHEET = HEAD + """
+SHEET = (
+    HEAD
+    + """
 measures:
   done: {title: {vi: Việc xong, en: Done}, unit: count, low: 0, high: 40}
   late: {title: {vi: Việc chậm, en: Late}, unit: count, low: 0, high: 50}
@@ -29,6 +31,7 @@ contents:
         from: {value: done}
       - {id: "1.2", title: {vi: Hai, en: Two}, points: 10, rule: core.declining, with: {each: 0.005}, from: {count: late}}
 """
+)
 
 
 @pytest.fixture(scope="module")
@@ -89,7 +92,9 @@ def test_places_are_shared_by_more_and_more_units(small):
 @pytest.mark.bulk
 def test_the_page_shows_a_case_that_is_written(golden):
     """The excerpt of the page is a part of one case of the command above it."""
-    (shown,) = (json.loads(block.text) for block in blocks(DOCS / "json-and-http.md") if "test_golden_cases.py" in block.note)
+    (shown,) = (
+        json.loads(block.text) for block in blocks(DOCS / "json-and-http.md") if "test_golden_cases.py" in block.note
+    )
     (answer,) = shown["units"]
     assert any(
         shown["about"].items() <= case["about"].items()

@@ -72,10 +72,7 @@ def edition(tmp_path):
 
 
 def named(found):
-    return [
-        [(d.where, d.about, d.old and d.old.en, d.new and d.new.en) for d in step.change]
-        for step in found.steps
-    ]
+    return [[(d.where, d.about, d.old and d.old.en, d.new and d.new.en) for d in step.change] for step in found.steps]
 
 
 def points(found):
@@ -88,7 +85,10 @@ def places(found):
 
 CAP = ("at_most: 3", "at_most: 4")
 BAND = ('"80 ..< 90": 6', '"80 ..< 90": 7')
-TARGET = ('unit: b, title: {vi: B, en: B}, targets: {"1.2": {target: 5}', 'unit: b, title: {vi: B, en: B}, targets: {"1.2": {target: 7}')
+TARGET = (
+    'unit: b, title: {vi: B, en: B}, targets: {"1.2": {target: 5}',
+    'unit: b, title: {vi: B, en: B}, targets: {"1.2": {target: 7}',
+)
 
 
 def test_a_cap_a_band_and_a_target_are_named_and_given_what_they_moved(edition):
@@ -221,6 +221,7 @@ def test_a_unit_that_only_one_edition_has_is_named_and_has_no_move(edition):
 
 
 # Comparing two editions does the work on a bloc once, not for each unit.
+
 
 def test_classes_are_collected_once_for_each_edition(monkeypatch):
     bloc = cr.load("specs/kien-giang/cum-1/2017-illustration")

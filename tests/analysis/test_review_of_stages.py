@@ -194,7 +194,9 @@ def test_a_unit_that_is_not_classified_has_no_total(tmp_path):
 def test_figures_of_the_whole_bloc(tmp_path):
     """A line over the bloc's maximum moves for all: the unit that changed is the reason in its own review alone."""
     sheet = SHEET.replace("from: {count: m}", "from: {count: {bloc: maximum, of: m}}")
-    reports = "a,self,n,0,\na,self,m,1,\nb,self,n,0,\nb,self,m,2,\na,final,n,0,\na,final,m,1,\nb,final,n,0,\nb,final,m,4,\n"
+    reports = (
+        "a,self,n,0,\na,self,m,1,\nb,self,n,0,\nb,self,m,2,\na,final,n,0,\na,final,m,1,\nb,final,n,0,\nb,final,m,4,\n"
+    )
     a, b = review_stages(load_bloc(tmp_path, sheet, UNITS, reports)).units
     assert rows(a)[CRITERION, "2.1"].points == rows(b)[CRITERION, "2.1"].points == point(8, 6)
     assert (a.steps, a.reasons(rows(a)[CRITERION, "2.1"])) == (((),), ((),))
@@ -281,4 +283,8 @@ def test_a_part_and_its_whole_are_credited_together():
 
     notes = [note.en.rpartition("] ")[2] for note in speaker.notes(speaker.printed_review.units[0])]
 
-    assert sorted(notes) == ["cases: 3 → 2 (+1.00)", "part: 40 → 70", "whole: 80 → 70 (these 2 changes together: +5.00)"]
+    assert sorted(notes) == [
+        "cases: 3 → 2 (+1.00)",
+        "part: 40 → 70",
+        "whole: 80 → 70 (these 2 changes together: +5.00)",
+    ]

@@ -19,7 +19,16 @@ def covenant(**keys):
         m.Content(name, name, 50, [m.Criterion(f"{name}.1", name, 50, rule="core.percentage", from_={"value": name})])
         for name in ("a", "b")
     ]
-    return m.Covenant("own", "2026", "Own", contents=contents, measures={"a": SHARE, "b": SHARE}, when_missing="pending", **m.USUAL, **keys)
+    return m.Covenant(
+        "own",
+        "2026",
+        "Own",
+        contents=contents,
+        measures={"a": SHARE, "b": SHARE},
+        when_missing="pending",
+        **m.USUAL,
+        **keys,
+    )
 
 
 @pytest.mark.bulk
@@ -39,7 +48,9 @@ def test_what_if_builds_one_formula_for_a_large_bloc():
 
 
 def test_scenarios_are_whole_in_a_pickle():
-    bloc = cr.load(covenant(), reports=[{"unit": "x", "a": 60, "b": 20}, {"unit": "y", "a": 30, "b": 70}, {"unit": "z", "a": 2}])
+    bloc = cr.load(
+        covenant(), reports=[{"unit": "x", "a": 60, "b": 20}, {"unit": "y", "a": 30, "b": 70}, {"unit": "z", "a": 2}]
+    )
     scenarios = pickle.loads(pickle.dumps(cr.what_if(bloc, [cr.Assumption("weight", "a", [1, 4])])))
 
     assert [str(scenarios.total("z", scenario)) for scenario in (0, 1)] == ["1..51", "4..54"]
@@ -53,8 +64,13 @@ def test_a_scenario_counts_a_target_that_falls_below_its_floor():
     signing = m.Criterion("1.2", "Signing", 10, lines=[m.Line(award="core.full"), penalty])
     contents = [m.Content("1", "Tasks", 20, [slot, signing])]
     filling = {"rule": "core.target_met", "with": {"target": "registered", "better": "higher"}, "from": {"actual": "a"}}
-    units = {"covenant": "own", "units": [{"unit": "x", "title": "X", "slots": {"1.1": filling}, "targets": {"1.1": {"target": 80}}}]}
-    sheet = m.Covenant("own", "2026", "Own", contents=contents, measures={"a": SHARE}, when_missing="pending", **m.USUAL)
+    units = {
+        "covenant": "own",
+        "units": [{"unit": "x", "title": "X", "slots": {"1.1": filling}, "targets": {"1.1": {"target": 80}}}],
+    }
+    sheet = m.Covenant(
+        "own", "2026", "Own", contents=contents, measures={"a": SHARE}, when_missing="pending", **m.USUAL
+    )
     bloc = cr.load(sheet, registrations=units, reports=[{"unit": "x", "a": 90}])
 
     scenarios = cr.what_if(bloc, [cr.Assumption("target", "1.1", [80, 69], name="target")])
@@ -79,7 +95,10 @@ def test_the_limit_of_a_page_counts_periods(limit, units_tried):
     figures = {f"{measure}@{period.id}": 50 for measure in ("a", "b") for period in periods}
     standings = cr.score(cr.load(covenant(periods=periods), reports=[{"unit": name, **figures} for name in ("x", "y")]))
 
-    with patch.object(page, "MOST_TRIED", limit), patch.object(page, "compute_gains", wraps=page.compute_gains) as searches:
+    with (
+        patch.object(page, "MOST_TRIED", limit),
+        patch.object(page, "compute_gains", wraps=page.compute_gains) as searches,
+    ):
         cr.render(standings, "html")
 
     assert searches.call_count == units_tried

@@ -81,7 +81,11 @@ def test_the_classes_of_a_scenario_are_those_that_are_concluded(tmp_path):
     """Where a class asks for points alone, it is the one that `conclude` gives to the edited bloc."""
     bloc = bloc_of(tmp_path)
     values = steps(0, 100, 7)
-    found = what_if(bloc, [Assumption("evidence", "given", values, unit="u2"), Assumption("evidence", "more", [0, 10], unit="u2")], draws=Draws(6, seed=3))
+    found = what_if(
+        bloc,
+        [Assumption("evidence", "given", values, unit="u2"), Assumption("evidence", "more", [0, 10], unit="u2")],
+        draws=Draws(6, seed=3),
+    )
     for scenario in range(len(found)):
         given, more = found.values(scenario).values()
         edited = REPORTS.replace("u2,final,given,62", f"u2,final,given,{given}") + f"u2,final,more,{more},\n"

@@ -237,7 +237,8 @@ def test_the_outcome_is_a_table_for_any_data_frame(tmp_path):
 def test_periods_are_varied_one_by_one(tmp_path):
     """Evidence of a period is named as the report names it, and only that period moves."""
     folder = tmp_path
-    (folder / "covenant.yaml").write_text(dedent("""\
+    (folder / "covenant.yaml").write_text(
+        dedent("""\
         covenant: thu
         edition: "2026"
         title: {vi: Bản thử, en: Trial}
@@ -252,7 +253,9 @@ def test_periods_are_varied_one_by_one(tmp_path):
             title: {vi: A, en: A}
             points: 30
             criteria: [{id: a1, title: {vi: A1, en: A1}, points: 30, rule: core.graded, with: {step: 1}, from: {given: panel}}]
-        """), encoding="utf-8")
+        """),
+        encoding="utf-8",
+    )
     (folder / "registrations.yaml").write_text("covenant: thu\nunits: [{unit: u, title: {vi: U, en: U}}]\n")
     (folder / "reports.csv").write_text("unit,stage,measure,value,note\nu,final,panel@h1,10,\nu,final,panel@h2,20,\n")
     bloc = cr.load(folder, registry=CORE)
@@ -321,4 +324,6 @@ def test_too_many_scenarios_are_refused(tmp_path):
 def test_an_award_above_its_standard_is_refused(tmp_path):
     """A setting with which a rule would break its promise is refused, as when the sheet is read."""
     bloc = bloc_of(tmp_path)
-    assert codes(lambda: what_if(bloc, [Assumption("band", "a2/1", [-5], at=95), setting("a2/2", "each", [-1])])) == ["E833"]
+    assert codes(lambda: what_if(bloc, [Assumption("band", "a2/1", [-5], at=95), setting("a2/2", "each", [-1])])) == [
+        "E833"
+    ]

@@ -7,14 +7,7 @@ import zipfile
 
 import openpyxl
 import pytest
-from tests.properties.office_year import (
-    Files,
-    filled_form,
-    reply_time,
-    settled,
-    without_markup,
-    workbook_texts,
-)
+from tests.properties.office_year import Files, filled_form, reply_time, settled, without_markup, workbook_texts
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -58,8 +51,7 @@ def test_the_next_school_year_follows_the_title():
 
 
 @pytest.mark.parametrize(
-    ("title", "edition"),
-    [("Covenant of 2026", "draft"), ("Covenant", "1"), ("2026, towards 2030", "1")],
+    ("title", "edition"), [("Covenant of 2026", "draft"), ("Covenant", "1"), ("2026, towards 2030", "1")]
 )
 def test_an_unclear_next_year_is_not_guessed(title, edition):
     with pytest.raises(cr.CovenantError, match="E476"):
@@ -108,10 +100,7 @@ def test_a_refusal_does_not_print_the_stand_in_limit():
     ("measures", "hint"),
     [
         ({}, "Từ 0 trở lên"),
-        (
-            {"rate": m.Measure("Thu (triệu đồng)", "money", low=0, high=900)},
-            "Từ 0 đến 900 triệu đồng, số nguyên",
-        ),
+        ({"rate": m.Measure("Thu (triệu đồng)", "money", low=0, high=900)}, "Từ 0 đến 900 triệu đồng, số nguyên"),
         ({"rate": m.Measure("Thu", "money", low=0, high=900)}, "Từ 0 đến 900 đồng, số nguyên"),
     ],
 )
@@ -133,9 +122,7 @@ def test_an_english_form_adds_no_currency_to_millions_and_reads_one_that_did():
 
 def test_only_an_undeclared_count_is_worded_as_cases():
     hectares = {"late": m.Measure("Forest lost (ha)", "number", low=0, high=99, decimals=1)}
-    assert "for each case, never" in cr.rule_in_words(
-        cr.covenant_of("2026", [LATE]), "late", language="en"
-    )
+    assert "for each case, never" in cr.rule_in_words(cr.covenant_of("2026", [LATE]), "late", language="en")
     assert "for each unit of measure, a part" in cr.rule_in_words(
         cr.covenant_of("2026", [LATE], measures=hectares), "late", language="en"
     )
@@ -143,14 +130,11 @@ def test_only_an_undeclared_count_is_worded_as_cases():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("rule", "words"),
-    [(settled, "78 (target 83)"), (completion, "78, reaching 93.98 % of the plan (83)")],
+    ("rule", "words"), [(settled, "78 (target 83)"), (completion, "78, reaching 93.98 % of the plan (83)")]
 )
 def test_a_plan_is_no_limit_and_a_parameter_no_unit(rule, words):
     rows = [{"unit": "a", "1_done": 48, "1_plan": 50}, {"unit": "b", "1_done": 30, "1_plan": 33}]
-    bloc = cr.load(
-        cr.covenant_of("2026", [cr.Criterion("1", "Cases", 50, rule=rule)]), reports=rows
-    )
+    bloc = cr.load(cr.covenant_of("2026", [cr.Criterion("1", "Cases", 50, rule=rule)]), reports=rows)
     paper = cr.papers(cr.score(bloc), language="en", warnings=[])["bao-cao-tong-ket.docx"]
     text = without_markup(zipfile.ZipFile(io.BytesIO(paper)).read("word/document.xml").decode())
     assert words in text
@@ -166,12 +150,8 @@ def test_a_function_is_recorded_after_a_frame_and_a_pickle():
 
 INDICATOR = m.Indicator("x", "higher")
 MEASURES = {"x": m.Measure("Patrols", "count", low=0, high=999)}
-ASSIGNED = cr.Criterion(
-    1, "Task", 40, indicator=INDICATOR, with_={"target": "registered", "below": "proportion"}
-)
-SLOT = cr.Criterion(
-    1, "Task", 40, registered=m.Slot(unfilled="pending", with_={"below": "proportion"})
-)
+ASSIGNED = cr.Criterion(1, "Task", 40, indicator=INDICATOR, with_={"target": "registered", "below": "proportion"})
+SLOT = cr.Criterion(1, "Task", 40, registered=m.Slot(unfilled="pending", with_={"below": "proportion"}))
 
 
 def with_target(unit, target):
@@ -179,14 +159,10 @@ def with_target(unit, target):
 
 
 def with_filling(unit, target):
-    return m.Registration(
-        unit, f"Unit {unit}", slots={1: m.Filling(indicator=INDICATOR, with_={"target": target})}
-    )
+    return m.Registration(unit, f"Unit {unit}", slots={1: m.Filling(indicator=INDICATOR, with_={"target": target})})
 
 
-@pytest.mark.parametrize(
-    ("criterion", "registration"), [(ASSIGNED, with_target), (SLOT, with_filling)]
-)
+@pytest.mark.parametrize(("criterion", "registration"), [(ASSIGNED, with_target), (SLOT, with_filling)])
 def test_a_list_of_registrations_may_lack_a_target(criterion, registration):
     covenant = m.to_dict(cr.covenant_of("2026", [criterion], measures=MEASURES, covenant="cum"))
     units = [registration(unit, target) for unit, target in enumerate([200, 300, None, 150])]
@@ -195,18 +171,11 @@ def test_a_list_of_registrations_may_lack_a_target(criterion, registration):
 
     assert [cr.score(bloc)[unit].total for unit in range(4)] == [30, 20, None, 40]
     assert [
-        problem.code
-        for problem in cr.check(covenant, registrations=units, reports=rows)
-        if problem.affects_results
+        problem.code for problem in cr.check(covenant, registrations=units, reports=rows) if problem.affects_results
     ] == ["W410"]
-    assert cr.record(bloc) == cr.record(
-        cr.load(covenant, registrations=m.Registrations("cum", units), reports=rows)
-    )
+    assert cr.record(bloc) == cr.record(cr.load(covenant, registrations=m.Registrations("cum", units), reports=rows))
     following = cr.next_year(bloc)
-    assert (
-        len(cr.load(following["covenant"], registrations=following["registrations"]).registrations)
-        == 4
-    )
+    assert len(cr.load(following["covenant"], registrations=following["registrations"]).registrations) == 4
 
 
 def test_awards_that_are_not_loaded_point_to_load():

@@ -21,7 +21,9 @@ def load(**fields):
 
 
 def award(when, quota):
-    return cr.load(COVENANT, reports=ROWS, awards=m.Awards(compare="rounded", awards=[m.AwardRule("flag", "Flag", when, quota)]))
+    return cr.load(
+        COVENANT, reports=ROWS, awards=m.Awards(compare="rounded", awards=[m.AwardRule("flag", "Flag", when, quota)])
+    )
 
 
 def errors_of(**fields):
@@ -33,7 +35,11 @@ def errors_of(**fields):
 @pytest.mark.parametrize(
     ("guess", "kind", "words"),
     [
-        (lambda: cr.covenant_of("C", [RATE], awards=[]), TypeError, r"`awards`.*rounding.*`lines`.*load\(covenant, awards"),
+        (
+            lambda: cr.covenant_of("C", [RATE], awards=[]),
+            TypeError,
+            r"`awards`.*rounding.*`lines`.*load\(covenant, awards",
+        ),
         (lambda: cr.covenant_of("C", RATE), TypeError, "`criteria` .* wanted is a list"),
         (lambda: cr.covenant_of("C", [m.Content("1", "C", 60, RATE)]), TypeError, "Criterion; wanted is a list"),
         (lambda: cr.covenant_of("C", [RATE], measures=[m.Measure("Rate")]), TypeError, "a dict by id"),
@@ -46,7 +52,11 @@ def errors_of(**fields):
         (lambda: cr.load(cr.load(COVENANT), reports=ROWS), TypeError, r"with_frame\(bloc, rows\)` replaces all"),
         (lambda: cr.load(COVENANT, registrations=[cr.Registration("a", "A")]), TypeError, r"model\.Registration`"),
         (lambda: cr.load(COVENANT, reports=[{"id": "a", "1.1": 90}]), cr.SpecError, "each row needs the key `unit`"),
-        (lambda: cr.load(COVENANT, reports=[ROWS[0], {"unit": "b", "measure": "1.1", "value": 5}]), cr.SpecError, "all rows must have one form"),
+        (
+            lambda: cr.load(COVENANT, reports=[ROWS[0], {"unit": "b", "measure": "1.1", "value": 5}]),
+            cr.SpecError,
+            "all rows must have one form",
+        ),
         (lambda: cr.load(COVENANT, reports={"a": {"1.1": 90}}), cr.SpecError, "rows are a list of dicts"),
         (lambda: cr.load(COVENANT, registrations=["a"]), cr.SpecError, r"`model\.Registration`.*unit, title"),
         (lambda: cr.load(cr.covenant_of("C", [RATE], rounding=1)), cr.SpecError, r"`model\.Rounding`.*decimals, mode"),
@@ -113,7 +123,9 @@ def test_an_unknown_rule_is_told_the_rules_of_its_sector(rule, suggestion, secto
 def test_a_rule_that_is_a_ready_criterion_too_suggests_use():
     settings = {"target": 60}
 
-    assert [error.suggestion for error in errors_of(rule="police.clearance", with_=settings)] == ["use: police.clearance"]
+    assert [error.suggestion for error in errors_of(rule="police.clearance", with_=settings)] == [
+        "use: police.clearance"
+    ]
     assert [error.suggestion for error in errors_of(lines=[m.Line(award="police.clearance", with_=settings)])] == [None]
     assert load(use="police.clearance", with_=settings)
 
@@ -139,18 +151,36 @@ def test_points_of_a_bonus_line_are_told_its_cap():
 
 
 def test_all_faults_of_a_signature_are_told_at_once():
-    def unfinished(people: Annotated[int, Quantity("count", low=0)], rooms: int, *, points: Points, size: int = 100, way: Literal["a"] = "b"):
+    def unfinished(
+        people: Annotated[int, Quantity("count", low=0)],
+        rooms: int,
+        *,
+        points: Points,
+        size: int = 100,
+        way: Literal["a"] = "b",
+    ):
         return points
 
     with pytest.raises(cr.CovenantError) as refused:
         load(rule=Sector("office", vi="Văn phòng", en="Office").rule(vi="Lớp", en="Classes")(unfinished))
     faults = {(one.code, str(one.values.get("parameter", ""))) for one in refused.value.diagnostics}
 
-    assert faults == {("P127", ""), ("P128", "people"), ("P128", "rooms"), ("P129", "rooms"), ("P129", "size"), ("P132", "size"), ("P131", "")}
+    assert faults == {
+        ("P127", ""),
+        ("P128", "people"),
+        ("P128", "rooms"),
+        ("P129", "rooms"),
+        ("P129", "size"),
+        ("P132", "size"),
+        ("P131", ""),
+    }
 
 
 def test_every_call_in_the_help_of_the_package_runs():
-    bloc = cr.load(cr.covenant_of("C", [m.Criterion("late", "Late", 10, rule="core.declining", with_={"each": 2})]), reports=[{"unit": "a", "late": 3}])
+    bloc = cr.load(
+        cr.covenant_of("C", [m.Criterion("late", "Late", 10, rule="core.declining", with_={"each": 2})]),
+        reports=[{"unit": "a", "late": 3}],
+    )
     covenant = m.read(m.Covenant, bloc)
     standings = cr.score(bloc)
     classes = [m.ClassRule("good", "Good", ">= 5"), m.ClassRule("poor", "Poor", "< 5")]

@@ -18,7 +18,9 @@ SHARE = m.Measure("Share", m.Unit.PERCENT, low=0, high=100)
 
 def covenant(criterion):
     contents = [m.Content("1", "Tasks", criterion.points, [criterion])]
-    return m.Covenant("own", "2026", "Own", contents=contents, measures={"share": SHARE}, when_missing=m.Unknown.PENDING, **m.USUAL)
+    return m.Covenant(
+        "own", "2026", "Own", contents=contents, measures={"share": SHARE}, when_missing=m.Unknown.PENDING, **m.USUAL
+    )
 
 
 def test_a_criterion_gives_exact_points_and_its_sentence():
@@ -55,7 +57,9 @@ def test_declared_measures_set_the_limits():
     assert cr.evaluate(criterion, {}, measures={"late": late}).range == cr.Interval.of(4, 10)
 
 
-@pytest.mark.parametrize(("figures", "code", "path"), [({"valeu": 90}, "E513", "valeu"), ({"value": 130}, "E156", "value")])
+@pytest.mark.parametrize(
+    ("figures", "code", "path"), [({"valeu": 90}, "E513", "valeu"), ({"value": 130}, "E156", "value")]
+)
 def test_a_wrong_figure_is_named(figures, code, path):
     with pytest.raises(cr.CovenantError) as refusal:
         cr.evaluate(ON_TIME, figures)
@@ -71,7 +75,9 @@ def test_a_warning_that_bears_on_the_points_is_part_of_the_text():
 
 
 def test_a_covenant_in_any_form_gives_the_rounded_total():
-    written = covenant(cr.Criterion("1.1", "Share", 10, rule="core.achievement", with_={"target": 90}, from_={"actual": "share"}))
+    written = covenant(
+        cr.Criterion("1.1", "Share", 10, rule="core.achievement", with_={"target": 90}, from_={"actual": "share"})
+    )
     bloc = cr.load(written)
 
     @dataclass

@@ -28,34 +28,16 @@ OFTEN = 2 * MANY_CALLS
 
 def on_time(target=90):
     return cr.Criterion(
-        "1",
-        "On time",
-        60,
-        rule="core.achievement",
-        with_={"target": target},
-        from_={"actual": "share"},
+        "1", "On time", 60, rule="core.achievement", with_={"target": target}, from_={"actual": "share"}
     )
 
 
 def covenant(source="share", **measures):
     contents = [
-        m.Content(
-            "1",
-            "Tasks",
-            60,
-            [m.Criterion("1.1", "Share", 60, rule="core.percentage", from_={"value": source})],
-        )
+        m.Content("1", "Tasks", 60, [m.Criterion("1.1", "Share", 60, rule="core.percentage", from_={"value": source})])
     ]
     measures = measures or {"share": m.Measure("Share", "percent", low=0, high=100, decimals=2)}
-    return m.Covenant(
-        "own",
-        "2026",
-        "Own",
-        contents=contents,
-        measures=measures,
-        when_missing="pending",
-        **m.USUAL,
-    )
+    return m.Covenant("own", "2026", "Own", contents=contents, measures=measures, when_missing="pending", **m.USUAL)
 
 
 @pytest.fixture
@@ -66,9 +48,7 @@ def loads():
         yield load
 
 
-@pytest.mark.parametrize(
-    ("make", "most"), [(on_time, 60), (covenant, 54), (lambda: m.to_dict(covenant()), 54)]
-)
+@pytest.mark.parametrize(("make", "most"), [(on_time, 60), (covenant, 54), (lambda: m.to_dict(covenant()), 54)])
 def test_equal_definitions_are_loaded_once(make, most, loads):
     points = [cr.evaluate(make(), {"share": share}).points for share in (0, 45, 90)]
 
@@ -80,10 +60,7 @@ def test_a_ready_criterion_is_loaded_once_for_each_target(loads):
     clearance = cr.Registry.discover().ready("police.clearance")
     figures = {"solved_cases": 80, "offences": 100}
 
-    points = [
-        cr.evaluate(clearance, figures, points=30, settings={"target": target}).points
-        for target in (75, 85, 75)
-    ]
+    points = [cr.evaluate(clearance, figures, points=30, settings={"target": target}).points for target in (75, 85, 75)]
 
     assert (points, loads.call_count) == ([30, 0, 30], 2)
 
@@ -107,23 +84,17 @@ def test_a_rule_that_is_defined_anew_is_used():
         sector = Sector("desk", vi="Một cửa", en="Front desk", api=1)
 
         @sector.rule(vi="Phần", en="Share", better="higher")
-        def part(
-            done: Annotated[Number, Quantity("percent", low=0, high=100)], /, *, points: Points
-        ) -> Points:
+        def part(done: Annotated[Number, Quantity("percent", low=0, high=100)], /, *, points: Points) -> Points:
             """A share of the points."""
             return points * done / 100 / share
 
         return sector, part
 
     by_function = [
-        cr.evaluate(cr.Criterion("1", "Part", 60, rule=defined(share)[1]), {"done": 100})
-        for share in (1, 2)
+        cr.evaluate(cr.Criterion("1", "Part", 60, rule=defined(share)[1]), {"done": 100}) for share in (1, 2)
     ]
     by_name = cr.Criterion("1", "Part", 60, rule="desk.part")
-    by_registry = [
-        cr.evaluate(by_name, {"done": 100}, registry=cr.Registry.of(defined(share)[0]))
-        for share in (1, 2)
-    ]
+    by_registry = [cr.evaluate(by_name, {"done": 100}, registry=cr.Registry.of(defined(share)[0])) for share in (1, 2)]
 
     assert [result.points for result in (*by_function, *by_registry)] == [60, 30, 60, 30]
 
@@ -142,9 +113,7 @@ def test_a_folder_is_read_again_only_when_it_changes(tmp_path, loads):
     path.write_text(m.to_yaml(covenant()), encoding="utf-8")
     before = [cr.evaluate(tmp_path, {"share": 34}).points for _ in range(2)]
     path.write_text(
-        path.read_text(encoding="utf-8")
-        .replace("half_up", "down")
-        .replace("decimals: 2", "decimals: 0"),
+        path.read_text(encoding="utf-8").replace("half_up", "down").replace("decimals: 2", "decimals: 0"),
         encoding="utf-8",
     )
 
@@ -180,7 +149,9 @@ def test_the_contents_are_read_without_scoring_again():
 def test_the_shortcut_knows_a_content_of_another_post():
     written = m.to_dict(covenant())
     other = {"id": "2.1", "title": "Leading", "points": 40, "rule": "core.percentage", "from": {"value": "share"}}
-    written["contents"].append({"id": "2", "title": "Staff", "points": 40, "not_applicable": "rescale_sheet", "criteria": [other]})
+    written["contents"].append(
+        {"id": "2", "title": "Staff", "points": 40, "not_applicable": "rescale_sheet", "criteria": [other]}
+    )
     written["posts"] = {"head": ["2"], "clerk": []}
     bloc = cr.load(written, registrations={"covenant": "own", "units": [{"unit": "a", "title": "A", "post": "clerk"}]})
 
@@ -200,15 +171,10 @@ def test_units_that_registered_alike_share_the_shortcut():
     loaded = cr.load(covenant()).covenant
 
     with patch.object(evaluation, "with_figures", wraps=evaluation.with_figures) as ordinary:
-        results = [
-            cr.evaluate(loaded, {"share": number}, unit=f"xa-{number}") for number in range(OFTEN)
-        ]
+        results = [cr.evaluate(loaded, {"share": number}, unit=f"xa-{number}") for number in range(OFTEN)]
         assert ordinary.call_count == MANY_CALLS
 
-    assert (results[-1].points, results[-1].card.unit) == (
-        Fraction(60 * (OFTEN - 1), 100),
-        f"xa-{OFTEN - 1}",
-    )
+    assert (results[-1].points, results[-1].card.unit) == (Fraction(60 * (OFTEN - 1), 100), f"xa-{OFTEN - 1}")
 
 
 def signed(targets, **more):
@@ -216,13 +182,28 @@ def signed(targets, **more):
     written = m.to_dict(covenant()) | {"registration_due": "2026-01-10"}
     slot = {"id": "1.1", "title": "Own", "points": 60, "registered": {"unfilled": "pending", "floors": {"target": 70}}}
     faults = [
-        {"id": fact, "title": fact, "points": 20, "rule": "core.declining", "with": {"each": 5}, "from": {"count": f"registration.{fact}"}}
+        {
+            "id": fact,
+            "title": fact,
+            "points": 20,
+            "rule": "core.declining",
+            "with": {"each": 5},
+            "from": {"count": f"registration.{fact}"},
+        }
         for fact in ("below_floor", "days_late")
     ]
     written["contents"] = [{"id": "1", "title": "Tasks", "points": 100, "criteria": [slot, *faults]}]
     filling = {"rule": "core.achievement", "with": {"target": "registered"}, "from": {"actual": "share"}}
     units = [
-        {"unit": unit, "title": unit, "bloc": unit, "signed": "2026-01-10", "slots": {"1.1": filling}, "targets": {"1.1": {"target": target}}} | more.get(unit, {})
+        {
+            "unit": unit,
+            "title": unit,
+            "bloc": unit,
+            "signed": "2026-01-10",
+            "slots": {"1.1": filling},
+            "targets": {"1.1": {"target": target}},
+        }
+        | more.get(unit, {})
         for unit, target in targets.items()
     ]
     return cr.load(written, registrations={"covenant": "own", "units": units})
@@ -241,7 +222,9 @@ def test_units_with_other_targets_and_blocs_share_the_shortcut():
 
 def test_a_shared_shortcut_leaves_each_unit_its_own_registration():
     targets = {"usual": 75, "low": 60, "late": 75, "guest": 75, "silent": 75}
-    bloc = signed(targets, late={"signed": "2026-01-12"}, guest={"ranked": False, "because": "new"}, silent={"targets": {}})
+    bloc = signed(
+        targets, late={"signed": "2026-01-12"}, guest={"ranked": False, "because": "new"}, silent={"targets": {}}
+    )
     for _ in range(OFTEN):
         cr.evaluate(bloc, {"share": 50}, unit="usual")
 
@@ -265,8 +248,46 @@ def test_a_shared_shortcut_leaves_each_unit_its_own_registration():
     ],
 )
 def test_every_kind_of_value_is_read_alike(what, name):
-    numbers = [50, 0, -0.0, 0.4, 0.5, 0.95, 1, 1.005, 1.5, 5, 7.5, 33.3, 50.0, 57.99999999999999, 0.1 + 0.2, 12.3456789, 99.5, 99.75, 100, 101, -1]
-    others = [10**400, 1e300, float("nan"), float("inf"), True, False, None, 2, "50", "50,5", "50 %", "", Decimal("7.50"), Decimal("NaN"), Fraction(1, 3)]
+    numbers = [
+        50,
+        0,
+        -0.0,
+        0.4,
+        0.5,
+        0.95,
+        1,
+        1.005,
+        1.5,
+        5,
+        7.5,
+        33.3,
+        50.0,
+        57.99999999999999,
+        0.1 + 0.2,
+        12.3456789,
+        99.5,
+        99.75,
+        100,
+        101,
+        -1,
+    ]
+    others = [
+        10**400,
+        1e300,
+        float("nan"),
+        float("inf"),
+        True,
+        False,
+        None,
+        2,
+        "50",
+        "50,5",
+        "50 %",
+        "",
+        Decimal("7.50"),
+        Decimal("NaN"),
+        Fraction(1, 3),
+    ]
     arrays = [np.float64(2.5), np.float32(90.5), np.int64(7), np.bool_(1), [50], {}]
     series = [{name: value} for value in (*numbers, *others, *arrays)]
 
@@ -288,9 +309,7 @@ def test_threads_get_their_own_points(loads):
     cases = [(target, share) for share in range(50) for target in (50, 60, 75, 100)] * 2
 
     with ThreadPoolExecutor(8) as pool:
-        points = list(
-            pool.map(lambda case: cr.evaluate(on_time(case[0]), {"share": case[1]}).points, cases)
-        )
+        points = list(pool.map(lambda case: cr.evaluate(on_time(case[0]), {"share": case[1]}).points, cases))
 
     assert points == [Fraction(60 * share, target) for target, share in cases]
     assert loads.call_count <= 4 * 8
@@ -328,8 +347,7 @@ print(*sys.modules)
     ).stdout.split()
 
     readers = {
-        f"covenant_rules.files.tabular.{name}"
-        for name in ("layout", "headers", "captions", "code_pages", "csv_reader")
+        f"covenant_rules.files.tabular.{name}" for name in ("layout", "headers", "captions", "code_pages", "csv_reader")
     }
     assert "covenant_rules.files.reports.by_id" in imported
     assert readers.isdisjoint(imported)

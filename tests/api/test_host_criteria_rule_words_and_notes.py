@@ -24,7 +24,9 @@ COVENANT = cr.covenant_of("Covenant", [LATE])
 KEY = UUID("65aa9c82-79f2-48b0-8cb4-a0d7d6225675")
 
 
-@given(st.dictionaries(st.sampled_from(["1", "1.1", "1.10", "A", "AA", "TC-01", "count"]), st.integers(0, 9), min_size=1))
+@given(
+    st.dictionaries(st.sampled_from(["1", "1.1", "1.10", "A", "AA", "TC-01", "count"]), st.integers(0, 9), min_size=1)
+)
 def test_criteria_with_one_rule_each_have_their_own_figure(counts):
     covenant = cr.covenant_of("Covenant", (evolve(LATE, id=name) for name in counts))
 
@@ -45,7 +47,10 @@ def test_several_figures_are_named_after_their_parameters_also_under_a_heading()
     ("rule", "measures"),
     [
         ({"rule": "core.percentage"}, {}),
-        ({"rule": "core.achievement", "with_": {"target": 90}}, {"rate": cr.Measure("Rate", "percent", low=0, high=100)}),
+        (
+            {"rule": "core.achievement", "with_": {"target": 90}},
+            {"rate": cr.Measure("Rate", "percent", low=0, high=100)},
+        ),
     ],
 )
 def test_a_percentage_keeps_its_limits(rule, measures):
@@ -56,7 +61,11 @@ def test_a_percentage_keeps_its_limits(rule, measures):
 
 
 def test_a_criterion_like_another_has_its_own_figure():
-    criteria = [LATE, cr.Criterion("absent", "Absent", 10, like="late"), cr.Criterion("lost", "Lost", 10, like="absent")]
+    criteria = [
+        LATE,
+        cr.Criterion("absent", "Absent", 10, like="late"),
+        cr.Criterion("lost", "Lost", 10, like="absent"),
+    ]
 
     assert cr.evaluate(cr.covenant_of("Covenant", criteria), {"late": 1, "absent": 2, "lost": 4}).points == 8 + 6 + 2
 
@@ -100,7 +109,9 @@ def test_the_words_of_a_slot_are_those_of_the_unit():
 
 
 @pytest.mark.parametrize("arithmetic", [False, True])
-@pytest.mark.parametrize(("kind", "shown"), [("text", "HS-1 <b>"), ("markdown", r"HS-1 \<b\>"), ("html", "HS-1 &lt;b&gt;")])
+@pytest.mark.parametrize(
+    ("kind", "shown"), [("text", "HS-1 <b>"), ("markdown", r"HS-1 \<b\>"), ("html", "HS-1 &lt;b&gt;")]
+)
 def test_a_note_is_shown_as_text_and_only_on_request(kind, shown, arithmetic):
     rows = [{"unit": "a", "measure": "late", "value": 2, "note": "HS-1\n<b>"}]
     account = getattr(cr.score(cr.load(COVENANT, reports=rows))["a"].ledger, kind)
@@ -210,11 +221,25 @@ def test_a_note_too_long_for_a_record_is_named_as_such():
 def test_the_advice_on_a_rank_without_limits_works():
     def by_rank(line):
         measures = {"rate": cr.Measure("Rate", "percent", low=0, high=100)}
-        return cr.covenant_of("Covenant", [cr.Criterion("1", "Rank", 10, lines=[cr.Line(award="core.full"), line])], measures=measures, source="Plan")
+        return cr.covenant_of(
+            "Covenant",
+            [cr.Criterion("1", "Rank", 10, lines=[cr.Line(award="core.full"), line])],
+            measures=measures,
+            source="Plan",
+        )
 
     rank = {"bloc": "rank_highest_first", "of": "rate"}
     rows = [{"unit": "a", "rate": 90}, {"unit": "b", "rate": 80}]
-    (problem,) = cr.check(by_rank(cr.Line(bonus="core.exceed_points", with_={"target": 1, "per": 1, "each": 1, "better": "higher", "steps_of": "whole"}, from_={"actual": rank})), reports=rows)
+    (problem,) = cr.check(
+        by_rank(
+            cr.Line(
+                bonus="core.exceed_points",
+                with_={"target": 1, "per": 1, "each": 1, "better": "higher", "steps_of": "whole"},
+                from_={"actual": rank},
+            )
+        ),
+        reports=rows,
+    )
     mended = by_rank(cr.Line(penalty="core.banded", with_={"table": {"< 2": 0, ">= 2": 1}}, from_={"value": rank}))
 
     assert "core.banded" in problem.to_dict()["help"]["en"]
@@ -224,13 +249,23 @@ def test_the_advice_on_a_rank_without_limits_works():
 @pytest.mark.parametrize(("language", "points"), [("vi", "7,5"), ("en", "7.5")])
 def test_the_rows_of_an_account_hold_what_its_text_prints(language, points):
     covenant = cr.covenant_of("Covenant", [evolve(LATE, with_={"each": 2.5}, source="Article 3")])
-    ledger = cr.score(cr.load(covenant, reports=[{"unit": "a", "measure": "late", "value": 1, "note": "March"}]))["a"].ledger
+    ledger = cr.score(cr.load(covenant, reports=[{"unit": "a", "measure": "late", "value": 1, "note": "March"}]))[
+        "a"
+    ].ledger
     account = ledger.to_dict(language=language, notes=True)
     content, criterion, total = json.loads(json.dumps(account.pop("rows")))
     sentences = [line.strip() for line in ledger.text(language, notes=True).splitlines() if line.startswith(" " * 8)]
 
     assert account == ledger.to_dict(notes=True)
-    assert criterion == {"kind": "criterion", "id": "late", "depth": 1, "title": "Late files", "points": points, "standard": "10", "sentences": sentences}
+    assert criterion == {
+        "kind": "criterion",
+        "id": "late",
+        "depth": 1,
+        "title": "Late files",
+        "points": points,
+        "standard": "10",
+        "sentences": sentences,
+    }
     assert (content["kind"], total["kind"], total["points"]) == ("content", "total", points)
     assert "March" not in str(ledger.to_dict(language=language))
 
@@ -257,11 +292,14 @@ def test_an_error_in_a_database_row_names_its_unit_and_measure(columns, place):
 
 # A host's own numbers and keys go in and come out as it means them.
 
+
 @pytest.mark.slow
 @pytest.mark.parametrize("in_filling", [True, False])
 @pytest.mark.parametrize("hundred", [100.0, Decimal(100), Fraction(100)], ids=repr)
 def test_a_unit_exactly_on_its_computed_target_meets_it(hundred, in_filling):
-    covenant = cr.covenant_of("C", [cr.Criterion("1", "Task", 40, registered=m.Slot("pending", with_={"below": "nothing"}))])
+    covenant = cr.covenant_of(
+        "C", [cr.Criterion("1", "Task", 40, registered=m.Slot("pending", with_={"below": "nothing"}))]
+    )
     units = []
     rows = []
     expected = {}

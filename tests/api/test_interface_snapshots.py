@@ -14,7 +14,13 @@ from pathlib import Path
 import pytest
 
 HERE = Path(__file__).parent
-MODULES = ("covenant_rules", "covenant_rules.model", "covenant_rules.plugin", "covenant_rules.testing", "covenant_rules.types")
+MODULES = (
+    "covenant_rules",
+    "covenant_rules.model",
+    "covenant_rules.plugin",
+    "covenant_rules.testing",
+    "covenant_rules.types",
+)
 
 
 def signature(found):

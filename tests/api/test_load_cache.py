@@ -134,7 +134,10 @@ def test_a_file_that_changes_while_it_is_read_is_not_kept(tmp_path):
 
 def test_changed_registrations_and_awards_are_read():
     def conclusion(title, least):
-        classes = [{"id": "good", "title": "Good", "points": f">= {least}"}, {"id": "weak", "title": "Weak", "points": f"< {least}"}]
+        classes = [
+            {"id": "good", "title": "Good", "points": f">= {least}"},
+            {"id": "weak", "title": "Weak", "points": f"< {least}"},
+        ]
         bloc = cr.load(
             covenant(),
             registrations={"covenant": "own", "units": [{"unit": "a", "title": title}]},
@@ -143,7 +146,11 @@ def test_changed_registrations_and_awards_are_read():
         )
         return bloc.registrations[0].title.vi, cr.conclude(cr.score(bloc)).classes["a"]
 
-    assert [conclusion("An", 30), conclusion("Hòa", 30), conclusion("Hòa", 31)] == [("An", "good"), ("Hòa", "good"), ("Hòa", "weak")]
+    assert [conclusion("An", 30), conclusion("Hòa", 30), conclusion("Hòa", 31)] == [
+        ("An", "good"),
+        ("Hòa", "good"),
+        ("Hòa", "weak"),
+    ]
 
 
 def test_a_warning_names_the_folder_that_was_loaded(tmp_path):
@@ -298,7 +305,9 @@ def test_a_drawn_year_is_loaded_as_if_it_were_new(seed):
 @pytest.mark.slow
 def test_a_real_year_is_checked_as_if_it_were_new(pytestconfig, tmp_path):
     folder = copytree(pytestconfig.rootpath / "specs/tien-giang/moi-truong/mau", tmp_path / "year")
-    assert run(["papers", str(folder), "--only", "bien-ban", "--out", str(tmp_path / "papers")]) == 0  # asks for no advice
+    assert (
+        run(["papers", str(folder), "--only", "bien-ban", "--out", str(tmp_path / "papers")]) == 0
+    )  # asks for no advice
     again = [cr.check(folder) for _ in range(2)]
     compiled_definition.RECENT_DEFINITIONS.clear()
 

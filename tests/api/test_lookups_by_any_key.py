@@ -30,7 +30,10 @@ def year(request):
     year = SimpleNamespace(**dict(zip(ROLES, KINDS[request.param], strict=True)))
     late = cr.Criterion(year.criterion, "Late files", 10, rule="core.declining", with_={"each": 2})
     level = cr.Criterion("x", "Level", 10, rule="core.levels", with_={"levels": {year.level: 5, "top": 10}})
-    criteria = [cr.Criterion(year.heading, "Work", 20, criteria=[late, level]), cr.Criterion("y", "Conduct", 10, graded=1)]
+    criteria = [
+        cr.Criterion(year.heading, "Work", 20, criteria=[late, level]),
+        cr.Criterion("y", "Conduct", 10, graded=1),
+    ]
     measures = {year.criterion: cr.Measure("Late", "count", low=0, high=50)}
     year.covenant = cr.covenant_of("Covenant", criteria, measures=measures)
     year.figures = {year.criterion: 3, "x": year.level, "y": 1}
@@ -38,7 +41,11 @@ def year(request):
         year.covenant,
         registrations=m.Registrations("covenant", [m.Registration(year.unit, "An Bình")]),
         reports=[{"unit": year.unit, **year.figures}],
-        awards=cr.Awards("covenant", "rounded", classes=[cr.ClassRule(year.grade, "Good", ">= 5"), cr.ClassRule("weak", "Weak", "< 5")]),
+        awards=cr.Awards(
+            "covenant",
+            "rounded",
+            classes=[cr.ClassRule(year.grade, "Good", ">= 5"), cr.ClassRule("weak", "Weak", "< 5")],
+        ),
     )
     year.standings = cr.score(year.bloc)
     (year.result,) = year.standings
@@ -56,8 +63,17 @@ def titles_in(text):
 
 LOOKUPS = {
     "Standings.get": lambda y: y.standings.get(y.unit) is y.standings[y.unit] is y.result and y.unit in y.standings,
-    "load without registrations": lambda y: cr.score(cr.load(y.covenant, reports=[{"unit": y.unit, **y.figures}]))[y.unit].total == 10,
-    "load long rows": lambda y: cr.score(cr.with_frame(y.bloc, [{"unit": y.unit, "measure": key, "value": value} for key, value in y.figures.items()]))[y.unit].total == 10,
+    "load without registrations": lambda y: (
+        cr.score(cr.load(y.covenant, reports=[{"unit": y.unit, **y.figures}]))[y.unit].total == 10
+    ),
+    "load long rows": lambda y: (
+        cr.score(
+            cr.with_frame(
+                y.bloc, [{"unit": y.unit, "measure": key, "value": value} for key, value in y.figures.items()]
+            )
+        )[y.unit].total
+        == 10
+    ),
     "verify": lambda y: cr.verify(cr.record(y.bloc)).standings[y.unit].total == 10,
     "score_unit": lambda y: cr.score_unit(y.bloc, y.unit).total.exact == 10,
     "evaluate": lambda y: {cr.evaluate(y.bloc, y.figures, unit=y.unit).points for _ in range(50)} == {10},
@@ -65,7 +81,9 @@ LOOKUPS = {
     "rule_in_words": lambda y: "2 points" in cr.rule_in_words(y.bloc, y.criterion, unit=y.unit, language="en"),
     "rule_in_words of a heading": lambda y: titles_in(cr.rule_in_words(y.bloc, y.heading)) == ["Late files", "Level"],
     "describe_targets": lambda y: cr.describe_targets(y.bloc, unit=y.unit) == (),
-    "apply_wording": lambda y: "vắng" in str(cr.apply_wording(cr.definition(y.bloc)["covenant"], y.criterion, "Mỗi lần vắng trừ 1 điểm")),
+    "apply_wording": lambda y: (
+        "vắng" in str(cr.apply_wording(cr.definition(y.bloc)["covenant"], y.criterion, "Mỗi lần vắng trừ 1 điểm"))
+    ),
     "Assumption": lambda y: cr.Assumption("weight", y.criterion, [1]).where == next(y.bloc.covenant.criteria).id,
     "Bloc.at": lambda y: y.bloc.at("final")[y.unit] is y.bloc.reports[0],
     "Policy.title": lambda y: y.bloc.awards.title(y.grade).en == "Good",
@@ -79,7 +97,9 @@ LOOKUPS = {
     "Ledger.markdown": lambda y: titles_in(y.ledger.markdown("en", y.heading)) == ["Late files", "Level"],
     "Ledger.html": lambda y: titles_in(y.ledger.html("en", y.heading, arithmetic=True)) == ["Late files", "Level"],
     "Ledger.chapters": lambda y: [len(chapter.parts) for chapter in y.ledger.chapters(y.heading)] == [2],
-    "Ledger.within": lambda y: [sum(entry.points.exact for entry in y.ledger.within("A", node)) for node in (y.criterion, y.heading)] == [4, 9],
+    "Ledger.within": lambda y: (
+        [sum(entry.points.exact for entry in y.ledger.within("A", node)) for node in (y.criterion, y.heading)] == [4, 9]
+    ),
     "Scenarios.cards": lambda y: y.scenarios.cards[y.unit][0].total.exact == 10,
     "Scenarios.total": lambda y: y.scenarios.total(y.unit, 0).exact == 10,
     "Scenarios.ranks": lambda y: y.scenarios.ranks(y.unit) == [1],
@@ -108,11 +128,19 @@ def public_functions():
         if inspect.isfunction(value):
             yield name, value
         elif inspect.isclass(value):
-            yield from ((f"{name}.{own}", method) for own, method in inspect.getmembers(value, inspect.isfunction) if not own.startswith("_"))
+            yield from (
+                (f"{name}.{own}", method)
+                for own, method in inspect.getmembers(value, inspect.isfunction)
+                if not own.startswith("_")
+            )
 
 
 def test_the_table_has_every_public_function_that_takes_an_id():
-    takers = {name for name, function in public_functions() if {"unit", "who", "criterion", "node"} & set(inspect.signature(function).parameters)}
+    takers = {
+        name
+        for name, function in public_functions()
+        if {"unit", "who", "criterion", "node"} & set(inspect.signature(function).parameters)
+    }
 
     assert takers - set(LOOKUPS) == {"write_form"}
 

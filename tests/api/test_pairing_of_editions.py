@@ -22,17 +22,9 @@ def under(title, heading):
         ({1: under("a", "I"), 2: under("a", "II")}, {1: under("a", "II")}, {2: 1}),
         ({1: under("a", "I")}, {2: under("a", "II")}, {1: 2}),
         ({1: [("a", "I"), ("a", "II")]}, {1: [("a", "I")], 2: [("a", "II")]}, {}),
-        (
-            {1: under("a", "I"), 2: under("a", "II")},
-            {1: under("a", "I"), 2: under("a", "X")},
-            {1: 1},
-        ),
+        ({1: under("a", "I"), 2: under("a", "II")}, {1: under("a", "I"), 2: under("a", "X")}, {1: 1}),
         ({1: under("a", "I"), 2: under("a", "II")}, {1: under("a", "X"), 2: under("a", "Y")}, {}),
-        (
-            {1: under("a", "I"), 2: under("a", "I")},
-            {1: under("a", "X"), 2: under("a", "X")},
-            {1: 1, 2: 2},
-        ),
+        ({1: under("a", "I"), 2: under("a", "I")}, {1: under("a", "X"), 2: under("a", "X")}, {1: 1, 2: 2}),
         ({1: "a", 2: under("a", "I")}, {1: "a", 2: under("a", "I")}, {1: 1, 2: 2}),
         ({1: "a", 2: under("a", "I")}, {2: under("a", "X")}, {}),
     ],
@@ -55,9 +47,7 @@ def test_measures_of_one_title_follow_their_criteria():
 
 
 def with_indicator(title, unit):
-    definition = cr.import_table(
-        f"TT;Nội dung;Điểm\n1;{title};10\n2;Dự họp;10".encode()
-    ).definition()
+    definition = cr.import_table(f"TT;Nội dung;Điểm\n1;{title};10\n2;Dự họp;10".encode()).definition()
     rule = "càng cao càng tốt: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm"
     return cr.load(cr.apply_wording(definition, "1", f"Hỏi “{title} ({unit})”, {rule}")).covenant
 

@@ -52,7 +52,9 @@ def public_functions():
         if inspect.isfunction(value):
             yield name, value
         elif inspect.isclass(value) and module != "covenant_rules.types":
-            for member, method in inspect.getmembers(value, lambda member: inspect.isfunction(member) or inspect.ismethod(member)):
+            for member, method in inspect.getmembers(
+                value, lambda member: inspect.isfunction(member) or inspect.ismethod(member)
+            ):
                 if not member.startswith("_") and is_ours(method):
                     yield f"{name}.{member}", method
 
@@ -71,7 +73,9 @@ def test_every_type_of_a_signature_is_public():
 
 def test_every_documented_error_is_public():
     names = {name for _, name, _ in public_values()} | set(__builtins__)
-    raised = {error for _, function in public_functions() for error in re.findall(r"(\w+Error):", function.__doc__ or "")}
+    raised = {
+        error for _, function in public_functions() for error in re.findall(r"(\w+Error):", function.__doc__ or "")
+    }
     assert "SpecError" in raised
     assert raised <= names
 

@@ -35,7 +35,10 @@ def test_both_checkers_accept_the_guide(npx, tmp_path):
     (tmp_path / "guide.py").write_text("".join(sources), encoding="utf-8")
 
     assert any("covenant_of" in source for source in sources)
-    for checker in ([sys.executable, "-m", "mypy", "--strict"], [npx, "--yes", PYRIGHT, "--pythonpath", sys.executable]):
+    for checker in (
+        [sys.executable, "-m", "mypy", "--strict"],
+        [npx, "--yes", PYRIGHT, "--pythonpath", sys.executable],
+    ):
         process = subprocess.run([*checker, "guide.py"], cwd=tmp_path, capture_output=True, text=True, check=False)
         assert process.returncode == 0, process.stdout + process.stderr
 

@@ -78,7 +78,9 @@ def test_a_record_holds_what_was_scored(bloc):
 
 def test_notes_of_a_web_form_can_be_recorded(bloc):
     """Browsers end lines with two characters, and what is copied into them brings some that nobody sees."""
-    noted = cr.with_frame(bloc, [{"unit": "a", "measure": "n", "value": 3, "note": "m\u1ed9t\r\nhai\u200b\ufeff\u2028ba"}])
+    noted = cr.with_frame(
+        bloc, [{"unit": "a", "measure": "n", "value": 3, "note": "m\u1ed9t\r\nhai\u200b\ufeff\u2028ba"}]
+    )
     assert cr.verify(cr.record(noted)).standings.bloc.at("final")["a"].notes == {"n": "m\u1ed9t\nhai\nba"}
 
 

@@ -7,7 +7,10 @@ import pytest
 import covenant_rules as cr
 from covenant_rules import model as m
 
-CRITERIA = [m.Criterion("1", "On time", 60, rule="core.percentage"), m.Criterion("2", "Late", 40, rule="core.declining", with_={"each": 2})]
+CRITERIA = [
+    m.Criterion("1", "On time", 60, rule="core.percentage"),
+    m.Criterion("2", "Late", 40, rule="core.declining", with_={"each": 2}),
+]
 COVENANT = cr.covenant_of("Covenant", CRITERIA)
 ROWS = [{"unit": unit, "1": rate, "2": 1} for unit, rate in {"An Bình": 95, "Hòa Lợi": 90, "Tân Phú": 80}.items()]
 SLIPPED = [{**ROWS[0], "1": 0.95}, *ROWS[1:]]

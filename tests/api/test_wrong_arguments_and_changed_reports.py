@@ -68,13 +68,7 @@ THREE = f"{BLANK}\nemulation_plan=3"
 
 @pytest.mark.parametrize(
     ("given", "held"),
-    [
-        (np.int64(3), THREE),
-        (np.float64(3), THREE),
-        (Decimal("3.00"), THREE),
-        (pd.NA, BLANK),
-        (pd.NaT, BLANK),
-    ],
+    [(np.int64(3), THREE), (np.float64(3), THREE), (Decimal("3.00"), THREE), (pd.NA, BLANK), (pd.NaT, BLANK)],
     ids=repr,
 )
 def test_numbers_of_numpy_and_blanks_of_pandas_are_read(bloc, given, held):
@@ -86,10 +80,7 @@ def test_a_changed_report_holds_exact_numbers(bloc):
     """`attrs.evolve` lets no float in; other numbers are held as fractions."""
     report = cr.with_frame(bloc, [ROW | {"emulation_plan": 3}]).reports[0]
     assert evolve(report, values={"emulation_plan": np.int64(3)}) == report
-    assert (
-        evolve(report, values={"emulation_plan": Decimal("0.5")}).text
-        == f"{BLANK}\nemulation_plan=0.5"
-    )
+    assert evolve(report, values={"emulation_plan": Decimal("0.5")}).text == f"{BLANK}\nemulation_plan=0.5"
     with pytest.raises(cr.CovenantError, match="E150"):
         evolve(report, values={"emulation_plan": 0.5})
 
@@ -148,7 +139,9 @@ def test_an_error_is_told_in_either_language():
 
 def test_a_fraction_under_a_positive_limit_is_refused_in_a_changed_report():
     measures = {"rate": cr.Measure("Rate", "percent", low=10, high=100, decimals=1)}
-    covenant = cr.covenant_of("Year", [cr.Criterion("x", "X", 10, rule="core.percentage", from_={"value": "rate"})], measures=measures)
+    covenant = cr.covenant_of(
+        "Year", [cr.Criterion("x", "X", 10, rule="core.percentage", from_={"value": "rate"})], measures=measures
+    )
     bloc = cr.load(covenant, reports=[{"unit": "an", "rate": 10}])
     changed = evolve(bloc.reports[0], values={"rate": Fraction("9.5")})
     with pytest.raises(cr.CovenantError, match="E156"):

@@ -50,7 +50,13 @@ def in_two_blocs(policy):
         (flag(quota="percent: 50, of: units, rounding: down, order: rank, ties: none, unused: lost"), "ac"),
         (flag("{rank: 1}", f"{ONE_PLACE}, within: all"), "a"),
         ("withdrawal: move_up\n" + flag("{rank: 1}", facts="withdrawn: [{unit: a, because: x}]"), "bc"),
-        (flag(quota=ONE_PLACE, other='{id: cup, title: C, when: [{points: "> 90"}], quota: {at_most: 1, order: rank, ties: none, unused: flag}}'), "acd"),
+        (
+            flag(
+                quota=ONE_PLACE,
+                other='{id: cup, title: C, when: [{points: "> 90"}], quota: {at_most: 1, order: rank, ties: none, unused: flag}}',
+            ),
+            "acd",
+        ),
     ],
 )
 def test_each_bloc_has_its_own_ranks_and_places(policy, winners):
@@ -83,7 +89,9 @@ def test_a_condition_about_the_wrong_subject_is_named(when, warnings, winners):
     assert given(concluded(UNITS, policy), "flag") == list(winners)
 
 
-@pytest.mark.parametrize(("when", "warnings"), [("award: head", ["W672"]), ("passed: vote", ["W672"]), ("registered: head", [])])
+@pytest.mark.parametrize(
+    ("when", "warnings"), [("award: head", ["W672"]), ("passed: vote", ["W672"]), ("registered: head", [])]
+)
 def test_the_office_and_ballot_of_units_are_not_asked_of_a_person_in_silence(when, warnings):
     policy = election("votes: {a: 6}").replace("facts: {", f"facts: {{{PEOPLE}, registered: {{}}, ")
     policy += f"awards: [{{id: flag, title: F, to: people, when: [{{{when}}}], quota: {{at_most: none}}}}]"
@@ -143,7 +151,10 @@ def test_spoilt_papers_count_for_nobody_and_seats_span_the_blocs(policy, winners
         (election("spoilt: 2, votes: {a: 6}"), ["E883"]),
         (election("spoilt: 8, votes: {a: 0}"), ["E883"]),
         (flag(facts="proposed: {flag: [a]}"), ["W676"]),
-        (flag("{violation: any}", facts="violations: [{unit: a, kind: không phát hiện}, {unit: b, kind: trễ}]"), ["W674"]),
+        (
+            flag("{violation: any}", facts="violations: [{unit: a, kind: không phát hiện}, {unit: b, kind: trễ}]"),
+            ["W674"],
+        ),
         (flag(quota=f"{ONE_PLACE}, except_groups: [g]", facts="groups: {g: []}"), ["E256"]),
         (flag() + "unclassified: [{id: new, title: N, when: []}]", ["E256"]),
         (CLASSES + "unclassified: [{id: new, title: N, when: [{class: good}]}]", ["E872"]),
@@ -201,13 +212,21 @@ def test_a_percentage_is_of_the_periods_in_which_the_criterion_applies():
 
 
 def test_floors_pass_over_the_criteria_of_an_exempt_content():
-    sheet = SHEET + '  - {id: B, title: B, points: 5, not_applicable: drop, criteria: [{id: "3", title: C, points: 5, graded: 1}]}\n'
-    conclusions = over_two_halves(flag('{weakest: {of: criteria, is: ">= 50"}}'), sheet, [("a", "not_applicable:B", "yes")])
+    sheet = (
+        SHEET
+        + '  - {id: B, title: B, points: 5, not_applicable: drop, criteria: [{id: "3", title: C, points: 5, graded: 1}]}\n'
+    )
+    conclusions = over_two_halves(
+        flag('{weakest: {of: criteria, is: ">= 50"}}'), sheet, [("a", "not_applicable:B", "yes")]
+    )
     assert states(conclusions, "flag") == {"a": "given", "b": "open", "c": "refused"}
 
 
 def test_who_is_not_rated_gets_no_class_even_by_a_veto():
-    policy = CLASSES + 'vetoes: [{id: all, title: A, when: []}]\nunclassified: [{id: new, title: N, when: [{months: "0 <..< 6"}]}]'
+    policy = (
+        CLASSES
+        + 'vetoes: [{id: all, title: A, when: []}]\nunclassified: [{id: new, title: N, when: [{months: "0 <..< 6"}]}]'
+    )
     assert states(over_two_halves(policy), "weak") == {"a": "given", "b": "refused", "c": "refused"}
 
 
@@ -217,7 +236,9 @@ def test_a_unit_with_nothing_to_assess_is_in_no_base():
 
 
 def test_a_pending_class_is_open_with_its_reason():
-    conclusions = concluded(UNITS, CLASSES + "unclassified: [{id: wait, title: Waits, pending: true, when: [{rank: 1}]}]")
+    conclusions = concluded(
+        UNITS, CLASSES + "unclassified: [{id: wait, title: Waits, pending: true, when: [{rank: 1}]}]"
+    )
     verdict = conclusions.verdict("good", "a")
     assert (verdict.state, verdict.reasons[0].state, verdict.reasons[0].says.en) == ("open", "open", "Waits")
 
@@ -230,7 +251,10 @@ def test_without_a_list_the_listed_order_waits_for_the_ranks():
     assert given(concluded({"a": 40, "b": 50}, LISTED), "flag") == ["b"]
 
 
-SHARE_CUT = flag('{unit: {points: ">= 50"}}', to="people", facts=PEOPLE) + 'shares: [{id: s, title: S, of: [flag], non_leaders: ">= 50 %", missed: cut}]'
+SHARE_CUT = (
+    flag('{unit: {points: ">= 50"}}', to="people", facts=PEOPLE)
+    + 'shares: [{id: s, title: S, of: [flag], non_leaders: ">= 50 %", missed: cut}]'
+)
 
 
 @pytest.mark.parametrize(("points", "state"), [(None, "open"), (60, "given"), (30, "refused")])

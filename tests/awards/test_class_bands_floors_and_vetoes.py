@@ -96,26 +96,34 @@ def test_discipline_puts_into_the_lowest_class_whatever_the_points() -> None:
     found = concluded({"a": 100, "b": 100}, DECREE, a=1)
 
     assert found.classes == {"a": "khong", "b": "xuat-sac"}
-    assert next(iter(found.verdict("khong", "a").reasons)).says.en == "a veto strikes, and the rules then give this class"
+    assert (
+        next(iter(found.verdict("khong", "a").reasons)).says.en == "a veto strikes, and the rules then give this class"
+    )
 
 
 def test_a_veto_of_the_policy_strikes_as_one_of_the_sheet() -> None:
     """NĐ 335/2025 [S26]: conclusions on corruption in the unit of a manager are a fact of the year, not of the sheet."""
-    text = DECREE + """
+    text = (
+        DECREE
+        + """
 vetoes:
   - {id: tham-nhung, title: {vi: Có tham nhũng, en: Corruption}, when: [{violation: tham-nhung}]}
 facts: {violations: [{unit: a, kind: tham-nhung}]}
 """
+    )
 
     assert concluded({"a": 95, "b": 95}, text).classes == {"a": "khong", "b": "xuat-sac"}
 
 
 def test_a_unit_without_its_sheet_is_not_classified_and_gets_nothing() -> None:
     """Tiền Giang [S5] 5.2: who does not hand in the sheet is not classified."""
-    text = DECREE + """
+    text = (
+        DECREE
+        + """
 awards:
   - {id: giay-khen, title: {vi: Giấy khen, en: Certificate}, when: [], quota: {at_most: none}}
 """
+    )
     found = concluded({"a": ("60", None), "b": 40}, text)
 
     assert found.classes == {"a": None, "b": "khong"}
@@ -172,10 +180,13 @@ def test_a_veto_that_is_not_known_yet_leaves_the_class_open() -> None:
     from covenant_rules.awards.conclude import conclude
     from covenant_rules.scoring.score import score
 
-    text = DECREE + """
+    text = (
+        DECREE
+        + """
 awards:
   - {id: giay-khen, title: {vi: Giấy khen, en: Certificate}, when: [{class: [xuat-sac, tot]}], quota: {at_most: none}}
 """
+    )
     whole = with_policy(bloc({"a": 95, "b": 95}), text)
     reports = tuple(
         evolve(one, values={k: v for k, v in one.values.items() if k != "ky_luat"}) if one.unit == "a" else one
@@ -224,6 +235,7 @@ conditions:
 
 # A class is called out of reach only if no report reaches it.
 
+
 @pytest.mark.parametrize("when_missing", ["pending", "zero", "not_classified"])
 @pytest.mark.parametrize(("least", "is_out_of_reach"), [(8, False), (10, False), (11, True)])
 def test_what_a_missing_figure_forfeits_can_still_be_earned(when_missing, least, is_out_of_reach):
@@ -238,7 +250,10 @@ def test_what_a_missing_figure_forfeits_can_still_be_earned(when_missing, least,
         "measures": {"share": {"title": "Share", "unit": "percent", "low": 0, "high": 100}},
         "contents": [{"id": "1", "title": "Tasks", "points": 10, "criteria": [criterion]}],
     }
-    classes = [{"id": "good", "title": "Good", "points": f">= {least}"}, {"id": "weak", "title": "Weak", "points": f"< {least}"}]
+    classes = [
+        {"id": "good", "title": "Good", "points": f">= {least}"},
+        {"id": "weak", "title": "Weak", "points": f"< {least}"},
+    ]
     awards = {"covenant": "own", "compare": "rounded", "classes": classes}
 
     problems = cr.check(covenant, reports=[{"unit": "a", "share": 100}], awards=awards)

@@ -16,7 +16,9 @@ FREE = "quota: {at_most: none}"
 
 
 def award(name: str, when: str, *, to: str = "units", quota: str = "at_most: none") -> str:
-    return f"  - {{id: {name}, title: {{vi: Cờ {name}, en: Flag {name}}}, to: {to}, when: {when}, quota: {{{quota}}}}}\n"
+    return (
+        f"  - {{id: {name}, title: {{vi: Cờ {name}, en: Flag {name}}}, to: {to}, when: {when}, quota: {{{quota}}}}}\n"
+    )
 
 
 def person(name: str, unit: str) -> str:
@@ -165,7 +167,9 @@ def test_a_veto_by_its_name(names: str, expected: str) -> None:
     assert list(states(found, "co").values()) == expected.split()
 
 
-@pytest.mark.parametrize(("names", "expected"), [("any", "open"), ("ky-luat", "open"), ("x", "refused"), ("[x, ky-luat]", "open")])
+@pytest.mark.parametrize(
+    ("names", "expected"), [("any", "open"), ("ky-luat", "open"), ("x", "refused"), ("[x, ky-luat]", "open")]
+)
 def test_a_veto_that_is_not_known(names: str, expected: str) -> None:
     """While it is open whether a line of the sheet strikes, what asks for it is open, and so is every award of the unit."""
     more = award("co", f"[{{unit: {{veto: {names}}}}}]", to="people") + award("giay", "[]")
@@ -218,10 +222,17 @@ def test_the_rank_of_a_unit_is_that_for_the_award_of_its_people() -> None:
     assert states(concluded({"a": 90, "b": 80}, text), "co")["q"] == "given"
 
 
-@pytest.mark.parametrize(("kind", "expected"), [("running: 2", ["a"]), ("running: 1", ["a", "d"]), ("within: 2", ["a", "b", "d"])])
+@pytest.mark.parametrize(
+    ("kind", "expected"), [("running: 2", ["a"]), ("running: 1", ["a", "d"]), ("within: 2", ["a", "b", "d"])]
+)
 def test_what_somebody_had_earlier_by_its_name_and_in_a_row(kind: str, expected: list[str]) -> None:
     """b had the flag two years ago and another award last year, c the other one alone, d the flag last year alone."""
-    history = {"a": ("co 2025", "co 2024"), "b": ("co 2024", "giay 2025"), "c": ("giay 2025", "giay 2024"), "d": ("co 2025", "giay 2024")}
+    history = {
+        "a": ("co 2025", "co 2024"),
+        "b": ("co 2024", "giay 2025"),
+        "c": ("giay 2025", "giay 2024"),
+        "d": ("co 2025", "giay 2024"),
+    }
     earlier = ", ".join(
         "{{unit: {}, award: {}, year: {}}}".format(unit, *one.split()) for unit, had in history.items() for one in had
     )
@@ -296,7 +307,12 @@ awards:
     found = concluded({"a": 90, "b": 70}, text)
 
     def told(name: str, who: str) -> list[Text]:
-        return [fact.says for reason in found.verdict(name, who).reasons for fact in reason.facts if fact.what in ("class", "award")]
+        return [
+            fact.says
+            for reason in found.verdict(name, who).reasons
+            for fact in reason.facts
+            if fact.what in ("class", "award")
+        ]
 
     assert told("co", "a") == [Text(vi="xếp loại “Tốt”", en="class “Good”")]
     assert told("co", "b") == [Text(vi="xếp loại “Khá”", en="class “Fair”")]

@@ -16,15 +16,7 @@ from covenant_rules.awards.words import condition_text, share_text
 from covenant_rules.formula.quantity import Measure, Quantity
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
-from covenant_rules.model.policy import (
-    AwardRule,
-    Ballot,
-    Denominator,
-    Manner,
-    Policy,
-    Quorum,
-    Share,
-)
+from covenant_rules.model.policy import AwardRule, Ballot, Denominator, Manner, Policy, Quorum, Share
 from covenant_rules.office.docx.account import write_account
 from covenant_rules.office.docx.minutes import write_minutes
 from covenant_rules.office.docx.terms import agreed_terms
@@ -54,14 +46,8 @@ def flag(when):
         ("{not: {rank: '<= 2'}}", "ranks neither first nor second"),
         ("{not: {not: {group: north}}}", "belongs to the group “north”"),
         ("{points: {of: '1', is: '>= 50'}}", "earns 50 points or more in item 1"),
-        (
-            "{not: {earlier: {award: flag, running: 2}}}",
-            "went without “Flag” in at least one of the previous 2 years",
-        ),
-        (
-            "{not: {earlier: {award: flag, within: 2}}}",
-            "did not receive “Flag” in any of the previous 2 years",
-        ),
+        ("{not: {earlier: {award: flag, running: 2}}}", "went without “Flag” in at least one of the previous 2 years"),
+        ("{not: {earlier: {award: flag, within: 2}}}", "did not receive “Flag” in any of the previous 2 years"),
         (
             "{not: {group: [north, south]}}",
             "meets all of the following conditions: (1) does not belong to the group “north”; (2) does not belong to the group “south”",
@@ -81,12 +67,8 @@ def test_a_program_gets_the_terms_that_are_signed(when, clause):
 
 
 def test_every_condition_has_a_clause_and_a_negation():
-    short_forms = {key for key in words("awards") if key.startswith(("asks_", "any_"))} - {
-        "any_value"
-    }
-    needed = {
-        prefix + key.removeprefix("asks_") for prefix, key in product(("", "not_"), short_forms)
-    }
+    short_forms = {key for key in words("awards") if key.startswith(("asks_", "any_"))} - {"any_value"}
+    needed = {prefix + key.removeprefix("asks_") for prefix, key in product(("", "not_"), short_forms)}
 
     assert needed - words("conditions").keys() == set()
 
@@ -157,8 +139,22 @@ def test_a_share_as_a_reader_writes_it(share, text):
     assert share_text(share, "vi") == text
 
 
-BALLOT = Ballot("suy-ton", Text(vi="Suy tôn", en="Vote"), 6, Denominator.MEMBERS, Share(Fraction(1, 2), strict=True), Manner.OPEN, False, Quorum(Share(Fraction(0), strict=False)))
-POLICY = Policy("x", rounded=True, awards=(AwardRule("co", Text(vi="Cờ", en="Flag"), (), None),), ballots=(BALLOT, evolve(BALLOT, id="bau", passes=Share(Fraction(5, 8), strict=False))))
+BALLOT = Ballot(
+    "suy-ton",
+    Text(vi="Suy tôn", en="Vote"),
+    6,
+    Denominator.MEMBERS,
+    Share(Fraction(1, 2), strict=True),
+    Manner.OPEN,
+    False,
+    Quorum(Share(Fraction(0), strict=False)),
+)
+POLICY = Policy(
+    "x",
+    rounded=True,
+    awards=(AwardRule("co", Text(vi="Cờ", en="Flag"), (), None),),
+    ballots=(BALLOT, evolve(BALLOT, id="bau", passes=Share(Fraction(5, 8), strict=False))),
+)
 RANK = Measured("rank", band(1, 1))
 
 
@@ -169,10 +165,26 @@ RANK = Measured("rank", band(1, 1))
         (Measured("points", band(90)), "tổng điểm từ 90 điểm trở lên", "total 90 points or more"),
         (Measured("points", band("90.5")), "tổng điểm từ 90,5 điểm trở lên", "total 90.5 points or more"),
         (Measured("points", band(50), "1.1"), "điểm mục 1.1 từ 50 điểm trở lên", "points of 1.1 50 points or more"),
-        (Measured("percent", band(90)), "tổng điểm đạt từ 90% trở lên so với điểm chuẩn", "total at 90 % or more of the standard points"),
-        (Measured("percent", band(90), "2"), "điểm mục 2 đạt từ 90% trở lên so với điểm chuẩn", "points of 2 at 90 % or more of the standard"),
-        (Measured("weakest", band(90), "criteria"), "mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn", "every criterion at 90 % or more of its standard points"),
-        (Measured("weakest", band(90), "contents"), "mỗi nội dung đạt từ 90% trở lên so với điểm chuẩn", "every content at 90 % or more of its standard points"),
+        (
+            Measured("percent", band(90)),
+            "tổng điểm đạt từ 90% trở lên so với điểm chuẩn",
+            "total at 90 % or more of the standard points",
+        ),
+        (
+            Measured("percent", band(90), "2"),
+            "điểm mục 2 đạt từ 90% trở lên so với điểm chuẩn",
+            "points of 2 at 90 % or more of the standard",
+        ),
+        (
+            Measured("weakest", band(90), "criteria"),
+            "mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn",
+            "every criterion at 90 % or more of its standard points",
+        ),
+        (
+            Measured("weakest", band(90), "contents"),
+            "mỗi nội dung đạt từ 90% trở lên so với điểm chuẩn",
+            "every content at 90 % or more of its standard points",
+        ),
         (Marked("registered", ("co",)), "đăng ký “Cờ”", "registered for “Flag”"),
         (Marked("violation", ("x", "y")), "có vi phạm “x” hoặc “y”", "a violation of kind “x” or “y”"),
         (Marked("violation", (ANY,)), "có vi phạm", "any violation"),
@@ -202,7 +214,16 @@ def test_a_condition_in_words(asked, vi, en):
 
 @pytest.mark.parametrize(
     ("what", "node"),
-    [("weakest", "criteria"), ("weakest", "contents"), ("percent", None), ("percent", "1"), ("points", None), ("points", "1"), ("without_bonus", None), ("months", None)],
+    [
+        ("weakest", "criteria"),
+        ("weakest", "contents"),
+        ("percent", None),
+        ("percent", "1"),
+        ("points", None),
+        ("points", "1"),
+        ("without_bonus", None),
+        ("months", None),
+    ],
 )
 def test_more_than_nothing_of_a_computed_number_is_not_one_or_more(what, node):
     text = condition_text(POLICY, Measured(what, band(0, with_low=False), node))

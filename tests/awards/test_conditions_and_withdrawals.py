@@ -13,7 +13,7 @@ def award(when: str, facts: str = "", more: str = "") -> str:
 awards:
   - {{id: co, title: {{vi: Cờ, en: Flag}}, when: {when}, quota: {FREE}}}
 {more}
-{f'facts: {facts}' if facts else ''}
+{f"facts: {facts}" if facts else ""}
 """
 
 
@@ -130,12 +130,8 @@ facts: {{{section}: [{{unit: a, because: đã được năm trước{where}}}]}}
 """
 
 
-@pytest.mark.parametrize(
-    ("moves", "flag", "commended"), [("stay", [], ["b"]), ("move_up", ["b"], ["b"])]
-)
-def test_a_withdrawal_keeps_the_rank_and_says_who_moves_up(
-    moves: str, flag: list[str], commended: list[str]
-) -> None:
+@pytest.mark.parametrize(("moves", "flag", "commended"), [("stay", [], ["b"]), ("move_up", ["b"], ["b"])])
+def test_a_withdrawal_keeps_the_rank_and_says_who_moves_up(moves: str, flag: list[str], commended: list[str]) -> None:
     """plo.vn 520036: a unit yields the flag; it keeps rank 1, and the next is moved up for that award if declared."""
     found = concluded(UNITS, gone("withdrawn", moves))
 
@@ -144,12 +140,8 @@ def test_a_withdrawal_keeps_the_rank_and_says_who_moves_up(
     assert found.verdict("co", "a").blockers[0].says.en == "withdrew (đã được năm trước)"
 
 
-@pytest.mark.parametrize(
-    ("moves", "flag", "commended"), [("stay", [], ["b"]), ("move_up", ["b"], ["c"])]
-)
-def test_a_late_disqualification_touches_everybody_below(
-    moves: str, flag: list[str], commended: list[str]
-) -> None:
+@pytest.mark.parametrize(("moves", "flag", "commended"), [("stay", [], ["b"]), ("move_up", ["b"], ["c"])])
+def test_a_late_disqualification_touches_everybody_below(moves: str, flag: list[str], commended: list[str]) -> None:
     """Law 06/2022/QH15 ch. VII [S27]: awards are revoked later; whether those below move up is declared."""
     found = concluded(UNITS, gone("disqualified", moves))
 

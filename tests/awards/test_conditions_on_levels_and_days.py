@@ -12,7 +12,9 @@ WORDS = ["kém", "khá", "tốt"]
 
 def year(names, awards):
     definition = covenant([share("rate", 100)], level={"unit": "level", "names": names})
-    return cr.load(definition, reports=[{"unit": f"u-{name}", "rate": 90, "level": name} for name in names], awards=awards)
+    return cr.load(
+        definition, reports=[{"unit": f"u-{name}", "rate": 90, "level": name} for name in names], awards=awards
+    )
 
 
 def asking(limits, **keys):
@@ -77,6 +79,8 @@ def test_words_that_the_measure_lacks_are_refused(condition, code):
 def test_a_day_is_written_as_a_date():
     definition = covenant([share("rate", 100)], sent={"unit": "date", "low": "2026-01-01", "high": "2026-12-31"})
     rows = [{"unit": "an", "rate": 90, "sent": "2026-06-30"}, {"unit": "binh", "rate": 90, "sent": "2026-07-01"}]
-    bloc = cr.load(definition, reports=rows, awards=policy(award("flag", {"measure": {"of": "sent", "is": "<= 2026-06-30"}})))
+    bloc = cr.load(
+        definition, reports=rows, awards=policy(award("flag", {"measure": {"of": "sent", "is": "<= 2026-06-30"}}))
+    )
 
     assert (gets(bloc, "an"), gets(bloc, "binh")) == (("flag",), ())

@@ -55,9 +55,7 @@ def test_other_candidates_are_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     assert "the conditions give a, b" in told.message("en")
 
 
-def test_without_it_the_same_is_concluded(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_without_it_the_same_is_concluded(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     """Nobody needs it: the conclusions are the same, and nobody is asked to install it."""
     standings = score(with_policy(bloc(UNITS), POLICY))
     first = conclude(standings)

@@ -21,7 +21,10 @@ def year(treatment, span, rates, *, exempt_from="1.1", tie_breakers=(), **parts)
     definition["scale"] = 100
     definition["contents"][0]["not_applicable"] = treatment
     marks = [f"@{period['id']}" for period in periods] or [""]
-    rows = [{"unit": unit} | {name + mark: rate for name in ("care", "rate") for mark in marks} for unit, rate in rates.items()]
+    rows = [
+        {"unit": unit} | {name + mark: rate for name in ("care", "rate") for mark in marks}
+        for unit, rate in rates.items()
+    ]
     for mark in ["@h2"] if span == "h2" else marks:
         del rows[0][f"care{mark}"]
     rows[0][f"not_applicable:{exempt_from}{'@h2' if span == 'h2' else ''}"] = "has no clinic"
@@ -110,7 +113,11 @@ def taken(source, link):
     """Return what a province takes of `an`."""
     province = covenant([share("rate", 100)])
     province["measures"] = {"rate": {"title": "Taken", "unit": "number", "low": 0, "high": 100, "decimals": 2}}
-    province["contents"][0]["criteria"][0] |= {"rule": "core.proportional", "with": {"target": 100, "exceed": "stop"}, "from": {"actual": "rate"}}
+    province["contents"][0]["criteria"][0] |= {
+        "rule": "core.proportional",
+        "with": {"target": 100, "exceed": "stop"},
+        "from": {"actual": "rate"},
+    }
     registrations = {"covenant": "k", "units": [{"unit": "an", "title": "an"}]}
     links = {"sources": {"bloc": {"path": "bloc"}}, "figures": {"rate": {"from": "bloc", **link}}}
     return cr.score(cr.load(province, registrations=registrations, links=links, sources={"bloc": source}))["an"].total
@@ -146,10 +153,19 @@ def test_the_report_counts_who_reached_the_standard_that_applies(treatment, span
 
 
 def test_a_criterion_whose_lines_are_out_of_force_triggers_no_veto():
-    dated = {"points": 30, "not_applicable": "rescale", "lines": [{"award": "core.percentage", "from": {"value": "care"}, "valid": {"to": "2026-06-30"}}]}
+    dated = {
+        "points": 30,
+        "not_applicable": "rescale",
+        "lines": [{"award": "core.percentage", "from": {"value": "care"}, "valid": {"to": "2026-06-30"}}],
+    }
     registrations = {"covenant": "k", "units": [{"unit": "an", "title": "An", "active": {"from": "2026-08-01"}}]}
     awards = policy(award("flag"), vetoes=[{"id": "weak", "title": "Weak", "when": [VETOES["percent"]]}])
-    bloc = cr.load(covenant([dated, share("rate", 70)]), registrations=registrations, reports=[{"unit": "an", "rate": 90}], awards=awards)
+    bloc = cr.load(
+        covenant([dated, share("rate", 70)]),
+        registrations=registrations,
+        reports=[{"unit": "an", "rate": 90}],
+        awards=awards,
+    )
 
     assert cr.score(bloc)["an"].total == Fraction(90)
     assert gets(bloc, "an") == ("flag",)
@@ -174,8 +190,14 @@ def test_the_value_of_a_mark_may_be_its_reason(mark):
 @pytest.mark.parametrize("part", ["1.1", "1"])
 def test_a_frame_breaks_ties_alike(part, span):
     bloc = year("rescale_sheet", span, {"an": 80, "binh": 80}, tie_breakers=[{"points": part}])
-    rows = [{"unit": report.unit, "measure": key, "value": str(value)} for report in bloc.reports for key, value in report.values.items()]
-    rows += [{"unit": "an", "measure": f"not_applicable:{mark}", "value": "yes"} for mark in bloc.reports[0].not_applicable]
+    rows = [
+        {"unit": report.unit, "measure": key, "value": str(value)}
+        for report in bloc.reports
+        for key, value in report.values.items()
+    ]
+    rows += [
+        {"unit": "an", "measure": f"not_applicable:{mark}", "value": "yes"} for mark in bloc.reports[0].not_applicable
+    ]
 
     assert pl.DataFrame(cr.score(bloc, pl.DataFrame(rows)))["rank"].to_list() == [1, 1]
 

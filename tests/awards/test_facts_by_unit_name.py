@@ -12,14 +12,19 @@ TITLES = {"a": "UBND xã An Bình", "b": "Xã Tân Hòa", "c": "Phường Tân H
 
 def with_votes(votes, **facts):
     facts["ballots"] = {"Biểu quyết": {"present": 7, "votes": votes}}
-    values = titled(parts({"a": 90, "b": 80, "c": 70}, awards=[award("cup", {"passed": "vote"}, title="Cúp")], facts=facts), **TITLES)
+    values = titled(
+        parts({"a": 90, "b": 80, "c": 70}, awards=[award("cup", {"passed": "vote"}, title="Cúp")], facts=facts),
+        **TITLES,
+    )
     values["awards"] |= {"ballots": [BALLOT], "withdrawal": "stay"}
     return values
 
 
 def test_units_awards_and_ballots_are_called_by_name():
     withdrawn = [{"unit": "P. Tân Hoà", "from": "Cúp", "because": "xin rút"}]
-    conclusions = cr.conclude(cr.score(cr.load(**with_votes({"An Bình": 3, "XÃ TÂN HÒA": 4, "c": 5}, withdrawn=withdrawn))))
+    conclusions = cr.conclude(
+        cr.score(cr.load(**with_votes({"An Bình": 3, "XÃ TÂN HÒA": 4, "c": 5}, withdrawn=withdrawn)))
+    )
     assert [given.unit for given in conclusions.awards if given.name == "cup"] == ["b"]
 
 
@@ -30,7 +35,12 @@ def test_units_that_only_the_reports_name_are_voted_on():
 
 @pytest.mark.parametrize(
     ("votes", "code", "name"),
-    [({"Tân Hòa": 4}, "E484", "Tân Hòa"), ({"a": 1, "An Bình": 4}, "E885", "An Bình"), ({"An Lạc": 4}, "E870", "An Lạc"), ({"An Bình": 9}, "E883", None)],
+    [
+        ({"Tân Hòa": 4}, "E484", "Tân Hòa"),
+        ({"a": 1, "An Bình": 4}, "E885", "An Bình"),
+        ({"An Lạc": 4}, "E870", "An Lạc"),
+        ({"An Bình": 9}, "E883", None),
+    ],
 )
 def test_a_name_that_is_ambiguous_repeated_or_unknown(votes, code, name):
     (error,) = [problem for problem in cr.check(**with_votes(votes)) if problem.severity == "error"]

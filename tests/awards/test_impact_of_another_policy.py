@@ -24,9 +24,7 @@ awards:
 def test_a_higher_limit_costs_a_class_and_an_award() -> None:
     """With 95 for 90 points a unit of 92 falls from excellent to good and loses the flag; one of 96 loses nothing."""
     units = {"a": 92, "b": 96, "c": 60}
-    old, new = (
-        score(with_policy(bloc(units), (DECREE + FLAG).replace("90", limit))) for limit in ("90", "95")
-    )
+    old, new = (score(with_policy(bloc(units), (DECREE + FLAG).replace("90", limit))) for limit in ("90", "95"))
     (found,) = award_changes(Impact(old, new, ())).items()
 
     assert found[0] == "a"
@@ -47,7 +45,9 @@ def test_diff_tells_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> No
     old = SPECS / "nghe-an" / "du-thao" / "2025"
     new = copytree(old, tmp_path / "new")
     policy = (new / "awards.yaml").read_text(encoding="utf-8")
-    (new / "awards.yaml").write_text(policy.replace('">= 90"', '">= 91"').replace("80 ..< 90", "80 ..< 91"), encoding="utf-8")
+    (new / "awards.yaml").write_text(
+        policy.replace('">= 90"', '">= 91"').replace("80 ..< 90", "80 ..< 91"), encoding="utf-8"
+    )
     assert run(["diff", str(old), str(new), "--lang", "vi"]) == 0
     assert "Đơn vị A: xếp loại Hoàn thành xuất sắc nhiệm vụ → Hoàn thành tốt nhiệm vụ" in capsys.readouterr().out
     assert run(["diff", str(old), str(new), "--lang", "en"]) == 0

@@ -133,7 +133,12 @@ def test_a_scenario_keeps_its_weights_without_bonus():
 def test_the_weakest_content_may_lie_above_its_standard():
     line = '{bonus: core.banded, with: {table: {">= 1": 5, otherwise: 0}}, from: {value: c1}}'
     sheet = SHEET.replace("lines:", f"lines:\n          - {line}")
-    award = {"id": "k", "title": "K", "when": [{"weakest": {"of": "contents", "is": ">= 105"}}], "quota": {"at_most": "none"}}
+    award = {
+        "id": "k",
+        "title": "K",
+        "when": [{"weakest": {"of": "contents", "is": ">= 105"}}],
+        "quota": {"at_most": "none"},
+    }
     rows = [{"unit": "a", "c1": 60, "c2": 40, "ky_luat": 0}, {"unit": "b", "c1": 59, "c2": 40, "ky_luat": 0}]
     year = cr.load(sheet.encode(), reports=rows, awards={"covenant": "vi-du", "compare": "exact", "awards": [award]})
     assert given(cr.conclude(cr.score(year)), "k") == ["a"]

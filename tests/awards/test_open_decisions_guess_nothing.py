@@ -65,9 +65,7 @@ def outcome(found) -> dict[tuple[str, str], str]:
 @pytest.mark.bulk
 @few
 @for_all(blocs, st.data(), st.sampled_from([POLICY, SHARED]))
-def test_what_is_decided_stays_so_whatever_arrives(
-    units: dict[str, str], data: st.DataObject, text: str
-) -> None:
+def test_what_is_decided_stays_so_whatever_arrives(units: dict[str, str], data: st.DataObject, text: str) -> None:
     """While evidence of units is missing, a decision that is not open is that of every completion."""
     missing = data.draw(st.sets(st.sampled_from(sorted(units)), min_size=1))
     full = with_policy(bloc(units), text)
@@ -113,9 +111,7 @@ def worlds(given: list[Candidate]) -> list[list[Candidate]]:
 @pytest.mark.bulk
 @settings(max_examples=40, deadline=None)
 @for_all(candidates(), st.integers(0, 3), st.integers(0, 1), st.sampled_from(list(Ties)))
-def test_a_quota_decides_only_what_every_world_decides(
-    given: list[Candidate], low: int, more: int, ties: Ties
-) -> None:
+def test_a_quota_decides_only_what_every_world_decides(given: list[Candidate], low: int, more: int, ties: Ties) -> None:
     """A place is given or refused only if it is so in every way in which the open things may turn out."""
     decided = {one.who: one.state for one in select(given, low, low + more, ties)}
     for world in worlds(given):
@@ -131,8 +127,7 @@ def test_a_quota_decides_only_what_every_world_decides(
 def test_a_selection_by_hand() -> None:
     """Five with 9, 7, 7, 5 and 1 for three places: the first three; for two, the equals at the cut by `ties`."""
     five = [
-        Candidate(who, True, Interval.point(Fraction(key)))
-        for who, key in zip("abcde", (9, 7, 7, 5, 1), strict=True)
+        Candidate(who, True, Interval.point(Fraction(key))) for who, key in zip("abcde", (9, 7, 7, 5, 1), strict=True)
     ]
 
     def taken(places: int, ties: Ties) -> str:

@@ -40,34 +40,25 @@ OUTCOMES = {
     "a settled tie": (TIED, awards() + CHOICE, []),
     "a tie that the rules leave vacant": (TIED, awards(ties="none"), []),
     "nobody has the points": (RANKED, awards("{rank: 1}, {points: '>= 98'}"), []),
-    "only the leader has the points": (
-        RANKED,
-        awards(praise="{rank: 2..3}, {points: '>= 96'}"),
-        [],
-    ),
+    "only the leader has the points": (RANKED, awards(praise="{rank: 2..3}, {points: '>= 96'}"), []),
     "a report is missing": (RANKED | {"d": (None, 40)}, awards(CLEAN_LEADER) + LATE, []),
     "the flag passes on": (RANKED, awards("{rank: '>= 1'}, {not: {violation: any}}") + LATE, []),
     "a late leader": (RANKED, awards(CLEAN_LEADER) + LATE, ["W688 b"]),
     "a named condition": (
         RANKED,
-        awards("{holds: dau}")
-        + f"conditions: [{{id: dau, title: Đầu, when: [{CLEAN_LEADER}]}}]\n"
-        + LATE,
+        awards("{holds: dau}") + f"conditions: [{{id: dau, title: Đầu, when: [{CLEAN_LEADER}]}}]\n" + LATE,
         ["W688 b"],
     ),
     "a vote for the third": (
         RANKED,
-        awards("{rank: 1}, {passed: bau}")
-        + BALLOT % 4
-        + "facts: {ballots: {bau: {present: 4, votes: {c: 3}}}}",
+        awards("{rank: 1}, {passed: bau}") + BALLOT % 4 + "facts: {ballots: {bau: {present: 4, votes: {c: 3}}}}",
         ["W688 c"],
     ),
     "a joint leader gets nothing": (TIED, awards(praise="{rank: 2..3}") + CHOICE, ["W689 a"]),
     "a joint leader is excluded": (TIED, awards(praise="{not: {rank: 1}}") + CHOICE, ["W689 a"]),
     "a worse rank wins by its group": (
         RANKED,
-        awards(praise="{any: [{rank: 2}, {all: [{group: nui}, {rank: '<= 4'}]}]}")
-        + "facts: {groups: {nui: [d]}}",
+        awards(praise="{any: [{rank: 2}, {all: [{group: nui}, {rank: '<= 4'}]}]}") + "facts: {groups: {nui: [d]}}",
         [],
     ),
     "a place that the rules pass on": (
@@ -122,11 +113,7 @@ ELECTIONS = {
     "no majority": (election(counted("b: 3, c: 3")).replace(">= 1 %", "> 50 %"), [], []),
     "a condition bars it": (election(counted("b: 6"), when="{rank: 1}"), [], []),
     "a rule bars another": (election(counted("a: 6"), when="{not: {award: co}}"), [], []),
-    "it is disqualified too": (
-        election(counted("b: 6"), more="disqualified: [{unit: b, because: sai}], "),
-        [],
-        [],
-    ),
+    "it is disqualified too": (election(counted("b: 6"), more="disqualified: [{unit: b, because: sai}], "), [], []),
 }
 
 
@@ -138,24 +125,18 @@ def test_an_election_that_a_withdrawal_from_everything_undoes_is_questioned(name
     assert questioned(conclusions) == expected
 
 
-@pytest.mark.parametrize(
-    ("praise", "expected"), [("{not: {award: co}}", ["W690 d"]), (NEXT_BEST, [])]
-)
+@pytest.mark.parametrize(("praise", "expected"), [("{not: {award: co}}", ["W690 d"]), (NEXT_BEST, [])])
 def test_an_unranked_unit_that_takes_a_place_is_questioned(praise, expected):
     year = bloc(RANKED)
     first, *others = year.registrations
-    year = evolve(
-        year, registrations=(evolve(first, ranked=False, unranked_because="mới"), *others)
-    )
+    year = evolve(year, registrations=(evolve(first, ranked=False, unranked_because="mới"), *others))
     year = with_policy(year, awards(praise=praise, order="points"))
     assert questioned(cr.conclude(cr.score(year))) == expected
 
 
 @pytest.mark.parametrize(("second", "is_warned"), [("kha", True), ("[tot, kha]", False)])
 def test_two_classes_at_once_are_questioned(second, is_warned):
-    classes = (
-        "classes: [{id: tot, title: Tốt, points: '>= 90'}, {id: kha, title: Khá, points: '< 90'}]"
-    )
+    classes = "classes: [{id: tot, title: Tốt, points: '>= 90'}, {id: kha, title: Khá, points: '< 90'}]"
     policy = awards(f"{{class: tot}}, {{class: {second}}}") + classes
     assert ("W692" in codes(bloc(RANKED), policy)) is is_warned
 
@@ -167,12 +148,9 @@ def surprising(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "command",
-    ["check", "awards", "score --format json", "record --out x.json", "papers --only bien --out x"],
+    "command", ["check", "awards", "score --format json", "record --out x.json", "papers --only bien --out x"]
 )
-def test_commands_show_the_warning_once_and_succeed(
-    surprising, command, capsys, monkeypatch, tmp_path
-):
+def test_commands_show_the_warning_once_and_succeed(surprising, command, capsys, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
     assert run([*command.split(), surprising, "--lang", "en"]) == 0
     assert "".join(capsys.readouterr()).count("warning[W689]") == 1
@@ -196,9 +174,7 @@ def of_units(*units, members):
     """Return the warnings about mergers and ballots in a year of a, b and further *units*."""
     listed = [{"title": unit["unit"], **unit} for unit in ({"unit": "a"}, {"unit": "b"}, *units)]
     policy = "covenant: vi-du\ncompare: rounded\n" + awards("{passed: bau}") + BALLOT % members
-    year = cr.load(
-        SHEET.encode(), registrations={"covenant": "vi-du", "units": listed}, awards=policy.encode()
-    )
+    year = cr.load(SHEET.encode(), registrations={"covenant": "vi-du", "units": listed}, awards=policy.encode())
     return {warning.code for warning in year.warnings} & {"W441", "W687"}
 
 
@@ -227,9 +203,7 @@ def test_only_a_unit_that_is_merged_in_full_must_go():
 @pytest.fixture(scope="module")
 def workbook(tmp_path_factory):
     folder = tmp_path_factory.mktemp("workbook")
-    write_year(
-        folder / "yaml", awards() + "withdrawal: move_up\ndisqualification: move_up\n" + BALLOT % 3
-    )
+    write_year(folder / "yaml", awards() + "withdrawal: move_up\ndisqualification: move_up\n" + BALLOT % 3)
     assert run(["sheet", str(folder / "yaml"), "--out", str(folder / "covenant.xlsx")]) == 0
     return folder
 
@@ -273,9 +247,7 @@ def test_a_unit_leaves_the_running_in_excel(workbook, tmp_path, section, text, c
     ],
 )
 def test_a_line_that_may_mean_one_award_or_all_is_refused(workbook, tmp_path, section, text):
-    assert [problem.code for problem in cr.check(with_cell(workbook, tmp_path, section, text))] == [
-        "E691"
-    ]
+    assert [problem.code for problem in cr.check(with_cell(workbook, tmp_path, section, text))] == ["E691"]
 
 
 @pytest.mark.slow
@@ -304,11 +276,7 @@ def test_a_merged_row_is_found_by_its_name(workbook, tmp_path):
     units["A6"] = "Xã Mới"
     units.cell(6, [cell.value for cell in units[1]].index("merged_from") + 1, "Xã A, Xã B")
     book.save(tmp_path / "covenant.xlsx")
-    named = [
-        warning.values["former"].vi
-        for warning in cr.load(tmp_path).warnings
-        if warning.code == "W441"
-    ]
+    named = [warning.values["former"].vi for warning in cr.load(tmp_path).warnings if warning.code == "W441"]
     assert named == ["Xã A", "Xã B"]
 
 

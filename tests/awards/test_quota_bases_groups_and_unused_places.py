@@ -127,7 +127,10 @@ def test_what_a_place_without_a_quota_says() -> None:
     found = concluded({"a": 99, "z": (None, "38")}, awards(award("at_most: none", when='[{points: ">= 50"}]')))
     had, waits = (found.verdict("co", unit).reasons[-1] for unit in ("a", "z"))
 
-    assert (had.says.vi, had.says.en) == ("đủ điều kiện, không giới hạn số lượng", "meets the conditions; there is no quota")
+    assert (had.says.vi, had.says.en) == (
+        "đủ điều kiện, không giới hạn số lượng",
+        "meets the conditions; there is no quota",
+    )
     assert had.change is None
     assert (waits.says.vi, waits.says.en) == ("điều kiện chưa xác định hết", "the conditions are not all decided")
     assert (waits.change.vi, waits.change.en) == ("cần đủ số liệu", "all evidence is needed")
@@ -145,7 +148,11 @@ def test_what_a_place_without_a_quota_says() -> None:
         # 20 % of 10 and of 5.
         ("percent: 20, of: staff", "{staff: {u1: 5, u2: 5, u3: 5}, groups: {x: [u1, u2], y: [u3, u4]}}", "u1 u2 u3"),
         # Of two and of one that are registered in each group, half of them: 1 and 0.5.
-        ("percent: 50, of: registered co", "{registered: {co: [u2, u3, u5]}, groups: {x: [u1, u2, u3], y: [u4, u5]}}", "u1"),
+        (
+            "percent: 50, of: registered co",
+            "{registered: {co: [u2, u3, u5]}, groups: {x: [u1, u2, u3], y: [u4, u5]}}",
+            "u1",
+        ),
         # u1 to u5 are good: three of x, two of y; 34 % of 3 is 1.02, of 2 is 0.68.
         ("percent: 34, of: class tot, counted: before", "{groups: {x: [u1, u2, u3, u6], y: [u4, u5, u7]}}", "u1"),
         ("percent: 34, of: class tot, counted: after", "{groups: {x: [u1, u2, u3, u6], y: [u4, u5, u7]}}", "u1"),
@@ -168,7 +175,9 @@ def test_each_group_and_those_of_none_have_a_quota_of_their_own(quota: str, fact
         (None, "x: [u1], y: [u2]", "u1p1 u1p2 u1p3"),  # half of 7
     ],
 )
-def test_people_belong_to_a_group_by_themselves_or_by_their_unit(within: str | None, groups: str, expected: str) -> None:
+def test_people_belong_to_a_group_by_themselves_or_by_their_unit(
+    within: str | None, groups: str, expected: str
+) -> None:
     """A person who is named in a group is of it, another of the group of its unit; with `unit`, of the unit."""
     quota = "percent: 50, of: people, rounding: down, order: listed, ties: none, unused: lost"
     text = awards(
@@ -179,9 +188,13 @@ def test_people_belong_to_a_group_by_themselves_or_by_their_unit(within: str | N
     assert given(concluded(ranked(2), text), "co") == expected.split()
 
 
-def excellent(units: dict[str, object], base: str, counted: str = "after", within: str = "", more: str = "") -> dict[str, str]:
+def excellent(
+    units: dict[str, object], base: str, counted: str = "after", within: str = "", more: str = ""
+) -> dict[str, str]:
     """Return the states of those who are, or may be, excellent."""
-    text = DECREE.replace("BASE", base).replace("COUNTED", counted).replace("unused: lost", f"unused: lost{within}") + more
+    text = (
+        DECREE.replace("BASE", base).replace("COUNTED", counted).replace("unused: lost", f"unused: lost{within}") + more
+    )
     return {who: state for who, state in states(concluded(units, text), "xuat-sac").items() if state != "refused"}
 
 
@@ -279,14 +292,22 @@ def test_a_unit_without_a_class_has_no_place_for_its_people() -> None:
     """A unit that is not classified has none of the amounts that classes have."""
     text = awards(award(BY_CLASS, to="people"), facts=f"{{{people(u1=2, u2=1)}}}", more=CLASSES)
 
-    assert list(states(concluded({"u1": ("60", None), "u2": 90}, text), "co").values()) == ["refused", "refused", "given"]
+    assert list(states(concluded({"u1": ("60", None), "u2": 90}, text), "co").values()) == [
+        "refused",
+        "refused",
+        "given",
+    ]
 
 
 @pytest.mark.parametrize(("counted", "count"), [("before", 3), ("after", 1)])
 def test_the_members_of_a_class_before_and_after_its_own_cut(counted: str, count: int) -> None:
     """Of three units with the points of the class its quota takes one: an award counts three of them, or one."""
-    classes = CLASSES.replace('">= 95"', '">= 97", otherwise: kha, quota: {at_most: 1, order: rank, ties: none, unused: lost}')
-    text = awards(award(f"percent: 100, of: class tot, counted: {counted}, {CUT}"), more=classes.replace("< 95", "< 97"))
+    classes = CLASSES.replace(
+        '">= 95"', '">= 97", otherwise: kha, quota: {at_most: 1, order: rank, ties: none, unused: lost}'
+    )
+    text = awards(
+        award(f"percent: 100, of: class tot, counted: {counted}, {CUT}"), more=classes.replace("< 95", "< 97")
+    )
 
     assert given(concluded(ranked(5), text), "co") == [f"u{n}" for n in range(1, count + 1)]
 
@@ -296,7 +317,9 @@ def test_the_members_of_a_class_before_and_after_its_own_cut(counted: str, count
 
 def heir(*donors: str, units: dict[str, object], own: str = "at_most: 1", facts: str = "{}", within: str = "") -> str:
     """Return the states of the units on the award that inherits, in their order."""
-    text = awards(*donors, award(f"{own}, {BY_POINTS}{within}", when="[{not: {registered: a}}]", name="bang"), facts=facts)
+    text = awards(
+        *donors, award(f"{own}, {BY_POINTS}{within}", when="[{not: {registered: a}}]", name="bang"), facts=facts
+    )
     return " ".join(states(concluded(units, text), "bang").values())
 
 
@@ -415,9 +438,21 @@ VOTED = "order: votes, ballot: phieu, ties: none, unused: lost"
         ("at_most: 4, order: listed, ties: none, unused: lost", "{registered: {co: [u4, u2, u1]}}", "u1 u2 u3 u4"),
         ("at_most: 3, order: listed, ties: none, unused: lost", "{registered: {co: [u4]}}", "u4"),  # u1 to u3 are equal
         ("at_most: 2, order: listed, ties: none, unused: lost", "{registered: {giay: [u4, u3]}}", "u1 u2"),
-        ("at_most: 2, order: listed, ties: none, unused: lost", "{proposed: {co: [u3, u4]}, registered: {co: [u1, u2]}}", "u3 u4"),
-        (f"at_most: 2, {VOTED}", "{ballots: {khac: {present: 9, votes: {u1: 9, u2: 9}}, phieu: {present: 9, votes: {u4: 1, u3: 2}}}}", "u3 u4"),
-        (f"at_most: 3, {VOTED}", "{ballots: {phieu: {present: 9, votes: {u4: 1, u3: 2}}}}", "u3 u4"),  # no vote is no vote
+        (
+            "at_most: 2, order: listed, ties: none, unused: lost",
+            "{proposed: {co: [u3, u4]}, registered: {co: [u1, u2]}}",
+            "u3 u4",
+        ),
+        (
+            f"at_most: 2, {VOTED}",
+            "{ballots: {khac: {present: 9, votes: {u1: 9, u2: 9}}, phieu: {present: 9, votes: {u4: 1, u3: 2}}}}",
+            "u3 u4",
+        ),
+        (
+            f"at_most: 3, {VOTED}",
+            "{ballots: {phieu: {present: 9, votes: {u4: 1, u3: 2}}}}",
+            "u3 u4",
+        ),  # no vote is no vote
         (f"at_most: 2, {VOTED}", "{ballots: {khac: {present: 9, votes: {u1: 9, u2: 8}}}}", ""),
     ],
 )
@@ -512,5 +547,8 @@ def test_more_registered_than_places(quota: str, registered: int, places: int | 
 def test_without_registrations_there_is_no_conflict() -> None:
     """Registrations that are not written, and those of people, are held against no place."""
     assert concluded(ranked(3), awards(award(f"at_most: 1, {CUT}"))).conflicts == ()
-    text = awards(award(f"at_most: 1, {CUT}".replace("rank", "listed"), to="people"), facts=f"{{{people(u1=2)}, registered: {{co: [u1p1, u1p2]}}}}")
+    text = awards(
+        award(f"at_most: 1, {CUT}".replace("rank", "listed"), to="people"),
+        facts=f"{{{people(u1=2)}, registered: {{co: [u1p1, u1p2]}}}}",
+    )
     assert concluded(ranked(3), text).conflicts == ()

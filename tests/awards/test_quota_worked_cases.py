@@ -43,7 +43,9 @@ def test_a_fifth_of_the_units(units: int, rounding: str, wanted: int) -> None:
     assert given(found, "danh-hieu") == [f"u{n}" for n in range(1, wanted + 1)]
 
 
-@pytest.mark.parametrize(("percent", "units", "wanted"), [(5, 20, 1), (5, 19, 0), (10, 20, 2), (10, 19, 1), (40, 5, 2), (40, 4, 1)])
+@pytest.mark.parametrize(
+    ("percent", "units", "wanted"), [(5, 20, 1), (5, 19, 0), (10, 20, 2), (10, 19, 1), (40, 5, 2), (40, 4, 1)]
+)
 def test_ratios_of_the_army_and_the_militia(percent: int, units: int, wanted: int) -> None:
     """TT 57/2020/TT-BQP [S36]: 5 % and 10 % of units; TT 151/2018 [S41]: 40 % of the strength; each at its limit."""
     quota = f"{{percent: {percent}, of: units, rounding: down, order: rank, ties: none, unused: lost}}"
@@ -199,9 +201,7 @@ def test_one_flag_and_two_commendations_for_five_units() -> None:
     assert bloc_awards({"a": 95, "b": 90, "c": 85, "d": 80, "e": 75}, "none") == (["a"], ["b", "c"])
 
 
-@pytest.mark.parametrize(
-    ("ties", "wanted"), [("all", ["b", "c", "d"]), ("none", ["b"]), ("undecided", ["b"])]
-)
+@pytest.mark.parametrize(("ties", "wanted"), [("all", ["b", "c", "d"]), ("none", ["b"]), ("undecided", ["b"])])
 def test_equals_at_the_cut_as_declared(ties: str, wanted: list[str]) -> None:
     """Two equals for the last place: all are taken, none is, or it stays open; never one of them by chance."""
     units = {"a": 95, "b": 90, "c": 85, "d": 85, "e": 75}
@@ -247,7 +247,9 @@ def test_places_are_sure_where_no_evidence_can_change_them() -> None:
 
 
 @pytest.mark.parametrize(("unused", "warnings", "winners"), [("lost", ["W872"], []), ("heir", [], ["u1"])])
-def test_a_quota_of_zero_is_only_warned_of_where_it_inherits_no_place(unused: str, warnings: list[str], winners: list[str]) -> None:
+def test_a_quota_of_zero_is_only_warned_of_where_it_inherits_no_place(
+    unused: str, warnings: list[str], winners: list[str]
+) -> None:
     heir = f"  - {{id: heir, title: Heir, when: [], quota: {FIFTH.replace('ROUNDING', 'down')}}}\n"
     text = award(f"{{at_most: 1, order: rank, ties: none, unused: {unused}}}", "[{points: '>= 100'}]", heir)
 

@@ -54,7 +54,14 @@ def in_june(policy):
 
 @pytest.mark.parametrize(
     "second",
-    ["{not: {award: flag}}", "{not: {any: [{award: flag}, {points: '< 10'}]}}", "{rank: 2..3}", "{not: {rank: 1}}", "{points: '< 98'}", "{class: good}"],
+    [
+        "{not: {award: flag}}",
+        "{not: {any: [{award: flag}, {points: '< 10'}]}}",
+        "{rank: 2..3}",
+        "{not: {rank: 1}}",
+        "{points: '< 98'}",
+        "{class: good}",
+    ],
 )
 def test_the_flags_winner_is_no_loser_of_a_lesser_award(second):
     policy = "awards:\n" + award("Flag", "{rank: 1}") + award("Letter", second)
@@ -67,14 +74,21 @@ def test_the_flags_winner_is_no_loser_of_a_lesser_award(second):
 def test_a_leader_with_a_lesser_award_is_told_why_it_has_no_flag():
     policy = "awards:\n" + award("Letter", "{rank: 1}") + award("Flag", "{rank: 1}, {points: '> 99'}")
 
-    assert minutes(policy)[2].startswith("a ranks first but is not proposed for “Flag”, because it does not have a total")
+    assert minutes(policy)[2].startswith(
+        "a ranks first but is not proposed for “Flag”, because it does not have a total"
+    )
 
 
 def test_the_flags_winner_is_told_why_it_is_not_head():
-    policy = "awards:\n" + award("Flag", "{rank: 1}") + VOTE + """
+    policy = (
+        "awards:\n"
+        + award("Flag", "{rank: 1}")
+        + VOTE
+        + """
 elections: [{id: head, title: Head, ballot: vote, seats: 1, ties: undecided, when: [{not: {award: flag}}]}]
 facts: {ballots: {vote: {present: 5, votes: {a: 5}}}}
 """
+    )
 
     assert minutes(policy, kind="election") == [
         "Head: nobody",
@@ -117,11 +131,15 @@ facts:
 
 
 def test_a_unit_that_is_barred_twice_is_still_told():
-    policy = "awards:\n" + award("Praise", "{points: '>= 80'}", places=None) + """
+    policy = (
+        "awards:\n"
+        + award("Praise", "{points: '>= 80'}", places=None)
+        + """
 withdrawal: stay
 disqualification: stay
 facts: {withdrawn: [{unit: d, because: merger}], disqualified: [{unit: d, because: fraud}]}
 """
+    )
 
     assert minutes(policy) == ["Praise: a; b; c", "d does not get “Praise”: withdrew (merger)"]
 
@@ -137,7 +155,9 @@ def test_a_veto_is_told_once_in_a_year_without_classes():
 def test_those_below_a_full_class_share_a_sentence_and_their_accounts_name_the_rival():
     year = Year(scored(UNITS, classes(f"quota: {quota(1)}")), "en")
 
-    assert year.decisions("class")[2:] == ["b; c: The points suffice for “Best”, but the quota of 1 is filled by those who rank higher"]
+    assert year.decisions("class")[2:] == [
+        "b; c: The points suffice for “Best”, but the quota of 1 is filled by those who rank higher"
+    ]
     assert "ahead are a" in year.own_reasons("c")[0]
 
 
@@ -151,12 +171,17 @@ def test_the_order_of_a_class_moves_nobody_up_for_a_withdrawal():
 def test_an_open_tie_does_not_fill_a_class():
     remarks = minutes(classes(f"quota: {quota(1)}"), UNITS | {"b": 99}, "class")
 
-    assert remarks[-1] == "c: The points suffice for “Best”, but the quota of 1 has fewer places than there are candidates who rank higher"
+    assert (
+        remarks[-1]
+        == "c: The points suffice for “Best”, but the quota of 1 has fewer places than there are candidates who rank higher"
+    )
 
 
 def test_at_mid_year_nobody_has_lost_an_award():
     policy = "awards:\n" + award("Flag", "{rank: 1}, {reported: summary}") + award("Letter", "{rank: '>= 1'}")
-    year = in_june(f"{policy}{REPORT}withdrawal: stay\nfacts: {{reports: {{summary: {{}}}}, withdrawn: [{{unit: a, because: merger}}]}}")
+    year = in_june(
+        f"{policy}{REPORT}withdrawal: stay\nfacts: {{reports: {{summary: {{}}}}, withdrawn: [{{unit: a, because: merger}}]}}"
+    )
 
     assert year.decisions("award") == ["Letter (half-year, provisional): b"]
     assert year.own_reasons("a") == []
@@ -168,8 +193,14 @@ def test_at_mid_year_nobody_has_lost_an_award():
     ("policy", "units"),
     [
         (classes("when: [{reported: summary}]"), "a; b; c"),
-        (classes("when: []") + "vetoes: [{id: v, title: Silent, when: [{not: {reported: summary}}]}]\n", "a; b; c; d; e"),
-        (classes("when: []") + "unclassified: [{id: u, title: Silent, when: [{not: {reported: summary}}]}]\n", "a; b; c; d; e"),
+        (
+            classes("when: []") + "vetoes: [{id: v, title: Silent, when: [{not: {reported: summary}}]}]\n",
+            "a; b; c; d; e",
+        ),
+        (
+            classes("when: []") + "unclassified: [{id: u, title: Silent, when: [{not: {reported: summary}}]}]\n",
+            "a; b; c; d; e",
+        ),
     ],
 )
 def test_at_mid_year_no_class_blames_a_unit_for_decembers_report(policy, units):
@@ -180,7 +211,9 @@ def test_at_mid_year_no_class_blames_a_unit_for_decembers_report(policy, units):
 
 
 def test_at_mid_year_a_class_keeps_its_other_reasons():
-    year = in_june(classes("when: [{reported: summary}, {points: '>= 99'}]") + f"{REPORT}facts: {{reports: {{summary: {{}}}}}}")
+    year = in_june(
+        classes("when: [{reported: summary}, {points: '>= 99'}]") + f"{REPORT}facts: {{reports: {{summary: {{}}}}}}"
+    )
     (reason,) = year.own_reasons("b")
 
     assert "99 points or more" in reason
@@ -197,7 +230,9 @@ def test_a_part_of_the_year_has_no_awards_to_explain():
 
 
 def test_a_program_gets_the_sentences_that_are_signed():
-    policy = "awards:\n" + award("Flag", "{rank: '>= 1'}, {reported: summary}") + award("Letter", "{not: {award: flag}}")
+    policy = (
+        "awards:\n" + award("Flag", "{rank: '>= 1'}, {reported: summary}") + award("Letter", "{not: {award: flag}}")
+    )
     year = Year(scored(UNITS, f"{policy}{REPORT}facts: {{reports: {{summary: {{b: 2026-12-01}}}}}}"), "vi")
     sentences = year.conclusions.why("a", paper="account").splitlines()
 
@@ -262,7 +297,9 @@ def test_a_note_that_says_more_than_the_kind_stands_beside_it():
     assert "violation “fire” (two hectares)" in refusal_for("kind: fire, note: two hectares")
 
 
-@pytest.mark.parametrize(("title", "words"), [("Discipline", "“Discipline” (Khiển trách)"), ("Khiển trách", "“Khiển trách”)")])
+@pytest.mark.parametrize(
+    ("title", "words"), [("Discipline", "“Discipline” (Khiển trách)"), ("Khiển trách", "“Khiển trách”)")]
+)
 def test_a_typed_violation_keeps_the_title_of_its_veto_unless_that_repeats_it(title, words):
     veto = f"vetoes: [{{id: veto, title: {title}, when: [{{violation: khien-trach}}]}}]\n"
 
@@ -277,7 +314,13 @@ facts: {groups: {offices: [a, c], communes: [b, d, e]}, violations: [{unit: a, k
 
 @pytest.mark.parametrize(
     "communes",
-    ["{group: communes}", "{not: {group: offices}}", "{holds: rural}", "{all: [{group: communes}, {points: '> 1'}]}", "{any: [{group: communes}, {not: {group: offices}}]}"],
+    [
+        "{group: communes}",
+        "{not: {group: offices}}",
+        "{holds: rural}",
+        "{all: [{group: communes}, {points: '> 1'}]}",
+        "{any: [{group: communes}, {not: {group: offices}}]}",
+    ],
 )
 def test_nobody_is_told_of_the_award_of_another_group(communes):
     policy = "awards:\n" + award("Flag", "{group: offices}, {not: {violation: any}}") + award("Letter", communes, 2)

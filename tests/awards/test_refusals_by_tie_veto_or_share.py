@@ -20,7 +20,9 @@ MERIT = {"id": "merit", "title": "Merit", "when": [{"not": {"award": "flag"}}], 
 def year_of(rates, debts=0, **policy):
     """Return the standings of the units a and b; the debts are those of a."""
     figures = {"a": {"rate": rates[0], "debts": debts}, "b": {"rate": rates[1], "debts": 0}}
-    return scored(VETOING, figures, awards={"covenant": "own", "compare": "exact", "vetoed": "none", "classes": CLASSES, **policy})
+    return scored(
+        VETOING, figures, awards={"covenant": "own", "compare": "exact", "vetoed": "none", "classes": CLASSES, **policy}
+    )
 
 
 def why(standings, name, language):
@@ -28,7 +30,13 @@ def why(standings, name, language):
     return "\n".join(awards.why_lines(conclusions, conclusions.verdict(name, "a"), language))
 
 
-@pytest.mark.parametrize(("language", "nobody", "tie"), [("vi", "Flag: không có", "ngang nhau mà không đủ suất"), ("en", "Flag: nobody", "too few places for those who are tied")])
+@pytest.mark.parametrize(
+    ("language", "nobody", "tie"),
+    [
+        ("vi", "Flag: không có", "ngang nhau mà không đủ suất"),
+        ("en", "Flag: nobody", "too few places for those who are tied"),
+    ],
+)
 def test_an_award_lost_by_a_tie_names_those_who_qualified(language, nobody, tie):
     lines = Year(year_of((90, 90), awards=[FLAG]), language).decisions("award")
 
@@ -54,17 +62,28 @@ def test_a_veto_is_named_by_its_figure_and_case(language, reason):
     assert "“Debts”: 4" in why(standings, "poor", language)
 
 
-@pytest.mark.parametrize(("language", "reason"), [
-    ("vi", "Theo quy định, vi phạm điều kiện loại trừ thì xếp loại “Poor”, không xét theo điểm. Thực tế: Debts: 1 (bị loại trừ nếu có số liệu “Debts” từ 1 trở lên)"),
-    ("en", "By the rules, a veto gives the class “Poor” whatever the points. Actual: Debts: 1 (a veto strikes whoever has a result of 1 or more for “Debts”)"),
-])
+@pytest.mark.parametrize(
+    ("language", "reason"),
+    [
+        (
+            "vi",
+            "Theo quy định, vi phạm điều kiện loại trừ thì xếp loại “Poor”, không xét theo điểm. Thực tế: Debts: 1 (bị loại trừ nếu có số liệu “Debts” từ 1 trở lên)",
+        ),
+        (
+            "en",
+            "By the rules, a veto gives the class “Poor” whatever the points. Actual: Debts: 1 (a veto strikes whoever has a result of 1 or more for “Debts”)",
+        ),
+    ],
+)
 def test_a_veto_of_the_policy_is_named_where_the_points_give_the_same_class(language, reason):
     veto = {"id": "debt", "title": "In debt", "when": [{"measure": {"of": "debts", "is": ">= 1"}}]}
 
     assert Year(year_of((40, 90), debts=1, vetoes=[veto], vetoed="poor"), language).own_reasons("a") == [reason]
 
 
-@pytest.mark.parametrize(("language", "barred"), [("vi", "✗ Không được xét, vì: đã xin rút"), ("en", "✗ Not considered, because: withdrew")])
+@pytest.mark.parametrize(
+    ("language", "barred"), [("vi", "✗ Không được xét, vì: đã xin rút"), ("en", "✗ Not considered, because: withdrew")]
+)
 def test_a_withdrawal_is_in_the_minutes_and_is_not_crossed_out(language, barred):
     facts = {"withdrawn": [{"unit": "a", "from": "flag", "because": "gives way"}]}
     standings = year_of((90, 80), awards=[FLAG], withdrawal="move_up", facts=facts)
@@ -73,16 +92,24 @@ def test_a_withdrawal_is_in_the_minutes_and_is_not_crossed_out(language, barred)
     assert barred in why(standings, "flag", language)
 
 
-@pytest.mark.parametrize(("language", "missed"), [("vi", "Workers: 0/1, cần từ 60% trở lên: KHÔNG đạt"), ("en", "Workers: 0 of 1, needed 60 % or more: NOT met")])
+@pytest.mark.parametrize(
+    ("language", "missed"),
+    [("vi", "Workers: 0/1, cần từ 60% trở lên: KHÔNG đạt"), ("en", "Workers: 0 of 1, needed 60 % or more: NOT met")],
+)
 def test_a_missed_share_is_in_the_minutes(language, missed):
     letter = {"id": "letter", "title": "Letter", "to": "people", "when": [], "quota": {"at_most": "none"}}
     share = {"id": "workers", "title": "Workers", "of": ["letter"], "non_leaders": ">= 60%", "missed": "report"}
     facts = {"people": [{"person": "p", "title": "P", "unit": "a", "leader": True}], "proposed": {"letter": ["p"]}}
 
-    assert Year(year_of((90, 80), awards=[letter], shares=[share], facts=facts), language).decisions("award")[-1] == missed
+    assert (
+        Year(year_of((90, 80), awards=[letter], shares=[share], facts=facts), language).decisions("award")[-1] == missed
+    )
 
 
-@pytest.mark.parametrize(("language", "words"), [("vi", "Đã được “Flag” nên không xét thêm"), ("en", "Gets “Flag”, and so is not considered")])
+@pytest.mark.parametrize(
+    ("language", "words"),
+    [("vi", "Đã được “Flag” nên không xét thêm"), ("en", "Gets “Flag”, and so is not considered")],
+)
 def test_nobody_is_told_to_lose_a_better_award(language, words):
     text = why(year_of((90, 80), awards=[FLAG, MERIT]), "merit", language)
 

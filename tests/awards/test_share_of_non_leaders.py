@@ -69,7 +69,9 @@ def test_leaders_give_way_from_the_last():
     before = verdicts(l1=GIVEN, l2=GIVEN, l2_b=GIVEN, l3_c=GIVEN, n1=GIVEN, n2=GIVEN)
     after, (found,) = check_shares(policy(rule(Missed.CUT)), before)
     assert found == ShareFound(rule(Missed.CUT), 2, 3, GIVEN)
-    says = Text(vi="phải nhường suất để bảo đảm “tỷ lệ người lao động”", en="gives way so that “share of workers” is met")
+    says = Text(
+        vi="phải nhường suất để bảo đảm “tỷ lệ người lao động”", en="gives way so that “share of workers” is met"
+    )
     reason = Reason(says, REFUSED, (), says)
     cut = [Verdict("award", name, "l2", REFUSED, (reason,)) for name in ("a", "b")]
     assert after == (before[0], *cut, *before[3:])

@@ -14,7 +14,12 @@ RATE = {"rate": {"title": "Rate", "unit": "percent", "low": 0, "high": 100}}
 
 
 def letter(order):
-    return {"id": "letter", "title": "Letter", "when": [{"not": {"award": "flag"}}], "quota": {"at_most": 1, "order": order, **CUT}}
+    return {
+        "id": "letter",
+        "title": "Letter",
+        "when": [{"not": {"award": "flag"}}],
+        "quota": {"at_most": 1, "order": order, **CUT},
+    }
 
 
 def states(rates, *awards):
@@ -32,7 +37,16 @@ def test_the_loser_of_a_tie_for_the_flag_will_take_the_only_letter(order):
 
 def test_the_third_may_win_if_all_who_tie_get_the_flag():
     generous = FLAG | {"when": [{"passed": "vote"}], "quota": FLAG["quota"] | {"ties": "all"}}
-    ballot = {"id": "vote", "title": "Vote", "members": 3, "denominator": "members", "passes": "> 50 %", "manner": "open", "written": False, "quorum": {"share": "none"}}
+    ballot = {
+        "id": "vote",
+        "title": "Vote",
+        "members": 3,
+        "denominator": "members",
+        "passes": "> 50 %",
+        "manner": "open",
+        "written": False,
+        "quorum": {"share": "none"},
+    }
     policy = {"covenant": "k", "compare": "rounded", "awards": [generous, letter("rank")], "ballots": [ballot]}
     bloc = small_year(LINES, [{"rate": rate} for rate in (90, 90, 80)], awards=policy, measures=RATE)
 

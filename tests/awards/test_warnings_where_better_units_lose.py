@@ -259,7 +259,9 @@ def test_the_report_shows_what_has_happened():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("written", "top", "code"), [(REVERSING[0], ">= 90", "W694"), (covenant(), "90 .. 100", "W679")])
+@pytest.mark.parametrize(
+    ("written", "top", "code"), [(REVERSING[0], ">= 90", "W694"), (covenant(), "90 .. 100", "W679")]
+)
 def test_a_proof_opens_with_the_warning_and_still_holds(written, top, code):
     bloc = cr.load(written, awards=policy(top))
     proof = cr.prove(bloc)

@@ -159,7 +159,10 @@ def test_the_place_for_this_award_is_what_is_told() -> None:
     text = POLICY.replace("CONDITION", "{not: {rank: 1}}").replace("from: bang", "from: co")
     found = concluded({"a": 95, "b": 85, "c": 80}, text)
     moved = "rank 2, which counts as 1 for the award, leaving out those who withdrew or were disqualified"
-    assert told(found, "co", "b") == ["refused", f"refused: {needed('không thuộc trường hợp (hạng 1) | not (rank 1)')} [{moved}]"]
+    assert told(found, "co", "b") == [
+        "refused",
+        f"refused: {needed('không thuộc trường hợp (hạng 1) | not (rank 1)')} [{moved}]",
+    ]
     assert told(found, "bang", "b")[1] == "given: hạng từ 1 đến 2 | rank 1 to 2 [rank 2]"
 
 
@@ -186,7 +189,9 @@ facts: {violations: [{unit: a, kind: z}]}
         ),
     ],
 )  # fmt: skip
-def test_a_condition_on_a_veto_has_the_facts_that_strike(when: str, words: str, own: str, both_: str, neither: str) -> None:
+def test_a_condition_on_a_veto_has_the_facts_that_strike(
+    when: str, words: str, own: str, both_: str, neither: str
+) -> None:
     """A condition on a veto is told from what makes that veto strike, a violation or a line of the sheet; what bars
     the unit, from all that strikes. a has a violation, b a disciplined member, c both, d nothing."""
     text = VETOES.replace("CONDITION", when).replace("{unit: a, kind: z}", "{unit: a, kind: z}, {unit: c, kind: z}")
@@ -198,7 +203,11 @@ def test_a_condition_on_a_veto_has_the_facts_that_strike(when: str, words: str, 
 
     assert told(found, "co", "a") == ["refused", f"{bars} [violation z]", asked(own, strikes=own != "")]
     assert told(found, "co", "b") == ["refused", f"{bars} [vetoed: Disciplined]", asked(neither, strikes=neither != "")]
-    assert told(found, "co", "c") == ["refused", f"{bars} [vetoed: Disciplined; violation z]", asked(both_, strikes=True)]
+    assert told(found, "co", "c") == [
+        "refused",
+        f"{bars} [vetoed: Disciplined; violation z]",
+        asked(both_, strikes=True),
+    ]
     assert told(found, "co", "d") == ["given", asked("", strikes=False), MEETS]
 
 
@@ -322,8 +331,15 @@ def test_why_a_veto_puts_a_unit_into_a_class() -> None:
     struck = "không vi phạm điều kiện loại trừ | no veto strikes"
     band = "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 92 (rounded)]"
     assert found["tot"] == ["refused", f"refused: {struck} > {struck} [violation z]", band]
-    assert found["yeu"] == ["given", "given: vi phạm điều kiện loại trừ nên theo quy định bị xếp vào loại này | a veto strikes, and the rules then give this class [violation z]", f"given: {BELOW} [total 92 (rounded)]"]
-    assert classes({"a": 95}, "a", a=1)["yeu"][1] == "given: vi phạm điều kiện loại trừ nên theo quy định bị xếp vào loại này | a veto strikes, and the rules then give this class [vetoed: Disciplined]"
+    assert found["yeu"] == [
+        "given",
+        "given: vi phạm điều kiện loại trừ nên theo quy định bị xếp vào loại này | a veto strikes, and the rules then give this class [violation z]",
+        f"given: {BELOW} [total 92 (rounded)]",
+    ]
+    assert (
+        classes({"a": 95}, "a", a=1)["yeu"][1]
+        == "given: vi phạm điều kiện loại trừ nên theo quy định bị xếp vào loại này | a veto strikes, and the rules then give this class [vetoed: Disciplined]"
+    )
     award = concluded({**REST, "e": 92}, CLASSES.replace("[d]", "[e]"))
     assert told(award, "co", "e") == [
         "refused", f"refused: {struck} > {struck} [violation z]", "given: đăng ký “Cờ” | registered for “Flag” [registered for “Flag”]",
@@ -361,7 +377,11 @@ def test_why_a_unit_has_no_class_at_all() -> None:
     assert [found[name][:2] for name in found] == [["refused", because]] * 3
     # An award is barred by it too, and told so once.
     award = concluded({**REST, "b": (50, None)}, CLASSES.replace("[d]", "[b]"))
-    assert told(award, "co", "b") == ["refused", because, "given: đăng ký “Cờ” | registered for “Flag” [registered for “Flag”]"]
+    assert told(award, "co", "b") == [
+        "refused",
+        because,
+        "given: đăng ký “Cờ” | registered for “Flag” [registered for “Flag”]",
+    ]
 
 
 PEOPLE = """
@@ -392,7 +412,9 @@ facts:
 def test_why_a_person_has_an_award() -> None:
     """A person is proposed for this award; conditions of the unit are told from the facts of the unit, in its place
     for this award; a withdrawal from one award and a disqualification from all bar it, and nothing changes them."""
-    found = concluded({"a": 95, "b": 85}, PEOPLE.replace("withdrawn: [{unit: a, from: co, because: nhường}, ", "withdrawn: ["))
+    found = concluded(
+        {"a": 95, "b": 85}, PEOPLE.replace("withdrawn: [{unit: a, from: co, because: nhường}, ", "withdrawn: [")
+    )
     leads = "không giữ chức vụ lãnh đạo, quản lý | not: holds a leading post"
     first = "về đơn vị nơi công tác, hạng 1 | of the unit, rank 1"
     flag = "về đơn vị nơi công tác, (được “Cờ” hoặc được “Cờ”) | of the unit, (has “Flag” or has “Flag”)"
@@ -421,7 +443,11 @@ def test_who_withdrew_from_an_award_keeps_its_class() -> None:
         "refused", f"refused: đã xin rút (nhường) | withdrew (nhường) > {NO_CHANGE} [withdrew (nhường)]",
         "given: hạng 1 | rank 1 [rank 1]",
     ]  # fmt: skip
-    assert told(found, "kha", "a") == ["given", "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 95 (rounded)]", MEETS]
+    assert told(found, "kha", "a") == [
+        "given",
+        "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 95 (rounded)]",
+        MEETS,
+    ]
     flag, class_ = found.verdict("co", "a"), found.verdict("kha", "a")
     assert (flag.sort, flag.name, flag.who, flag.source) == ("award", "co", "a", "điều 2")
     assert (class_.sort, class_.name, class_.who, class_.source) == ("class", "kha", "a", None)
@@ -429,17 +455,25 @@ def test_who_withdrew_from_an_award_keeps_its_class() -> None:
 
 def test_who_is_disqualified_loses_awards_and_keeps_its_class() -> None:
     """A disqualification stands in the way of awards alone: the class is as it was, and nothing bars it."""
-    found = concluded({"a": 95, "b": 85}, PEOPLE.replace("disqualified: [", "disqualified: [{unit: b, because: khai man}, "))
+    found = concluded(
+        {"a": 95, "b": 85}, PEOPLE.replace("disqualified: [", "disqualified: [{unit: b, because: khai man}, ")
+    )
     assert told(found, "co", "b")[:2] == [
         "refused", f"refused: bị hủy kết quả (khai man) | disqualified (khai man) > {NO_CHANGE} [disqualified (khai man)]",
     ]  # fmt: skip
-    assert told(found, "kha", "b") == ["given", "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 85 (rounded)]", MEETS]
+    assert told(found, "kha", "b") == [
+        "given",
+        "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 85 (rounded)]",
+        MEETS,
+    ]
 
 
 def test_a_verdict_by_its_parts() -> None:
     """The facts of a verdict are those of its reasons, each once; its blockers are the reasons not met; a refusal
     adds one more reason and leaves the others."""
-    found = concluded({"a": 95, "b": 85, "c": 80}, POLICY.replace("CONDITION", "{rank: 1}, {not: {rank: 2}}, {registered: co}"))
+    found = concluded(
+        {"a": 95, "b": 85, "c": 80}, POLICY.replace("CONDITION", "{rank: 1}, {not: {rank: 2}}, {registered: co}")
+    )
     verdict = found.verdict("co", "b")
     assert [fact.says.en for fact in verdict.facts] == ["rank 2"]
     assert [one.says.en for one in verdict.blockers] == ["rank 1", "not (rank 2)", "registered for “Flag”"]

@@ -17,7 +17,9 @@ from benchmarks.workloads import ROOT
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("group", ["own_covenants", "in_excel", "own_targets", "families", "agencies", "officials", "folders", "tables"])
+@pytest.mark.parametrize(
+    "group", ["own_covenants", "in_excel", "own_targets", "families", "agencies", "officials", "folders", "tables"]
+)
 def test_exact_peers_get_our_results(group, capsys, monkeypatch):
     monkeypatch.setattr("benchmarks.timing.MAX_ROUNDS", 1)
     monkeypatch.setattr("benchmarks.comparisons.find_spec", lambda _: None)  # the group `bench` is optional
@@ -81,7 +83,11 @@ def test_the_families_lead_with_their_median_and_worst():
 
 
 def test_three_rounds_give_their_median_their_range_and_any_difference():
-    rounds = [Comparison("call", 8, "peer", 2, "1 differ"), Comparison("call", 3, "peer", 3, "equal"), Comparison("call", 9, "peer", 3, "equal")]
+    rounds = [
+        Comparison("call", 8, "peer", 2, "1 differ"),
+        Comparison("call", 3, "peer", 3, "equal"),
+        Comparison("call", 9, "peer", 3, "equal"),
+    ]
 
     assert report.table_row(middle(rounds)) == "| call | 9 s | peer | 3 s | 3.00 × (1.00 to 4.00) | 1 differ; equal |"
 
@@ -93,9 +99,16 @@ def test_the_report_has_its_row(capsys):
 
 
 def test_our_time_stands_once_for_all_its_peers():
-    rows = [Comparison("call", 6, "a", 2, "equal"), Comparison("call", 7, "b", 3.5, "equal"), Comparison("other", 6, "b", 3, "equal")]
+    rows = [
+        Comparison("call", 6, "a", 2, "equal"),
+        Comparison("call", 7, "b", 3.5, "equal"),
+        Comparison("other", 6, "b", 3, "equal"),
+    ]
 
-    assert report.tables(rows).splitlines()[3:] == ["||| b | 3.5 s | 2.00 × | equal |", "| other | 6 s | b | 3 s | 2.00 × | equal |"]
+    assert report.tables(rows).splitlines()[3:] == [
+        "||| b | 3.5 s | 2.00 × | equal |",
+        "| other | 6 s | b | 3 s | 2.00 × | equal |",
+    ]
 
 
 def test_a_time_without_a_peer_has_its_median_and_longest():

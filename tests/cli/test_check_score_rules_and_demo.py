@@ -13,11 +13,7 @@ import pytest
 from covenant_rules.cli import check, demo, main, run
 from covenant_rules.text.language import say
 
-COMMAND = [
-    sys.executable,
-    "-c",
-    "import sys; from covenant_rules.cli import main; sys.exit(main())",
-]
+COMMAND = [sys.executable, "-c", "import sys; from covenant_rules.cli import main; sys.exit(main())"]
 LONG = "Trung tâm Phục vụ hành chính công và Ứng dụng chuyển đổi số tỉnh Kiên Giang"
 SHEET = """\
 covenant: thu
@@ -89,9 +85,7 @@ def folder(tmp_path, monkeypatch):
 
 def break_sheet(folder):
     """Misspell a rule in the sheet."""
-    (folder / "covenant.yaml").write_text(
-        SHEET.replace("core.declining", "core.declinng"), encoding="utf-8"
-    )
+    (folder / "covenant.yaml").write_text(SHEET.replace("core.declining", "core.declinng"), encoding="utf-8")
 
 
 # check
@@ -167,11 +161,7 @@ def test_check_as_json(folder, capsys):
     (found,) = json.loads(out)
     assert err == ""
     assert set(found) == {"code", "severity", "message", "help", "file", "line", "column", "length"}
-    assert (found["code"], found["severity"], found["length"]) == (
-        "E204",
-        "error",
-        len("core.declinng"),
-    )
+    assert (found["code"], found["severity"], found["length"]) == ("E204", "error", len("core.declinng"))
     assert found["message"]["vi"] != found["message"]["en"]
 
 
@@ -198,19 +188,7 @@ def test_json_document(folder, capsys):
     assert {"covenant", "edition", "stage", "units", "receipt"} <= set(found)
     assert (found["covenant"], found["edition"], found["stage"]) == ("thu", "2026", "final")
     units = {unit["unit"]: unit for unit in found["units"]}
-    wanted = {
-        "unit",
-        "status",
-        "total",
-        "low",
-        "high",
-        "rank",
-        "bonus",
-        "penalty",
-        "contents",
-        "criteria",
-        "awards",
-    }
+    wanted = {"unit", "status", "total", "low", "high", "rank", "bonus", "penalty", "contents", "criteria", "awards"}
     assert all(wanted <= set(unit) for unit in units.values())
     assert {u: (units[u]["total"], units[u]["rank"], units[u]["status"]) for u in "abcde"} == {
         "a": ("20", 1, "final"),
@@ -220,12 +198,7 @@ def test_json_document(folder, capsys):
         "e": ("20", None, "excluded"),
     }
     assert units["b"]["contents"] == {"1": "9.5", "2": "10"}
-    assert units["b"]["criteria"]["1.1"] == {
-        "points": "9.5",
-        "bonus": "0",
-        "penalty": "0.5",
-        "status": "final",
-    }
+    assert units["b"]["criteria"]["1.1"] == {"points": "9.5", "bonus": "0", "penalty": "0.5", "status": "final"}
     assert (units["b"]["stated"], units["c"]["vetoes"]) == (["2"], ["1.1/3"])
     assert units["b"]["broken_by"] == "points 2"
     assert found["illustrative"] is True
@@ -256,17 +229,13 @@ def test_json_of_what_does_not_apply(folder, capsys):
         "from: {count: n}", "from: {count: n}, when_missing: not_classified"
     )
     (folder / "covenant.yaml").write_text(text, encoding="utf-8")
-    reports = REPORTS.replace(
-        "c,final,m,1,", "c,final,m,0,\nc,final,not_applicable:2.1,có,không có việc"
-    ).replace("d,final,n,2,\n", "")
+    reports = REPORTS.replace("c,final,m,1,", "c,final,m,0,\nc,final,not_applicable:2.1,có,không có việc").replace(
+        "d,final,n,2,\n", ""
+    )
     (folder / "reports.csv").write_text(reports, encoding="utf-8")
     found = {unit["unit"]: unit for unit in document(folder, capsys)["units"]}
     assert found["c"]["criteria"]["2.1"]["applies"] is False
-    assert (found["d"]["status"], found["d"]["total"], found["d"]["rank"]) == (
-        "not_classified",
-        None,
-        None,
-    )
+    assert (found["d"]["status"], found["d"]["total"], found["d"]["rank"]) == ("not_classified", None, None)
     assert "1.1/2" in found["d"]["because"]["vi"]
 
 
@@ -275,12 +244,7 @@ def test_csv(folder, capsys):
     assert run(["score", str(folder), "--format", "csv"]) == 0
     rows = list(csv.DictReader(StringIO(capsys.readouterr().out)))
     assert [row["unit"] for row in rows] == ["a", "b", "c", "d", "e"]
-    assert (rows[1]["total"], rows[1]["rank"], rows[1]["content_2"], rows[1]["stated"]) == (
-        "19.5",
-        "2",
-        "10",
-        "2",
-    )
+    assert (rows[1]["total"], rows[1]["rank"], rows[1]["content_2"], rows[1]["stated"]) == ("19.5", "2", "10", "2")
     assert (rows[4]["status"], rows[4]["rank"]) == ("excluded", "")
 
 
@@ -351,9 +315,7 @@ def test_table_of_intervals_and_shared_ranks(folder, capsys):
 def test_stage_and_other_files(folder, capsys):
     """--stage, --reports and --registrations name other evidence; the sheet itself may be named too."""
     other = folder.parent / "other.csv"
-    other.write_text(
-        "unit,stage,measure,value,note\na,self,n,4,\na,self,m,0,\na,late,n,6,\n", encoding="utf-8"
-    )
+    other.write_text("unit,stage,measure,value,note\na,self,n,4,\na,self,m,0,\na,late,n,6,\n", encoding="utf-8")
     units = folder.parent / "units.yaml"
     units.write_text(UNITS.split("  - {unit: b", maxsplit=1)[0], encoding="utf-8")
     more = ["--reports", str(other), "--registrations", str(units), "--stage", "self"]
@@ -393,13 +355,7 @@ def test_missing_reports_are_named(folder, capsys):
 
 @pytest.mark.parametrize(
     "arguments",
-    [
-        ["nonsense"],
-        ["score"],
-        ["score", ".", "--format", "xml"],
-        ["check", "--lang", "fr"],
-        ["score", ".", "--colour"],
-    ],
+    [["nonsense"], ["score"], ["score", ".", "--format", "xml"], ["check", "--lang", "fr"], ["score", ".", "--colour"]],
     ids=" ".join,
 )
 def test_wrong_usage(arguments, capsys):
@@ -442,10 +398,7 @@ def test_rules(capsys, folder):
     """All rules are listed with evidence and settings, in the language asked for."""
     assert run(["rules", "--lang", "en"]) == 0
     out = capsys.readouterr().out
-    assert (
-        "core.stepped: Steps above a threshold\n  from: value\n  with: over, first, step, each\n"
-        in out
-    )
+    assert "core.stepped: Steps above a threshold\n  from: value\n  with: over, first, step, each\n" in out
     assert "core.full: Standard points\n  from: —\n  with: —\n" in out
     assert "\npolice.clearance@1: " in out
     run(["rules"])
@@ -615,9 +568,7 @@ def test_a_missing_extra(monkeypatch, capsys):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "arguments",
-    [["score"], ["score", "--format", "json"], ["check", "--format", "json"], ["rules"]],
-    ids=" ".join,
+    "arguments", [["score"], ["score", "--format", "json"], ["check", "--format", "json"], ["rules"]], ids=" ".join
 )
 @pytest.mark.parametrize("unbuffered", ["", "1"], ids=["buffered", "unbuffered"])
 def test_a_closed_pipe(arguments, unbuffered, folder):
@@ -629,12 +580,7 @@ def test_a_closed_pipe(arguments, unbuffered, folder):
     environment = {**os.environ, "PYTHONUNBUFFERED": unbuffered}
     try:
         done = subprocess.run(
-            [*COMMAND, *arguments],
-            stdout=writing,
-            stderr=subprocess.PIPE,
-            text=True,
-            check=False,
-            env=environment,
+            [*COMMAND, *arguments], stdout=writing, stderr=subprocess.PIPE, text=True, check=False, env=environment
         )
     finally:
         os.close(writing)
@@ -650,9 +596,7 @@ def test_a_full_disk(folder):
     with Path("/dev/full").open("w") as full:
         environment = {**os.environ, "PYTHONUNBUFFERED": "", "PYTHONUTF8": "1"}
         command = [*COMMAND, "score", str(folder), "--format", "csv", "--lang", "en"]
-        done = subprocess.run(
-            command, stdout=full, stderr=subprocess.PIPE, text=True, check=False, env=environment
-        )
+        done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, text=True, check=False, env=environment)
     assert done.returncode == 1
     assert done.stderr.count("No space left on device") == 1
     assert "Exception ignored" not in done.stderr
@@ -666,12 +610,7 @@ def test_a_process_of_its_own(folder):
 
     def program(*arguments):
         return subprocess.run(
-            [*COMMAND, *arguments],
-            capture_output=True,
-            text=True,
-            encoding="utf-8",
-            check=False,
-            env=environment,
+            [*COMMAND, *arguments], capture_output=True, text=True, encoding="utf-8", check=False, env=environment
         )
 
     scored = program("score", str(folder))

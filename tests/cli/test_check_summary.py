@@ -37,12 +37,8 @@ def listed(terms, rows, **options):
 
 def checked(folder, capsys, reports, *options):
     units = [{"unit": name.lower(), "title": name} for name in ("An", "Binh")]
-    (folder / "covenant.yaml").write_text(
-        json.dumps(covenant() | {"source": "Plan"}), encoding="utf-8"
-    )
-    (folder / "registrations.yaml").write_text(
-        json.dumps({"covenant": "covenant", "units": units}), encoding="utf-8"
-    )
+    (folder / "covenant.yaml").write_text(json.dumps(covenant() | {"source": "Plan"}), encoding="utf-8")
+    (folder / "registrations.yaml").write_text(json.dumps({"covenant": "covenant", "units": units}), encoding="utf-8")
     (folder / "reports.csv").write_text(reports, encoding="utf-8")
     code = run(["check", str(folder), "--lang", "en", *options])
     return code, *capsys.readouterr()
@@ -67,16 +63,10 @@ def test_json_and_errors_have_none(tmp_path, capsys, value, options):
     assert "Units with" not in out + err
 
 
-@pytest.mark.parametrize(
-    ("more", "results"), [("binh,cross,70\n", ["70", "90"]), ("", ["90", "80", "95"])]
-)
-def test_an_earlier_stage_shows_while_it_is_the_latest_of_some_unit(
-    tmp_path, capsys, more, results
-):
+@pytest.mark.parametrize(("more", "results"), [("binh,cross,70\n", ["70", "90"]), ("", ["90", "80", "95"])])
+def test_an_earlier_stage_shows_while_it_is_the_latest_of_some_unit(tmp_path, capsys, more, results):
     _, _, err = checked(
-        tmp_path,
-        capsys,
-        f"unit,stage,x\nan,cross,90\nan,self,95\nbinh,self,80\nan,half_year,40\n{more}",
+        tmp_path, capsys, f"unit,stage,x\nan,cross,90\nan,self,95\nbinh,self,80\nan,half_year,40\n{more}"
     )
 
     assert re.findall(r"Jobs: (\d+)", err) == results
@@ -88,17 +78,11 @@ def test_the_five_widest_ratios_come_first_and_then_two_zeros(results):
     def ratio(result):
         return Fraction(max(result, 100), min(result, 100))
 
-    lines = listed(
-        covenant(), [{"unit": f"u{number}", "x": result} for number, result in enumerate(results)]
-    )
+    lines = listed(covenant(), [{"unit": f"u{number}", "x": result} for number, result in enumerate(results)])
     shown = [int(re.search(r"Jobs: (\d+)", line)[1]) for line in lines]
 
-    widest = sorted((ratio(result) for result in results if result not in (0, 100)), reverse=True)[
-        :5
-    ]
-    assert [ratio(result) if result else 0 for result in shown] == widest + [0] * min(
-        2, results.count(0)
-    )
+    widest = sorted((ratio(result) for result in results if result not in (0, 100)), reverse=True)[:5]
+    assert [ratio(result) if result else 0 for result in shown] == widest + [0] * min(2, results.count(0))
 
 
 def test_nothing_under_a_ceiling_is_no_news_but_a_broken_zero_is():
@@ -116,17 +100,12 @@ def test_what_is_not_scored_from_figures_is_left_out():
         {"unit": "c", "x": 1, "y": 3},
     ]
 
-    assert listed(covenant(80, source=share), rows) == [
-        "c: “Jobs” in per cent of “Seekers”: 33.33 %, target 80 %"
-    ]
+    assert listed(covenant(80, source=share), rows) == ["c: “Jobs” in per cent of “Seekers”: 33.33 %, target 80 %"]
 
 
 def test_a_target_shows_once_in_its_farthest_period():
     terms = covenant(
-        periods=[
-            {"id": "t1", "title": "January", "weight": 1},
-            {"id": "t2", "title": "February", "weight": 1},
-        ]
+        periods=[{"id": "t1", "title": "January", "weight": 1}, {"id": "t2", "title": "February", "weight": 1}]
     )
     rows = [{"unit": "a", "x@t1": 90, "x@t2": 9}]
 
@@ -139,9 +118,7 @@ def test_a_target_shows_once_in_its_farthest_period():
 def test_any_year_is_described_in_a_few_lines(seed):
     bloc = load_without_lints(year_of(seed))
     for stage in bloc.stages:
-        first, *others = cr.describe_reports(
-            cr.score(bloc, stage=stage), language="en"
-        ).splitlines()
+        first, *others = cr.describe_reports(cr.score(bloc, stage=stage), language="en").splitlines()
 
         assert first.endswith(f" of {len(bloc.registrations)}.")
         assert len(others) <= 10
@@ -149,12 +126,7 @@ def test_any_year_is_described_in_a_few_lines(seed):
 
 def test_a_share_shows_once_although_its_bonus_counts_it_too():
     criterion = cr.Criterion(
-        "1",
-        "Cleared",
-        10,
-        use="police.clearance",
-        with_={"target": 30, "each": 1},
-        limits=m.Limits(bonus=5),
+        "1", "Cleared", 10, use="police.clearance", with_={"target": 30, "each": 1}, limits=m.Limits(bonus=5)
     )
     row = {"unit": "a", "police.solved_cases": 9, "police.offences": 10}
 

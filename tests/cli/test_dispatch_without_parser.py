@@ -26,7 +26,9 @@ def test_the_parser_agrees(command, known):
     assert taken == known.keys()
 
 
-@pytest.mark.parametrize("line", ["", "a b", "a -h", "a --lang", "a -lang en", "a --lang en --lang vi", "a --other 1", "-- a"])
+@pytest.mark.parametrize(
+    "line", ["", "a b", "a -h", "a --lang", "a -lang en", "a --lang en --lang vi", "a --other 1", "-- a"]
+)
 def test_everything_else_is_left_to_the_parser(line):
     assert parse_usual(line.split(), SCORE_OPTIONS) is None
 

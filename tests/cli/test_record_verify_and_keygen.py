@@ -31,9 +31,7 @@ contents:
     criteria:
       - {id: "1.1", title: {vi: Một, en: One}, points: 10, rule: core.declining, with: {each: 0.5}, from: {count: n}}
 """
-UNITS = (
-    "covenant: thu\nunits: [{unit: a, title: {vi: A, en: A}}, {unit: b, title: {vi: B, en: B}}]\n"
-)
+UNITS = "covenant: thu\nunits: [{unit: a, title: {vi: A, en: A}}, {unit: b, title: {vi: B, en: B}}]\n"
 REPORTS = """\
 unit,stage,measure,value,note
 a,half_year,n,0,
@@ -71,11 +69,7 @@ def said(capsys):
 
 def chain(said):
     """Write three records of the same bloc-year, each continuing the one before."""
-    for name, before in (
-        ("1.json", ()),
-        ("2.json", ("--previous", "1.json")),
-        ("3.json", ("--previous", "2.json")),
-    ):
+    for name, before in (("1.json", ()), ("2.json", ("--previous", "1.json")), ("3.json", ("--previous", "2.json"))):
         assert said("record", "bloc", "--out", name, *before)[0] == 0
 
 
@@ -116,9 +110,7 @@ def test_the_stage_of_the_decision_is_recorded(folder, said):
     for stage in ("half_year", "final"):
         said("record", "bloc", "--out", "R.json", "--stage", stage)
         assert said("verify", "R.json")[0] == 0
-        results = json.loads(Path("R.json").read_text(encoding="utf-8"))["parts"]["results"][
-            "value"
-        ]
+        results = json.loads(Path("R.json").read_text(encoding="utf-8"))["parts"]["results"]["value"]
         totals[stage] = [unit["total"] for unit in results["units"]]
     assert totals == {"half_year": ["10", "9.5"], "final": ["9.5", "8.5"]}
 
@@ -134,9 +126,7 @@ def test_other_files_may_be_named(folder, said):
 
 def test_errors_of_the_folder_write_nothing(folder, said):
     """A bloc-year with errors has no record; exit 1."""
-    (folder / "covenant.yaml").write_text(
-        SHEET.replace("core.declining", "core.x"), encoding="utf-8"
-    )
+    (folder / "covenant.yaml").write_text(SHEET.replace("core.declining", "core.x"), encoding="utf-8")
     code, out, err = said("record", "bloc", "--out", "R.json")
     assert (code, out) == (1, "")
     assert "E204" in err
@@ -181,10 +171,7 @@ def test_a_flipped_byte_is_named_with_its_part(folder, said, part):
     said("record", "bloc", "--out", "R.json", "--previous", "0.json", "--sign", "KEY.pem")
     data = Path("R.json").read_bytes()
     opening = data.index(f'"{part}": {{'.encode())
-    for inside in (
-        b'"sha256": "sha256:',
-        b'"value": "' if part in ("engine", "previous") else b': "',
-    ):
+    for inside in (b'"sha256": "sha256:', b'"value": "' if part in ("engine", "previous") else b': "'):
         at = data.index(inside, opening) + len(inside)
         changed = bytes([data[at] ^ 0x01])
         Path("X.json").write_bytes(data[:at] + changed + data[at + 1 :])
@@ -265,9 +252,7 @@ def test_a_reordered_link_is_named(folder, said):
 def test_a_replaced_link_breaks_the_chain(folder, said):
     """A record made anew with other evidence is valid alone, and no longer what the next continues."""
     chain(said)
-    (folder / "reports.csv").write_text(
-        REPORTS.replace("b,final,n,3", "b,final,n,0"), encoding="utf-8"
-    )
+    (folder / "reports.csv").write_text(REPORTS.replace("b,final,n,3", "b,final,n,0"), encoding="utf-8")
     said("record", "bloc", "--out", "2.json", "--previous", "1.json")
     assert said("verify", "2.json", "--previous", "1.json")[0] == 0
     code, _, err = said("verify", "1.json", "2.json", "3.json")
@@ -330,15 +315,11 @@ def install(tmp_path, monkeypatch):
         for info in site.glob("*"):
             shutil.rmtree(info) if info.is_dir() else info.unlink()
         if version is not None:
-            (site / "zz_record_trial.py").write_text(
-                textwrap.dedent(PLUGIN.format(rules=rules)), encoding="utf-8"
-            )
+            (site / "zz_record_trial.py").write_text(textwrap.dedent(PLUGIN.format(rules=rules)), encoding="utf-8")
             info = site / f"covenant_rules_zztrial-{version}.dist-info"
             info.mkdir()
             (info / "entry_points.txt").write_text("[covenant_rules]\nzztrial = zz_record_trial\n")
-            (info / "METADATA").write_text(
-                f"Metadata-Version: 2.1\nName: covenant-rules-zztrial\nVersion: {version}\n"
-            )
+            (info / "METADATA").write_text(f"Metadata-Version: 2.1\nName: covenant-rules-zztrial\nVersion: {version}\n")
         importlib.invalidate_caches()
 
     yield put
@@ -349,8 +330,7 @@ def install(tmp_path, monkeypatch):
 def old(folder, said, install):
     """A record of 6 points, made with version 1.0 of the plugin, when the rule had edition 1 only."""
     sheet = SHEET.replace(
-        "rule: core.declining, with: {each: 0.5}, from: {count: n}",
-        "rule: zztrial.share, from: {actual: p}",
+        "rule: core.declining, with: {each: 0.5}, from: {count: n}", "rule: zztrial.share, from: {actual: p}"
     )
     (folder / "covenant.yaml").write_text(sheet, encoding="utf-8")
     (folder / "reports.csv").write_text("unit,measure,value\na,p,60\nb,p,60\n", encoding="utf-8")
@@ -394,10 +374,7 @@ def test_an_edition_that_is_gone_is_needed_by_format_1_only(old, said, install):
     strip_formulas(old)
     code, out, err = said("verify", "old.json")
     assert (code, "NOT VERIFIED" in out) == (1, True)
-    assert (
-        "rule `zztrial.share@1` is missing; the record was made with covenant-rules-zztrial 1.0"
-        in err
-    )
+    assert "rule `zztrial.share@1` is missing; the record was made with covenant-rules-zztrial 1.0" in err
     assert "installed is covenant-rules-zztrial 3.0 (it has: zztrial.share@2)" in err
 
 
@@ -501,10 +478,5 @@ def test_the_record_of_the_demo_verifies(folder, said):
     code, out, err = said("verify", "1.json")
     assert (code, err) == (0, "")
     assert "Recomputed 6 units" in out
-    units = json.loads(Path("1.json").read_text(encoding="utf-8"))["parts"]["results"]["value"][
-        "units"
-    ]
-    assert [(unit["rank"], unit["total"]) for unit in units[:2]] == [
-        ("1", "986.25"),
-        ("2", "978.85"),
-    ]
+    units = json.loads(Path("1.json").read_text(encoding="utf-8"))["parts"]["results"]["value"]["units"]
+    assert [(unit["rank"], unit["total"]) for unit in units[:2]] == [("1", "986.25"), ("2", "978.85")]

@@ -104,9 +104,7 @@ def test_six_stages_fit_into_80_columns(folder, capsys):
     kept = [line for text in more for line in text.splitlines() if line.split(",")[1] in ("half_year", "final")]
     (folder / "reports.csv").write_text(REPORTS + "\n".join(kept) + "\n", encoding="utf-8")
     _, out, _ = asked(capsys, folder)
-    assert "sơ kết – tự chấm – chấm chéo – thẩm định – thống nhất – tổng kết" in " ".join(
-        out.split()
-    )
+    assert "sơ kết – tự chấm – chấm chéo – thẩm định – thống nhất – tổng kết" in " ".join(out.split())
     assert max(map(len, out.splitlines())) <= 80
     assert "…" not in out
 
@@ -167,10 +165,7 @@ def test_against_another_file(folder, capsys, tmp_path):
     assert code == 0
     # n: 2 more at half a point each; m was not there: 2.1 moves from 5..10 to 10
     told = [(c["entry"], c["kind"], c["before"], c["after"], c["moved"]) for c in a]
-    assert told == [
-        ("n", "changed", "1", "3", "-1"),
-        ("m", "added", None, "0", {"low": "0", "high": "5"}),
-    ]
+    assert told == [("n", "changed", "1", "3", "-1"), ("m", "added", None, "0", {"low": "0", "high": "5"})]
     assert b == []
 
 

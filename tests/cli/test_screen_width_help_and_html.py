@@ -30,10 +30,7 @@ def test_long_lines_go_on_below_themselves():
     """A long line breaks between words, deeper than it began, and its amount stays at the right edge."""
     text = "  Điểm thưởng: vượt chỉ tiêu điều tra, khám phá án so với năm trước  ≈ + 16,8108\n    ngắn\n"
     assert folded(text, 40) == (
-        "  Điểm thưởng: vượt chỉ\n"
-        "    tiêu điều tra, khám phá\n"
-        "    án so với năm trước      ≈ + 16,8108\n"
-        "    ngắn\n"
+        "  Điểm thưởng: vượt chỉ\n    tiêu điều tra, khám phá\n    án so với năm trước      ≈ + 16,8108\n    ngắn\n"
     )
 
 

@@ -17,14 +17,30 @@ assert main() == 0
 print(*sys.modules.keys() - before)
 """
 LIBRARIES = {"attr", "attrs", "cattrs", "cython_runtime", "pluggy", "typing_extensions", "yaml"}
-LAYERS = {"cli", "files", "formula", "plugin", "rules", "scoring", "model", "compiled", "compiler", "text", "version", "office"}
+LAYERS = {
+    "cli",
+    "files",
+    "formula",
+    "plugin",
+    "rules",
+    "scoring",
+    "model",
+    "compiled",
+    "compiler",
+    "text",
+    "version",
+    "office",
+}
 OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "html")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "libraries", "layers"),
-    [("score", {"rich"}, {"output", "account"}), ("check", {"durable_rules_engine"}, {"awards", "analysis", "output", "wording"})],
+    [
+        ("score", {"rich"}, {"output", "account"}),
+        ("check", {"durable_rules_engine"}, {"awards", "analysis", "output", "wording"}),
+    ],
 )
 def test_modules_that_a_command_loads(command, libraries, layers):
     process = subprocess.run(

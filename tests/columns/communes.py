@@ -24,6 +24,4 @@ UNITS = [{"unit": "a", "title": "Xã An Hòa"}, {"unit": "b", "title": "Xã Bìn
 
 
 def load(units=UNITS, text=COVENANT, **parts):
-    return cr.load(
-        text.encode(), registrations=units and {"covenant": "k", "units": units}, **parts
-    )
+    return cr.load(text.encode(), registrations=units and {"covenant": "k", "units": units}, **parts)

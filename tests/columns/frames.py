@@ -96,8 +96,7 @@ def long_of(wide):
         if name != "unit" and value is not None
     ]
     columns = {
-        name: pa.array([row[n] for row in rows], pa.string())
-        for n, name in enumerate(("unit", "measure", "value"))
+        name: pa.array([row[n] for row in rows], pa.string()) for n, name in enumerate(("unit", "measure", "value"))
     }
     return pa.table(columns | {"note": pa.array(["lý do"] * len(rows), pa.string())})
 
@@ -160,7 +159,9 @@ def rows_of(year, bloc, seed):
     share = dice.choice([0, 0.1, 0.3])
     rows = [row for row in year.reports if dice.random() >= share]
     if seed % 4:
-        rows = [row for row in rows if row["unit"] in units and not row["measure"].startswith(("agreed:", "self_score:"))]
+        rows = [
+            row for row in rows if row["unit"] in units and not row["measure"].startswith(("agreed:", "self_score:"))
+        ]
     if seed % 5 == 0:
         return [row for row in rows if row["unit"] != units[-1]] or rows
     blank = dict.fromkeys(year.reports[0], "") | {"measure": year.reports[0]["measure"]}

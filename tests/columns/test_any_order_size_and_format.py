@@ -109,8 +109,7 @@ def totals_of(frame):
 
 def totals(table):
     return {
-        str(unit): None if total is None else Fraction(total)
-        for unit, total in table.select("unit", "total").rows()
+        str(unit): None if total is None else Fraction(total) for unit, total in table.select("unit", "total").rows()
     }
 
 
@@ -140,14 +139,9 @@ def on_every_route(bloc, frame, folder, *, csv_index=True):
     for name in ("in.parquet", "in.csv"):
         table, done = by_batch(bloc, folder / name)
         results[f"batch {name}"] = (totals(table), done.warnings)
-        blocs[f"load {name}"] = cr.load(
-            COVENANT.encode(), registrations=signed, reports=folder / name
-        )
+        blocs[f"load {name}"] = cr.load(COVENANT.encode(), registrations=signed, reports=folder / name)
     for route, loaded in blocs.items():
-        results[route] = (
-            {result.unit: result.total for result in cr.score(loaded)},
-            loaded.warnings,
-        )
+        results[route] = ({result.unit: result.total for result in cr.score(loaded)}, loaded.warnings)
     return {route: (own, codes(warnings)) for route, (own, warnings) in results.items()}
 
 
@@ -155,15 +149,11 @@ def on_every_route(bloc, frame, folder, *, csv_index=True):
 
 RESHAPINGS = {
     "sorted": lambda frame: frame.sort_values(["late", "rate"]),
-    "filtered and put together": lambda frame: pd.concat(
-        [frame[frame.late > 7], frame[frame.late <= 7]]
-    ),
+    "filtered and put together": lambda frame: pd.concat([frame[frame.late > 7], frame[frame.late <= 7]]),
     "merged": lambda frame: frame[["rate", "unit"]].merge(
         frame.drop(columns="rate").sample(frac=1, random_state=1), on="unit"
     ),
-    "joined": lambda frame: frame.set_index("unit")[["rate"]].join(
-        frame.set_index("unit").drop(columns="rate")
-    ),
+    "joined": lambda frame: frame.set_index("unit")[["rate"]].join(frame.set_index("unit").drop(columns="rate")),
     "numbered anew": lambda frame: frame.sort_values("rate").reset_index(),
     "by a figure": lambda frame: frame.set_index("late"),
     "by a key": lambda frame: frame.sort_values("rate").rename_axis("id"),
@@ -205,11 +195,7 @@ def test_a_sorted_frame_of_a_real_size_keeps_its_totals(bloc, tmp_path):
 # Lines under the table, the warning that they must get, and the status of each unit that they add.
 ODD_LINES = {
     "total": (",Tổng cộng,99,9,1,1,9", "W614", {}),
-    "total in capitals and decomposed": (
-        ",TO\u0302\u0309NG  CO\u0323\u0302NG ,99,9,1,1,9",
-        "W614",
-        {},
-    ),
+    "total in capitals and decomposed": (",TO\u0302\u0309NG  CO\u0323\u0302NG ,99,9,1,1,9", "W614", {}),
     "total beside the names": ("Cộng,,99,9,1,1,9", "W614", {}),
     "subtotal": ("II,Cụm 2,99,9,1,1,9\n1,Xã Mới,50,0,1,1,9", "W614", {"Xã Mới": "final"}),
     "signature": (",Người lập biểu,,,,,\n,Lê Văn An,,,,,", None, {}),
@@ -227,10 +213,7 @@ ODD_LINES = {
 
 def verdicts(bloc, folder, count, odd_lines, header=HEADER):
     """Return the warnings of a file with *count* plain rows, and the status of its other units."""
-    plain = [
-        f"{number + 1},xa-an-bien-{number},{50 + number % 50},{number % 9},1,2,7"
-        for number in range(count)
-    ]
+    plain = [f"{number + 1},xa-an-bien-{number},{50 + number % 50},{number % 9},1,2,7" for number in range(count)]
     if not header.startswith("STT"):
         plain = [line.partition(",")[2] for line in plain]
     (folder / "in.csv").write_text("\n".join([header, *plain, odd_lines, ""]), encoding="utf-8")
@@ -257,10 +240,7 @@ def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monk
 @pytest.mark.slow
 def test_odd_rows_among_the_officials_of_a_province_are_found(bloc, tmp_path):
     lines = "Xã Hòa,50,0,1,1,9\nxã Hoà,50,0,1,1,9\nnt,50,0,1,1,9\nTổng cộng,99,9,1,1,9\nGhi chú: đơn vị tỷ đồng\nNgười lập biểu,,,,,"
-    expected = (
-        {"W614", "W625", "W771", "W777"},
-        {"Xã Hòa": "final", "xã Hoà": "final", "nt": "final"},
-    )
+    expected = ({"W614", "W625", "W771", "W777"}, {"Xã Hòa": "final", "xã Hoà": "final", "nt": "final"})
 
     for count in (3, 50_100):
         assert verdicts(bloc, tmp_path, count, lines, HEADER.removeprefix("STT,")) == expected
@@ -269,9 +249,7 @@ def test_odd_rows_among_the_officials_of_a_province_are_found(bloc, tmp_path):
 @pytest.mark.parametrize("count", [3, 300])
 def test_a_unit_of_money_in_a_skipped_column_is_found_in_any_row(bloc, count, tmp_path):
     last = [None] * (count - 1)
-    frame = figures(count).assign(
-        budget=[*last, 7], Khác=[*["xong"] * (count - 1), "tính bằng tỷ đồng"]
-    )
+    frame = figures(count).assign(budget=[*last, 7], Khác=[*["xong"] * (count - 1), "tính bằng tỷ đồng"])
 
     for route, (_, warnings) in on_every_route(bloc, frame, tmp_path).items():
         assert "W625" in warnings, route
@@ -332,9 +310,7 @@ LABELS = [
 ]
 
 
-@given(
-    st.lists(st.lists(st.sampled_from([*PIECES, "村", "乡"]), max_size=3).map("".join), max_size=30)
-)
+@given(st.lists(st.lists(st.sampled_from([*PIECES, "村", "乡"]), max_size=3).map("".join), max_size=30))
 @settings(max_examples=60, deadline=None)
 def test_columns_tell_the_same_names_apart_as_a_folder(names):
     spelt = spellings.one_spelling(pl.Series(names, dtype=pl.String))
@@ -346,19 +322,10 @@ def test_columns_tell_the_same_names_apart_as_a_folder(names):
 @pytest.mark.parametrize("last_code", [0x1EFF, 0x10FFFF], ids=["Latin", "any"])
 def test_columns_suspect_every_name_that_a_folder_doubts(last_code):
     dice = Random(1)
-    names = [
-        "".join(dice.choices([*LABELS, *PIECES, " ", " ", " "], k=dice.randint(1, 3)))
-        for _ in range(4000)
-    ]
+    names = ["".join(dice.choices([*LABELS, *PIECES, " ", " ", " "], k=dice.randint(1, 3))) for _ in range(4000)]
     names = [name for name in names if ord(max(name)) <= last_code]
-    is_suspect = spellings.bare_names(pl.Series(names)).str.contains(
-        f"{labels.NON_UNIT_PATTERN}|{labels.SIGNER}"
-    )
-    doubted = [
-        name
-        for name in names
-        if labels.is_total(name) or labels.is_signature(name) or labels.is_ditto(name)
-    ]
+    is_suspect = spellings.bare_names(pl.Series(names)).str.contains(f"{labels.NON_UNIT_PATTERN}|{labels.SIGNER}")
+    doubted = [name for name in names if labels.is_total(name) or labels.is_signature(name) or labels.is_ditto(name)]
 
     assert len(doubted) > 300
     assert set(doubted) - set(pl.Series(names).filter(is_suspect)) == set()
@@ -385,9 +352,7 @@ RETYPINGS = {
 def test_a_frame_and_its_files_give_the_same_results(bloc, retyping, tmp_path):
     frame = figures(9, seed=len(retyping))
 
-    for route, result in on_every_route(
-        bloc, RETYPINGS[retyping](frame), tmp_path, csv_index=False
-    ).items():
+    for route, result in on_every_route(bloc, RETYPINGS[retyping](frame), tmp_path, csv_index=False).items():
         assert (route, result) == (route, (totals_of(frame), set()))
 
 
@@ -440,8 +405,7 @@ def test_a_folder_of_parts_from_spark_is_read(tmp_path):
     (tmp_path / "_SUCCESS").touch()
 
     assert {
-        result.unit: result.total
-        for result in cr.score(cr.load(COVENANT.encode(), reports=tmp_path))
+        result.unit: result.total for result in cr.score(cr.load(COVENANT.encode(), reports=tmp_path))
     } == totals_of(frame)
 
 
@@ -450,31 +414,21 @@ def test_a_folder_of_parts_from_spark_is_read(tmp_path):
 
 def named(frame):
     return frame.with_columns(
-        unit=pl.format(
-            "Xã Tân {} {}",
-            pl.Series(["Thạnh", "Thành"] * (len(frame) // 2)),
-            pl.int_range(len(frame)) // 2,
-        )
+        unit=pl.format("Xã Tân {} {}", pl.Series(["Thạnh", "Thành"] * (len(frame) // 2)), pl.int_range(len(frame)) // 2)
     )
 
 
 SOUND_TABLES = {
     "ids": lambda frame: frame,
     "names": named,
-    "blocs": lambda frame: frame.with_columns(
-        bloc=pl.format("Cụm số {}", pl.int_range(len(frame)) // 10)
-    ),
+    "blocs": lambda frame: frame.with_columns(bloc=pl.format("Cụm số {}", pl.int_range(len(frame)) // 10)),
     "levels as text": lambda frame: frame.cast(pl.String),
     "a missing column": lambda frame: frame.drop("level"),
     "gaps": lambda frame: frame.with_columns(pl.when(pl.col("late") > 2).then("rate")),
     "titles and an extra column": lambda frame: (
-        named(frame)
-        .rename({"unit": "Đơn vị", "rate": "Tỷ lệ giải quyết"})
-        .with_columns(Khác=pl.lit("xong"))
+        named(frame).rename({"unit": "Đơn vị", "rate": "Tỷ lệ giải quyết"}).with_columns(Khác=pl.lit("xong"))
     ),
-    "stages": lambda frame: pl.concat(
-        [frame.with_columns(stage=pl.lit(stage)) for stage in ("self", "final")]
-    ),
+    "stages": lambda frame: pl.concat([frame.with_columns(stage=pl.lit(stage)) for stage in ("self", "final")]),
     "long": lambda frame: frame.unpivot(index="unit", variable_name="measure"),
     "registered": lambda frame: frame.reverse(),
     "registered, by title": lambda frame: frame.with_columns(unit="Xã số " + pl.col("unit")),
@@ -500,8 +454,6 @@ def test_python_calls_for_a_file_of_a_real_size_are_those_for_a_small_one(bloc, 
     counts = []
     for size in (400, 60_000):
         named(pl.from_pandas(figures(size))).write_csv(tmp_path / "in.csv")
-        counts.append(
-            count_calls(partial(cr.batch, bloc, tmp_path / "in.csv", tmp_path / "out.csv"))
-        )
+        counts.append(count_calls(partial(cr.batch, bloc, tmp_path / "in.csv", tmp_path / "out.csv")))
 
     assert counts[1] < 2 * counts[0] < 60_000

@@ -36,8 +36,7 @@ BOTH = [("a", Fraction("95.5"), 1), ("b", 80, 2)]
 
 def standings(table):
     return [
-        (unit, total and Fraction(total), rank)
-        for unit, total, rank in table.select("unit", "total", "rank").rows()
+        (unit, total and Fraction(total), rank) for unit, total, rank in table.select("unit", "total", "rank").rows()
     ]
 
 
@@ -96,16 +95,11 @@ def test_a_wrong_cell_of_a_workbook_costs_only_its_unit(run_batch, tmp_path):
 
 
 @pytest.mark.parametrize(
-    "spelling",
-    ["Cụm Hòa ", "Cụm Hoà", "cụm hòa", "Cụm\xa0Hòa", unicodedata.normalize("NFD", "Cụm Hòa")],
+    "spelling", ["Cụm Hòa ", "Cụm Hoà", "cụm hòa", "Cụm\xa0Hòa", unicodedata.normalize("NFD", "Cụm Hòa")]
 )
 def test_all_spellings_of_a_name_are_one(spelling, monkeypatch):
     monkeypatch.setattr(tables, "CHUNK", 2)
-    wide = {
-        "unit": list("abcd"),
-        "bloc": ["Cụm Hòa", "Cụm Hóa", spelling, "Cụm Hòa"],
-        "rate": [90, 10, 50, 80],
-    }
+    wide = {"unit": list("abcd"), "bloc": ["Cụm Hòa", "Cụm Hóa", spelling, "Cụm Hòa"], "rate": [90, 10, 50, 80]}
     assert cr.score(load(None), wide).table["rank"].to_list() == [1, 1, 3, 2]
     long = {"unit": ["Cụm Hòa", spelling], "measure": ["budget", "rate"], "value": [5, 90]}
     assert standings(cr.score(load(None), long).table) == [("Cụm Hòa", 90, 1)]
@@ -117,8 +111,7 @@ def test_a_mean_under_unregistered_units_is_no_unit(run_batch):
 
 
 @pytest.mark.parametrize(
-    ("rate", "total", "warnings"),
-    [("95,5", 100, []), ("95.5", Fraction("2.5"), []), ("95", Fraction("2.5"), ["W164"])],
+    ("rate", "total", "warnings"), [("95,5", 100, []), ("95.5", Fraction("2.5"), []), ("95", Fraction("2.5"), ["W164"])]
 )
 def test_the_other_figures_decide_what_a_dot_is(rate, total, warnings):
     bloc = load(None, COVENANT.replace("actual: rate", "actual: budget"))
@@ -136,11 +129,7 @@ def test_the_other_figures_decide_what_a_dot_is(rate, total, warnings):
         (None, {"unit": list("abc"), "budget": [1900, 1800, 2.5]}, "W655"),
         (None, {"unit": list("abc"), "rate": [90, 95, 0.9]}, "W504"),
         (None, {"unit": ["a"], "not_applicable:1.1": ["có lẽ"]}, "W619"),
-        (
-            None,
-            {"unit": ["a"], "measure": ["not_applicable:1.1"], "value": [""], "note": ["mới lập"]},
-            "W501",
-        ),
+        (None, {"unit": ["a"], "measure": ["not_applicable:1.1"], "value": [""], "note": ["mới lập"]}, "W501"),
     ],
 )
 def test_warnings_reach_the_caller(units, frame, code):
@@ -148,71 +137,43 @@ def test_warnings_reach_the_caller(units, frame, code):
 
 
 def test_warnings_of_many_rows_are_counted():
-    scores = cr.score(
-        load(None, RATIO), {"unit": range(130), "rate": [5] * 130, "budget": [0] * 130}
-    )
+    scores = cr.score(load(None, RATIO), {"unit": range(130), "rate": [5] * 130, "budget": [0] * 130})
     assert codes(scores.warnings) == ["W651"] * 100 + ["W772"]
     assert "30 more" in scores.warnings[-1].message("en")
 
 
 def test_a_unit_with_nothing_to_assess_has_no_rank():
-    scores = cr.score(
-        load(), {"unit": ["a", "b"], "rate": [None, 80], "not_applicable:1.1": [True, False]}
-    )
+    scores = cr.score(load(), {"unit": ["a", "b"], "rate": [None, 80], "not_applicable:1.1": [True, False]})
     assert scores.table.select("status", "rank").rows() == [("not_classified", None), ("final", 1)]
 
 
 def test_former_units_are_merged_and_may_give_thirds():
     bloc = load([{"unit": "a", "title": "A", "merged_from": ["x", "y", "z"]}])
     scores = cr.score(bloc, {"unit": list("xyz"), "rate": [90, 80, 80]})
-    assert scores.table.select("unit", "points:1", "total").rows() == [
-        ("a", "250/3", Decimal("83.33"))
-    ]
+    assert scores.table.select("unit", "points:1", "total").rows() == [("a", "250/3", Decimal("83.33"))]
 
 
 @pytest.mark.parametrize("points", ["115/3", "100/17", "1.23456789"])
 def test_stated_points_are_not_cut(points):
-    assert (
-        cr.score(load(None), {"unit": ["a"], "points:1": [points]}).table["points:1"][0] == points
-    )
+    assert cr.score(load(None), {"unit": ["a"], "points:1": [points]}).table["points:1"][0] == points
 
 
 @pytest.mark.parametrize("rate", ["rate", "Tỷ lệ giải quyết"])
 def test_targets_and_ranked_stand_beside_any_header(rate):
     bloc = load(None, COVENANT.replace("target: 100", "target: registered"))
-    frame = {
-        "unit": list("abc"),
-        rate: [40, 40, 40],
-        "target:1.1.target": [50, 80, 0],
-        "ranked": ["no", "", "no"],
-    }
-    assert standings(cr.score(bloc, frame).table) == [
-        ("a", 80, None),
-        ("b", 50, 1),
-        ("c", None, None),
-    ]
+    frame = {"unit": list("abc"), rate: [40, 40, 40], "target:1.1.target": [50, 80, 0], "ranked": ["no", "", "no"]}
+    assert standings(cr.score(bloc, frame).table) == [("a", 80, None), ("b", 50, 1), ("c", None, None)]
 
 
 def test_a_row_without_a_bloc_is_in_the_result():
-    scores = cr.score(
-        load(None), {"unit": list("abc"), "bloc": ["x", "y", None], "rate": [9, 8, 7]}
-    )
-    assert scores.table.select("status", "rank").rows() == [
-        ("final", 1),
-        ("final", 1),
-        ("refused", None),
-    ]
+    scores = cr.score(load(None), {"unit": list("abc"), "bloc": ["x", "y", None], "rate": [9, 8, 7]})
+    assert scores.table.select("status", "rank").rows() == [("final", 1), ("final", 1), ("refused", None)]
 
 
 @pytest.mark.parametrize("unit", ["unit", "Đơn vị"])
 def test_a_part_of_the_year_is_scored(unit):
-    bloc = load(
-        None,
-        COVENANT + "periods: [{id: h1, title: Một, weight: 1}, {id: h2, title: Hai, weight: 1}]",
-    )
-    scores = cr.score(
-        bloc, {unit: ["a", "b"], "rate@h1": [95.5, 80], "rate@h2": [None, 100]}, period="h1"
-    )
+    bloc = load(None, COVENANT + "periods: [{id: h1, title: Một, weight: 1}, {id: h2, title: Hai, weight: 1}]")
+    scores = cr.score(bloc, {unit: ["a", "b"], "rate@h1": [95.5, 80], "rate@h2": [None, 100]}, period="h1")
     assert (standings(scores.table), scores.warnings) == (BOTH, ())
 
 
@@ -224,30 +185,20 @@ def test_a_folder_of_task_lists_is_scored(run_batch):
     assert set(run_batch(bloc, folder / "reports")[0]) == wanted
 
 
-@pytest.mark.parametrize(
-    "kind", [pa.decimal128(38, 21), pa.decimal128(38, 30), pa.decimal256(76, 38)]
-)
+@pytest.mark.parametrize("kind", [pa.decimal128(38, 21), pa.decimal128(38, 30), pa.decimal256(76, 38)])
 def test_decimals_of_any_scale_are_read(run_batch, tmp_path, kind):
     table = pa.table({"unit": ["a", "b"], "rate": pa.array([Decimal("95.5"), Decimal(80)], kind)})
     pq.write_table(table, tmp_path / "in.parquet")
-    assert (
-        standings(cr.score(load(), table).table)
-        == run_batch(load(), tmp_path / "in.parquet")[0]
-        == BOTH
-    )
+    assert standings(cr.score(load(), table).table) == run_batch(load(), tmp_path / "in.parquet")[0] == BOTH
 
 
 @pytest.mark.parametrize("writer", ["write_ipc", "write_ipc_stream", "write_parquet", "write_csv"])
-def test_a_large_file_is_streamed_and_its_name_is_no_pattern(
-    run_batch, tmp_path, monkeypatch, writer
-):
+def test_a_large_file_is_streamed_and_its_name_is_no_pattern(run_batch, tmp_path, monkeypatch, writer):
     monkeypatch.setattr(sources, "SMALL_CELLS", 0)
     monkeypatch.setattr(batch, "MAX_CELLS_HELD", 0)
     suffix = writer.split("_")[1]
     for name, rates in (("e[1]", [95.5, 80]), ("e1", [1, 2])):
-        getattr(pl.DataFrame({"unit": ["a", "b"], "rate": rates}), writer)(
-            tmp_path / f"{name}.{suffix}"
-        )
+        getattr(pl.DataFrame({"unit": ["a", "b"], "rate": rates}), writer)(tmp_path / f"{name}.{suffix}")
     assert run_batch(load(), tmp_path / f"e[1].{suffix}")[0] == BOTH
 
 
@@ -268,32 +219,16 @@ def test_damaged_parquet_prints_nothing(run_batch, tmp_path, capfd):
     assert capfd.readouterr().err == ""
 
 
-def test_progress_reaches_watchers_of_both_kinds_and_a_pipe(
-    run_batch, tmp_path, monkeypatch, capsys
-):
+def test_progress_reaches_watchers_of_both_kinds_and_a_pipe(run_batch, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(tables, "CHUNK", 1)
     seen = []
-    for watch in (
-        lambda done, total: seen.append((done, total)),
-        lambda now: seen.append((now.done, now.total)),
-    ):
+    for watch in (lambda done, total: seen.append((done, total)), lambda now: seen.append((now.done, now.total))):
         run_batch(load(), "unit,rate\na,9\nb,8", watch=watch, executor="numpy")
     assert seen == [(1, 2), (2, 2)] * 2
     (tmp_path / "covenant.yaml").write_text(COVENANT, encoding="utf-8")
     for flag, is_shown in (("--progress", True), ("--no-progress", False)):
         assert (
-            run(
-                [
-                    "batch",
-                    str(tmp_path),
-                    "--in",
-                    str(tmp_path / "in.csv"),
-                    "--out",
-                    str(tmp_path / "o.csv"),
-                    flag,
-                ]
-            )
-            == 0
+            run(["batch", str(tmp_path), "--in", str(tmp_path / "in.csv"), "--out", str(tmp_path / "o.csv"), flag]) == 0
         )
         assert ("100%" in capsys.readouterr().err) == is_shown
 
@@ -304,16 +239,11 @@ def test_a_covenant_is_lowered_once_and_gaps_are_not_folded(monkeypatch):
     monkeypatch.setattr(plan, "_evaluate_row", None)
     cr.score(bloc, frame)
     monkeypatch.setattr(plan, "lower_to_program", None)
-    assert cr.score(bloc, frame).table.select("low", "high").rows()[:3] == [
-        (Decimal("0.05"), 100),
-        (0, 50),
-        (25, 25),
-    ]
+    assert cr.score(bloc, frame).table.select("low", "high").rows()[:3] == [(Decimal("0.05"), 100), (0, 50), (25, 25)]
 
 
 @pytest.mark.parametrize(
-    "text",
-    ["unit,rate\nb,80", "Đơn vị,Tỷ lệ giải quyết\nb,80", "unit,stage,rate\na,self,9\nb,final,80"],
+    "text", ["unit,rate\nb,80", "Đơn vị,Tỷ lệ giải quyết\nb,80", "unit,stage,rate\na,self,9\nb,final,80"]
 )
 def test_a_unit_without_a_row_is_ranked_on_request(run_batch, text):
     assert run_batch(load(), text)[0] == [("b", 80, 1)]
@@ -349,13 +279,9 @@ def test_linked_figures_count_beside_reported_ones(run_batch):
         ("Đơn vị,rate,Thu ngân sách (tỷ đồng)\nXã An,95.5,200\nXã Bình,80,2", False),
     ],
 )
-def test_titles_and_agreed_points_stay_in_columns_where_that_is_safe(
-    run_batch, monkeypatch, text, as_columns
-):
+def test_titles_and_agreed_points_stay_in_columns_where_that_is_safe(run_batch, monkeypatch, text, as_columns):
     def results(encoding):
-        scores, done = run_batch(
-            load(None, COVENANT.replace("ngân sách", "ngân sách (triệu đồng)")), text, encoding
-        )
+        scores, done = run_batch(load(None, COVENANT.replace("ngân sách", "ngân sách (triệu đồng)")), text, encoding)
         return scores, codes(done.warnings), done.bad and done.bad.read_bytes()
 
     by_unit = results("utf-16")
@@ -368,9 +294,7 @@ def test_titles_and_agreed_points_stay_in_columns_where_that_is_safe(
 
 @pytest.mark.slow
 def test_a_refused_cell_of_a_large_table_has_its_own_column(tmp_path):
-    bloc = cr.load(
-        covenant([criterion(5, percentage(name)) for name in "xy"], dict.fromkeys("xy", SHARE))
-    )
+    bloc = cr.load(covenant([criterion(5, percentage(name)) for name in "xy"], dict.fromkeys("xy", SHARE)))
     source = tmp_path / "figures.csv"
     source.write_text("unit,x,y\na,1,2\nb,3,400\nc,500,6\n", encoding="utf-8")
 

@@ -162,7 +162,9 @@ def test_long_files_are_gathered_whatever_their_order(covenant, tmp_path):
 def test_the_list_of_a_long_file_decides_between_equals(tmp_path):
     """`ties: listed` takes the order in which units first appear, though their rows are scattered."""
     listed = "{method: ordinal, precision: rounded, ties: listed}"
-    ranked = SHEET.replace(next(line for line in SHEET.splitlines() if line.startswith("ranking:")), f"ranking: {listed}")
+    ranked = SHEET.replace(
+        next(line for line in SHEET.splitlines() if line.startswith("ranking:")), f"ranking: {listed}"
+    )
     covenant = sheet(tmp_path / "sheet", ranked)
     units = [f"u{n}" for n in random.Random(4).sample(range(600), 600)]
     rows = [{"unit": u, "bloc": f"b{int(u[1:]) % 7}", "measure": m, "value": v}
@@ -189,7 +191,13 @@ def spoilt(made, every=100):
     """Return reports as text of which one in *every* has a wrong cell, and what is wrong where."""
     table = evidence(made)
     columns = {name: table.column(name).cast(pa.string()).to_pylist() for name in table.column_names}
-    faults = (("rate", "100.5", "E156"), ("rate", "12.34", "E157"), ("late", "hai", "E151"), ("late", "1,5", "E157"), ("solved", "2.000", "E160"))
+    faults = (
+        ("rate", "100.5", "E156"),
+        ("rate", "12.34", "E157"),
+        ("late", "hai", "E151"),
+        ("late", "1,5", "E157"),
+        ("solved", "2.000", "E160"),
+    )
     told = []
     for n, row in enumerate(range(50, len(made), every)):
         column, value, code = faults[n % len(faults)]
@@ -235,7 +243,11 @@ def test_csv_rows_that_do_not_fit_their_header_are_told(covenant, tmp_path):
     lines[701] = "u699,900,1,1,0"
     (tmp_path / "in.csv").write_text("\n".join(lines) + "\n", encoding="utf-8", newline="")
     done = cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.parquet")
-    assert [(row["row"], row["code"]) for row in bad_rows(tmp_path / "out.bad.csv")] == [(3, "E504"), (4, "E504"), (700, "E156")]
+    assert [(row["row"], row["code"]) for row in bad_rows(tmp_path / "out.bad.csv")] == [
+        (3, "E504"),
+        (4, "E504"),
+        (700, "E156"),
+    ]
     assert (done.scored, done.refused) == (896, 3)
     assert read(tmp_path / "out.parquet").column("unit").to_pylist()[4] == 'u, "4"\nof two lines'
 
@@ -264,7 +276,11 @@ def test_strict_leaves_nothing(covenant, tmp_path):
 @pytest.mark.parametrize("long", [False, True])
 def test_one_stage_of_a_file_is_scored(covenant, tmp_path, long):
     """With several stages and none `final`, one must be named, one that the file has; only its rows are scored."""
-    head, rows = ("unit,stage,measure,value", "a,self,rate,9\na,second,rate,18\n") if long else ("unit,stage,rate", "a,self,9\na,second,18\n")
+    head, rows = (
+        ("unit,stage,measure,value", "a,self,rate,9\na,second,rate,18\n")
+        if long
+        else ("unit,stage,rate", "a,self,9\na,second,18\n")
+    )
     (tmp_path / "in.csv").write_text(f"{head}\n{rows}", encoding="utf-8")
     for stage, code in ((None, "E540"), ("half", "E541")):
         with pytest.raises(ReportError) as caught:
@@ -272,7 +288,9 @@ def test_one_stage_of_a_file_is_scored(covenant, tmp_path, long):
         assert [found.code for found in caught.value.diagnostics] == [code]
     cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.csv", stage="Second")
     # Model-calculated: 20 x 18/90 = 4, and the second content is not reported: 0 to 10, less up to 25 for cases.
-    assert [(row["unit"], row["low"], row["high"]) for row in rows_of(tmp_path / "out.csv").values()] == [("a", -21, 14)]
+    assert [(row["unit"], row["low"], row["high"]) for row in rows_of(tmp_path / "out.csv").values()] == [
+        ("a", -21, 14)
+    ]
 
 
 def test_an_older_side_file_does_not_outlive_its_run(covenant, tmp_path):

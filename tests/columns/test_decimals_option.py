@@ -118,7 +118,12 @@ def test_near_ties_keep_their_exact_order_across_chunks(ranking, mode, monkeypat
 def test_a_content_that_is_open_stays_empty_although_its_ends_round_alike(tmp_path):
     covenant = sheet(tmp_path, SHEET.replace("each: 0.5", "each: 0.001"))
     for count in (1, 40):  # folded, and as columns
-        frame = {"unit": [f"u{n}" for n in range(count)], "rate": [60] * count, "solved": [1] * count, "received": [1] * count}
+        frame = {
+            "unit": [f"u{n}" for n in range(count)],
+            "rate": [60] * count,
+            "solved": [1] * count,
+            "received": [1] * count,
+        }
         row = got(cr.score(covenant, frame, decimals=0))["u0"]
         assert (row["points:1"], row["points:2"], row["penalty"]) == (13, None, None)
 
@@ -126,7 +131,21 @@ def test_a_content_that_is_open_stays_empty_although_its_ends_round_alike(tmp_pa
 def test_the_command_writes_rounded_contents(tmp_path):
     sheet(tmp_path)
     (tmp_path / "in.csv").write_text("unit,rate,solved,received,late\na,60,2,3,1\n", encoding="utf-8")
-    assert run(["batch", str(tmp_path), "--in", str(tmp_path / "in.csv"), "--out", str(tmp_path / "out.parquet"), "--decimals", "1"]) == 0
+    assert (
+        run(
+            [
+                "batch",
+                str(tmp_path),
+                "--in",
+                str(tmp_path / "in.csv"),
+                "--out",
+                str(tmp_path / "out.parquet"),
+                "--decimals",
+                "1",
+            ]
+        )
+        == 0
+    )
     scores = pl.read_parquet(tmp_path / "out.parquet")
     assert scores.select("total", "points:1", "points:2").row(0) == (Decimal("19.50"), Decimal("13.3"), Decimal("6.2"))
 

@@ -36,12 +36,7 @@ def covenant(high, decimals, source="amount"):
     """Return a covenant whose points show every digit of a positive amount."""
     measure = cr.Measure("Thu", "money", low=-high, high=high, decimals=decimals)
     criterion = cr.Criterion(
-        "1",
-        "Thu",
-        60,
-        rule="core.scaled",
-        with_={"worst": 1, "best": high},
-        from_={"actual": source},
+        "1", "Thu", 60, rule="core.scaled", with_={"worst": 1, "best": high}, from_={"actual": source}
     )
     return cr.covenant_of("Giao ước", [criterion], edition="2026", measures={"amount": measure})
 
@@ -70,9 +65,7 @@ def assert_as_loaded(signed, frame, scores):
 @pytest.mark.slow
 @pytest.mark.usefixtures("in_columns")
 @pytest.mark.parametrize("kind", [int, float, str, Decimal])
-@pytest.mark.parametrize(
-    ("size", "decimals"), [(15_000, 15), (10**17, 18), (10**13, 6), (10**17, 2), (10**20, 0)]
-)
+@pytest.mark.parametrize(("size", "decimals"), [(15_000, 15), (10**17, 18), (10**13, 6), (10**17, 2), (10**20, 0)])
 def test_amounts_beyond_64_bits_stay_in_columns(kind, size, decimals):
     signed = covenant(max(size, 10**17), decimals)
     amounts = [None if amount is None else kind(amount) for amount in drawn(size)]
@@ -130,9 +123,7 @@ def test_nothing_wraps_at_128_bits(high, amounts, source):
 
 def score_against_target(figure, target):
     """Return the scores of units that may earn 60 points, and whose target stands in the frame."""
-    criterion = cr.Criterion(
-        "1", "Thu", 60, rule="core.achievement", with_={"target": "registered"}
-    )
+    criterion = cr.Criterion("1", "Thu", 60, rule="core.achievement", with_={"target": "registered"})
     frame = table([figure] * ROWS, "1").with_columns(pl.lit(target).alias("target:1.target"))
     return cr.score(cr.load(cr.covenant_of("Giao ước", [criterion])), frame)
 
@@ -153,12 +144,7 @@ def test_a_target_may_be_too_fine_for_columns():
 
 def test_only_the_column_that_needs_them_has_more_bits():
     quantity = Quantity("money", 0, 10**6, 15)
-    columns = {
-        "small": [1, 2],
-        "whole": [1, 15_000],
-        "fine": [1 / 3, 15_000.0],
-        "wrong": [1, 10**7],
-    }
+    columns = {"small": [1, 2], "whole": [1, 15_000], "fine": [1 / 3, 15_000.0], "wrong": [1, 10**7]}
     words = {name: ColumnMeaning(Kind.MEASURE, name, quantity) for name in columns}
 
     cells = read_cells(pl.DataFrame(columns), words, lambda: None)

@@ -14,7 +14,21 @@ from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
 
-WHOLES = ("0", "7", "012", "950", "2500", "2.500", "2.000", "0.500", "2,500", "1.234.567", "1,234,567", "12.34.567", "1 234")
+WHOLES = (
+    "0",
+    "7",
+    "012",
+    "950",
+    "2500",
+    "2.500",
+    "2.000",
+    "0.500",
+    "2,500",
+    "1.234.567",
+    "1,234,567",
+    "12.34.567",
+    "1 234",
+)
 TEXTS = ["".join(parts) for parts in product(("", "-"), WHOLES, ("", ",", ",0", ",5", ",25", ",125", ".5", ".125"))]
 
 
@@ -23,7 +37,9 @@ TEXTS = ["".join(parts) for parts in product(("", "-"), WHOLES, ("", ",", ",0", 
 @pytest.mark.parametrize("decimals", [0, 1, 3, None])
 def test_every_spelling_has_one_meaning(mark, high, decimals):
     quantity = Quantity("money", low=-high, high=high, decimals=decimals)
-    column = cells.read_cells(pl.DataFrame({"x": TEXTS}), {"x": ColumnMeaning(Kind.MEASURE, "x", quantity)}, lambda: mark)
+    column = cells.read_cells(
+        pl.DataFrame({"x": TEXTS}), {"x": ColumnMeaning(Kind.MEASURE, "x", quantity)}, lambda: mark
+    )
     parse_plain = plain_number_parser(quantity)
     for text, top in zip(TEXTS, column.numbers["x"], strict=True):
         try:
@@ -54,7 +70,11 @@ def test_stacked_and_sampled_columns_are_read_like_single_cells(monkeypatch, mar
     monkeypatch.setattr(cells, "_plain", lambda column, _: pl.Series(dtype=pl.Int64).clear(len(column)))
     ordinary = read_texts(columns, quantities, mark)
 
-    assert (quick.numbers.to_dicts(), quick.scales, quick.findings) == (ordinary.numbers.to_dicts(), ordinary.scales, ordinary.findings)
+    assert (quick.numbers.to_dicts(), quick.scales, quick.findings) == (
+        ordinary.numbers.to_dicts(),
+        ordinary.scales,
+        ordinary.findings,
+    )
 
 
 @pytest.mark.parametrize("mark", [".", ","])
@@ -80,5 +100,7 @@ def test_vietnamese_numbers_are_read_as_a_column(monkeypatch):
 def test_billions_of_any_precision_are_read_as_a_column(monkeypatch, kind):
     monkeypatch.setattr(cells, "_parse_cell", None)
     table = pl.DataFrame({"x": [kind("1007919003"), kind("2500000000.25"), kind("0.000001")]})
-    column = cells.read_cells(table, {"x": ColumnMeaning(Kind.TARGET, "x", Quantity("money", decimals=None))}, lambda: None)
+    column = cells.read_cells(
+        table, {"x": ColumnMeaning(Kind.TARGET, "x", Quantity("money", decimals=None))}, lambda: None
+    )
     assert column.numbers["x"].to_list() == [1007919003_000000, 2500000000_250000, 1]

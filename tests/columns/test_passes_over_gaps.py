@@ -26,13 +26,9 @@ def test_a_missing_switch_is_tried_in_columns(monkeypatch):
     """With the switch a unit gets its part, and without it a third of its whole. Either may be more."""
     monkeypatch.setattr(plan.Plan, "_run_row_by_row", None)
     third = tree.multiply(WHOLE, tree.constant(Fraction(1, 3)))
-    points = tree.add(
-        tree.multiply(IS_HIGH, PART), tree.multiply(tree.subtract(tree.ONE, IS_HIGH), third)
-    )
+    points = tree.add(tree.multiply(IS_HIGH, PART), tree.multiply(tree.subtract(tree.ONE, IS_HIGH), third))
     pairs = [(number % 7, number % 23) for number in range(60)]
-    table = pl.DataFrame(pairs, ["part", "whole"], orient="row").with_columns(
-        is_high=pl.lit(None, pl.Int64)
-    )
+    table = pl.DataFrame(pairs, ["part", "whole"], orient="row").with_columns(is_high=pl.lit(None, pl.Int64))
 
     low, high = ends_of({"x": points}, Inputs(table, dict.fromkeys(table.columns, 1), {}))["x"]
     assert low == [min(part, Fraction(whole, 3)) for part, whole in pairs]
@@ -44,26 +40,16 @@ def test_a_figure_that_cannot_count_is_no_gap(monkeypatch):
     table = pl.DataFrame({"part": range(20), "whole": pl.Series([None] * 20, dtype=pl.Int64)})
     known = Inputs(table, {"part": 1, "whole": 1}, {"is_high": Fraction(1)})
 
-    assert ends_of({"x": tree.when(IS_HIGH, PART, WHOLE)}, known)["x"] == (
-        [*range(20)],
-        [*range(20)],
-    )
+    assert ends_of({"x": tree.when(IS_HIGH, PART, WHOLE)}, known)["x"] == ([*range(20)], [*range(20)])
 
 
 def test_wide_fractions_cost_no_python_calls():
     divisors = [Symbol(f"d{number}", Quantity("count", 1, 10**6)) for number in range(5)]
-    shares = plan.Plan(
-        {"x": tree.add(*(tree.apply(Op.DIVIDE, tree.ONE, divisor) for divisor in divisors))}
-    )
+    shares = plan.Plan({"x": tree.add(*(tree.apply(Op.DIVIDE, tree.ONE, divisor) for divisor in divisors))})
     dice = Random(1)
     counts = []
     for size in (400, 2400):
-        table = pl.DataFrame(
-            {
-                divisor.name: [dice.randint(10**5, 10**6) for _ in range(size)]
-                for divisor in divisors
-            }
-        )
+        table = pl.DataFrame({divisor.name: [dice.randint(10**5, 10**6) for _ in range(size)] for divisor in divisors})
         run = partial(shares.run, Inputs(table, dict.fromkeys(table.columns, 1), {}), {"x": None})
         assert Fraction(run()["x"][0]) == sum(Fraction(1, divisor) for divisor in table.row(0))
         counts.append(count_calls(run))

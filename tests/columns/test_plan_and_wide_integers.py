@@ -148,10 +148,7 @@ def shares(count, high):
     """Return the sum of *count* shares, each with a divisor of its own."""
     quantity = Quantity("count", 1, high)
     return tree.add(
-        *(
-            tree.apply(Op.DIVIDE, Symbol(f"a{n}", quantity), Symbol(f"b{n}", quantity))
-            for n in range(count)
-        )
+        *(tree.apply(Op.DIVIDE, Symbol(f"a{n}", quantity), Symbol(f"b{n}", quantity)) for n in range(count))
     )
 
 
@@ -169,9 +166,7 @@ def next_to_a_half(count, high, seed):
         pairs += [(whole - 1, whole), (1, whole + offset)]
         rows.append(pairs)
     columns = {
-        f"{name}{n}": [row[n][side] for row in rows]
-        for n in range(len(rows[0]))
-        for side, name in enumerate("ab")
+        f"{name}{n}": [row[n][side] for row in rows] for n in range(len(rows[0])) for side, name in enumerate("ab")
     }
     return columns, [sum(Fraction(*pair) for pair in row) for row in rows]
 
@@ -184,22 +179,15 @@ def test_rows_on_an_edge_are_rounded_and_compared_exactly(count, high, sign):
     columns, sums = next_to_a_half(count, high, seed=count)
     value = tree.multiply(tree.constant(sign), shares(count + 1, high))
     edge = sign * sums[0]
-    assert run(tree.at_least(value, tree.constant(edge)), **columns) == [
-        int(sign * total >= edge) for total in sums
-    ]
+    assert run(tree.at_least(value, tree.constant(edge)), **columns) == [int(sign * total >= edge) for total in sums]
     for mode in RoundingMode:
-        assert run(tree.rounded(value, 0, mode), **columns) == [
-            round_exact(sign * total, 0, mode) for total in sums
-        ]
+        assert run(tree.rounded(value, 0, mode), **columns) == [round_exact(sign * total, 0, mode) for total in sums]
 
 
 def test_only_rows_next_to_an_edge_need_wide_integers(monkeypatch):
     dice = Random(1)
     on_edge, _ = next_to_a_half(4, 2**40, seed=1)
-    columns = {
-        name: cells[:3] + [dice.randrange(2**39, 2**40) for _ in range(500)]
-        for name, cells in on_edge.items()
-    }
+    columns = {name: cells[:3] + [dice.randrange(2**39, 2**40) for _ in range(500)] for name, cells in on_edge.items()}
     lengths = []
     computed = program._computed
 
@@ -254,13 +242,7 @@ def test_one_wide_row_does_not_widen_the_others():
 def test_a_fraction_is_written_as_a_decimal_wherever_it_is_one(scale):
     tops = np.array([top * scale for top in (0, 30, -5, 2, 1)])
     bottoms = np.array([bottom * scale for bottom in (7, 3, 4, 6, 2**20)])
-    assert exact_column(tops, bottoms, None).to_list() == [
-        "0",
-        "10",
-        "-1.25",
-        "1/3",
-        "0.00000095367431640625",
-    ]
+    assert exact_column(tops, bottoms, None).to_list() == ["0", "10", "-1.25", "1/3", "0.00000095367431640625"]
 
 
 @pytest.mark.parametrize("bits", [8, 51, 52, 53, 62, 63, 66])

@@ -17,16 +17,18 @@ from covenant_rules.model.terms import Combine, Method, Rounding, Stage
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
 from covenant_rules.text.language import Text
 
-BREAKERS = (
-    TieBreaker("bonus"),
-    TieBreaker("penalty"),
-)
+BREAKERS = (TieBreaker("bonus"), TieBreaker("penalty"))
 FINE = st.builds(Fraction, st.integers(-6, 12), st.sampled_from([1, 2, 3, 7, 2**40 + 1, 2**70 + 1]))
 ENDS = st.one_of(
     FINE.map(lambda x: (x, x)), FINE.map(lambda x: (x, x)), FINE.map(lambda x: (x, x)),
     st.tuples(FINE, FINE).map(lambda x: tuple(sorted(x))), st.sampled_from([(None, Fraction(1)), (Fraction(0), None), (None, None)]),
 )  # fmt: skip
-UNITS = st.tuples(st.integers(0, 2), ENDS, st.integers(0, 2).map(lambda n: Fraction(n, 3)), st.sampled_from([Fraction(0), Fraction(1), None]))
+UNITS = st.tuples(
+    st.integers(0, 2),
+    ENDS,
+    st.integers(0, 2).map(lambda n: Fraction(n, 3)),
+    st.sampled_from([Fraction(0), Fraction(1), None]),
+)
 
 
 def covenant(ranking):
@@ -39,7 +41,20 @@ def card(number, ends, bonus, penalty):
     status = Status.FINAL if ends[0] is not None and ends[0] == ends[1] else Status.PENDING
     penalties = Interval(Fraction(0), Fraction(9)) if penalty is None else Interval.point(penalty)
     total = Interval(*ends)
-    return Scorecard(str(number), Text.same("x"), "final", status, total, total, Interval.point(bonus), penalties, {"1": Earned(total, total, total)}, {}, {}, filled=None)
+    return Scorecard(
+        str(number),
+        Text.same("x"),
+        "final",
+        status,
+        total,
+        total,
+        Interval.point(bonus),
+        penalties,
+        {"1": Earned(total, total, total)},
+        {},
+        {},
+        filled=None,
+    )
 
 
 def table_of(units, ranking):
@@ -47,11 +62,16 @@ def table_of(units, ranking):
     totals = [Interval(*ends) for _, ends, _, _ in units]
     if ranking.decimals is not None:
         totals = [rounded_range(total, ranking.decimals, RoundingMode.HALF_UP, settled_only=False) for total in totals]
-    ends = [fraction_column([total.low for total in totals], None), fraction_column([total.high for total in totals], None)]
+    ends = [
+        fraction_column([total.low for total in totals], None),
+        fraction_column([total.high for total in totals], None),
+    ]
     penalties = [None if unit[3] is None else -unit[3] for unit in units]
     ties = [fraction_column(values, None) for values in ([unit[2] for unit in units], penalties)]
     blocs = [bloc for bloc, _, _, _ in units]
-    return pl.DataFrame({BLOC_NUMBER: blocs, RANKED: True, LOW: ends[0], HIGH: ends[1], f"{TIE}0": ties[0], f"{TIE}1": ties[1]})
+    return pl.DataFrame(
+        {BLOC_NUMBER: blocs, RANKED: True, LOW: ends[0], HIGH: ends[1], f"{TIE}0": ties[0], f"{TIE}1": ties[1]}
+    )
 
 
 @pytest.mark.slow

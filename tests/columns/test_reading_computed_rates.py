@@ -44,22 +44,12 @@ QUOTIENTS = st.builds(
     st.integers(1, 12) | st.integers(1, 2 * 10**5),
 )
 HUNDREDTHS = st.integers(0, 10**7).map(lambda count: count / 100)
-NEAR_QUOTIENTS = st.builds(
-    lambda quotient, noise: quotient + noise * 1e-15, QUOTIENTS, st.integers(-1100, 1100)
-)
+NEAR_QUOTIENTS = st.builds(lambda quotient, noise: quotient + noise * 1e-15, QUOTIENTS, st.integers(-1100, 1100))
 # A five in the sixteenth digit leaves the rounding to the float's last bits.
 NEAR_TIES = st.builds(
-    lambda digits, exponent: float(f"{digits}5e{exponent}"),
-    st.integers(10**14, 10**15 - 1),
-    st.integers(-19, 0),
+    lambda digits, exponent: float(f"{digits}5e{exponent}"), st.integers(10**14, 10**15 - 1), st.integers(-19, 0)
 )
-FLOATS = st.one_of(
-    QUOTIENTS,
-    st.builds(sub, HUNDREDTHS, HUNDREDTHS),
-    NEAR_QUOTIENTS,
-    NEAR_TIES,
-    st.floats(-1e16, 1e16),
-)
+FLOATS = st.one_of(QUOTIENTS, st.builds(sub, HUNDREDTHS, HUNDREDTHS), NEAR_QUOTIENTS, NEAR_TIES, st.floats(-1e16, 1e16))
 # The simple fraction lies just beyond a number of nine decimals, on either side.
 BEYOND_TYPED = [446 / 99_001 + 5e-13, 99 / 99_010 - 5e-13]
 

@@ -55,6 +55,7 @@ def test_a_reason_exempts_and_a_denial_does_not(tmp_path, reason, status, extra)
 
 # A sector's yes or no has two values in a frame too, though it declares no limits.
 
+
 def test_a_frame_refuses_the_answer_that_rows_refuse():
     sector = Sector("desk", vi="Một cửa", en="Front desk")
     sector.measure("planned", Quantity("yes_no"), vi="Có kế hoạch", en="Plan issued")

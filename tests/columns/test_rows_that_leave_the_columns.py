@@ -77,11 +77,15 @@ def test_an_odd_part_is_read_as_a_folder_reads_it_and_costs_only_its_row(oddity,
     assert slow_rows["by unit"] >= ROWS
     assert scores.table.rows() == pl.read_parquet(done.out).rows() == by_unit.table.rows()
     assert [(cell.row, cell.found.code) for cell in scores.bad] == [(cell.row, cell.found.code) for cell in by_unit.bad]
-    assert [(w.code, w.span.line, w.message("en")) for w in done.warnings] == [(w.code, w.span.line, w.message("en")) for w in by_unit.warnings]
+    assert [(w.code, w.span.line, w.message("en")) for w in done.warnings] == [
+        (w.code, w.span.line, w.message("en")) for w in by_unit.warnings
+    ]
 
 
 @pytest.mark.parametrize("gaps", [0, 0.05, 0.5])
-@pytest.mark.parametrize("way", ["maximum", "minimum", "sum", "mean", "median", "rank_highest_first", "rank_lowest_first"])
+@pytest.mark.parametrize(
+    "way", ["maximum", "minimum", "sum", "mean", "median", "rank_highest_first", "rank_lowest_first"]
+)
 def test_comparisons_with_the_bloc_stay_in_columns(way, gaps, slow_rows):
     text = COVENANT.replace("actual: rate", f"actual: {{bloc: {way}, of: rate}}")
     bloc = load(None, text)
@@ -106,7 +110,9 @@ def test_targets_as_text_keep_the_integers_narrow(monkeypatch):
     bloc = load(None, COVENANT.replace("target: 100", "target: registered"))
     shapes = []
     lower = plan.lower_to_program
-    monkeypatch.setattr(plan, "lower_to_program", lambda roots, columns: shapes.append(columns) or lower(roots, columns))
+    monkeypatch.setattr(
+        plan, "lower_to_program", lambda roots, columns: shapes.append(columns) or lower(roots, columns)
+    )
     frame = {"unit": range(40), "rate": ["40"] * 40, "target:1.1.target": ["50", "62.5"] * 20}
 
     assert cr.score(bloc, frame).table["total"].to_list() == [80, 64] * 20
@@ -137,7 +143,9 @@ def test_a_feature_of_the_strategy_leaves_columns_only_where_the_manual_says(fea
         figures = {row["measure"] for row in rows if ":" not in row["measure"]}
         given = {(row["unit"], row["measure"]) for row in rows}
         incomplete = [
-            unit for unit, total in table.select("unit", "total").rows() if total is None or any((unit, name) not in given for name in figures)
+            unit
+            for unit, total in table.select("unit", "total").rows()
+            if total is None or any((unit, name) not in given for name in figures)
         ]
         assert slow_rows["folded"] <= len(incomplete), seed
         in_columns += 1

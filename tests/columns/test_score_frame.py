@@ -161,7 +161,10 @@ def test_fractions_are_text_and_decimals_are_decimals(covenant):
 
 def test_stated_points_may_be_finer_than_the_rounding(tmp_path):
     """Points stated for a content that the sheet rounds to whole numbers are given as they were stated."""
-    rounded = sheet(tmp_path / "s", SHEET.replace("decimals: 2, mode: half_up, at: total", "decimals: 0, mode: half_up, at: content"))
+    rounded = sheet(
+        tmp_path / "s",
+        SHEET.replace("decimals: 2, mode: half_up, at: total", "decimals: 0, mode: half_up, at: content"),
+    )
     frame = {"unit": ["a", "b"], "rate": [90, 61], "solved": [1, 1], "received": [1, 1], "late": [0, 0]}
     scores = cr.score(rounded, frame)
     # Model-calculated: 20 x 61/90 = 13.6, to whole points 14.
@@ -266,7 +269,14 @@ def test_aggregates_are_those_of_the_own_bloc(tmp_path):
     """A measure compared with the maximum of the bloc looks at the bloc's own column, wherever its rows lie."""
     text = SHEET.replace("from: {actual: rate}", "from: {actual: {bloc: maximum, of: rate}}")
     compared = sheet(tmp_path / "s", text)
-    frame = {"unit": list("abcd"), "bloc": list("xyxy"), "rate": [9, 90, 45, 18], "solved": [0] * 4, "received": [1] * 4, "late": [0] * 4}
+    frame = {
+        "unit": list("abcd"),
+        "bloc": list("xyxy"),
+        "rate": [9, 90, 45, 18],
+        "solved": [0] * 4,
+        "received": [1] * 4,
+        "late": [0] * 4,
+    }
     # Model-calculated: the maxima are 45 in x and 90 in y: 20 x 45/90 = 10 and 20.
     rows = got(cr.score(compared, frame))
     assert [row["total"] for row in rows.values()] == [10, 20, 10, 20]
@@ -275,11 +285,21 @@ def test_aggregates_are_those_of_the_own_bloc(tmp_path):
     assert (open_end["a"]["low"], open_end["a"]["high"], open_end["d"]["total"]) == (2, 20, 20)
 
 
-@pytest.mark.parametrize(("aggregate", "totals"), [("median", ["4", "4", "4", "20"]), ("rank_highest_first", ["0.67", "0.44", "0.22", "0.22"])])
+@pytest.mark.parametrize(
+    ("aggregate", "totals"),
+    [("median", ["4", "4", "4", "20"]), ("rank_highest_first", ["0.67", "0.44", "0.22", "0.22"])],
+)
 def test_median_and_rank_are_those_of_the_own_bloc(tmp_path, aggregate, totals):
     """The points are 20/90 of the median, 18 and 90, or of the ranks 3, 2, 1 and 1."""
     text = SHEET.replace("from: {actual: rate}", f"from: {{actual: {{bloc: {aggregate}, of: rate}}}}")
-    frame = {"unit": list("abcd"), "bloc": list("xxxy"), "rate": [9, 18, 81, 90], "solved": [0] * 4, "received": [1] * 4, "late": [0] * 4}
+    frame = {
+        "unit": list("abcd"),
+        "bloc": list("xxxy"),
+        "rate": [9, 18, 81, 90],
+        "solved": [0] * 4,
+        "received": [1] * 4,
+        "late": [0] * 4,
+    }
     assert cr.score(sheet(tmp_path, text), frame).table["total"].to_list() == list(map(Decimal, totals))
 
 
@@ -349,13 +369,21 @@ def test_a_column_is_read_as_its_cells_are(column, quantity, start):
 
 def test_a_mark_is_a_yes_or_a_reason():
     """A mark holds for yes, true, 1 and for a reason in words; not for no, 0 and an empty cell."""
-    assert read(["yes", "không", "", None, "UBND tỉnh", "0", "1"], SWITCH, Kind.WAIVER) == ([1, 0, None, None, 1, 0, 1], {})
+    assert read(["yes", "không", "", None, "UBND tỉnh", "0", "1"], SWITCH, Kind.WAIVER) == (
+        [1, 0, None, None, 1, 0, 1],
+        {},
+    )
     assert read([False, None, True], SWITCH, Kind.WAIVER) == ([0, None, 1], {})
     assert read([1, 0, 2], SWITCH, Kind.WAIVER) == ([1, 0, None], {2: "E156"})
 
 
 @pytest.mark.slow
-@given(st.lists(st.tuples(st.integers(-(10**9), 10**9), st.sampled_from([1, 2, 3, 5, 7, 8, 40, 1000, 2**18, 5**18])), min_size=1), st.booleans())
+@given(
+    st.lists(
+        st.tuples(st.integers(-(10**9), 10**9), st.sampled_from([1, 2, 3, 5, 7, 8, 40, 1000, 2**18, 5**18])), min_size=1
+    ),
+    st.booleans(),
+)
 @settings(deadline=None)
 def test_text_of_results_is_exact(pairs, many):
     """A column of text holds each number as the package writes it everywhere, however many rows there are."""

@@ -31,7 +31,10 @@ from covenant_rules.text.language import Text
 
 pyspark = pytest.importorskip("pyspark", reason="the extra [spark] is not installed")
 
-pytestmark = [pytest.mark.external, pytest.mark.filterwarnings("ignore:PySpark does not yet fully support pandas:FutureWarning")]
+pytestmark = [
+    pytest.mark.external,
+    pytest.mark.filterwarnings("ignore:PySpark does not yet fully support pandas:FutureWarning"),
+]
 CORE = Registry.of()
 SHEET = """\
 covenant: thu
@@ -102,7 +105,12 @@ def session():
 
 def covenant_of(folder: Path, ranking: str, missing: str = "zero", source: str = RATIO):
     stage = "criterion" if ranking == "exact" else "total"
-    text = SHEET.replace("«stage»", stage).replace("«ranking»", RANKINGS[ranking]).replace("«missing»", missing).replace("«source»", source)
+    text = (
+        SHEET.replace("«stage»", stage)
+        .replace("«ranking»", RANKINGS[ranking])
+        .replace("«missing»", missing)
+        .replace("«source»", source)
+    )
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "covenant.yaml").write_text(text, encoding="utf-8")
     return cr.load(folder, registry=CORE).covenant
@@ -141,7 +149,10 @@ def test_spark_gives_what_one_machine_gives(session, tmp_path, ranking, source, 
     covenant = covenant_of(tmp_path, ranking, "pending", source)
     table = evidence(gaps=True) if blocs else evidence(60).drop_columns(["bloc"])
     decimals = 2 if ranking == "competition" else None
-    same(spark.score(session.createDataFrame(table), covenant, decimals=decimals), cr.score(covenant, table, decimals=decimals))
+    same(
+        spark.score(session.createDataFrame(table), covenant, decimals=decimals),
+        cr.score(covenant, table, decimals=decimals),
+    )
 
 
 def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
@@ -156,7 +167,10 @@ def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
     frame = session.createDataFrame(table)
     with pytest.raises(Exception, match="E156"):
         spark.score(frame, covenant).collect()
-    same(spark.score(frame, covenant, registrations=signed, strict=False), cr.score(covenant, table, registrations=signed))
+    same(
+        spark.score(frame, covenant, registrations=signed, strict=False),
+        cr.score(covenant, table, registrations=signed),
+    )
     told = spark.refused(frame, covenant, language="en", registrations=signed).toArrow()
     assert sorted(zip(*(told.column(name).to_pylist() for name in ("unit", "column", "code")), strict=True)) == [
         ("u3", "unit", "E511"), ("u7", "cases", "E156"),
@@ -191,7 +205,10 @@ def test_spellings_medians_and_mergers_are_as_on_one_machine(session, tmp_path):
     same(spark.score(frame, covenant), cr.score(covenant, table))
     signed = [Registration("u0", Text.same("u0"), merged_from=("u1", "u2"))]
     former = table.slice(1, 2)
-    same(spark.score(session.createDataFrame(former), covenant, registrations=signed), cr.score(covenant, former, registrations=signed))
+    same(
+        spark.score(session.createDataFrame(former), covenant, registrations=signed),
+        cr.score(covenant, former, registrations=signed),
+    )
 
 
 def test_long_form_and_stages_are_as_on_one_machine(session, tmp_path):
@@ -212,9 +229,21 @@ def test_long_form_and_stages_are_as_on_one_machine(session, tmp_path):
 
 
 def test_targets_of_one_bloc_decide_the_types_of_all(session):
-    line = {"id": "plan", "award": "core.proportional", "with": {"target": "registered", "exceed": "stop"}, "from": {"actual": "rate"}}
+    line = {
+        "id": "plan",
+        "award": "core.proportional",
+        "with": {"target": "registered", "exceed": "stop"},
+        "from": {"actual": "rate"},
+    }
     covenant = cr.load(years.covenant(years.criterion(lines=[line]))).covenant
-    table = pa.table({"unit": list("aabcd"), "bloc": list("11234"), "measure": ["target:plan.target"] + ["rate"] * 4, "value": [90, 30, 40, 50, 60]})
+    table = pa.table(
+        {
+            "unit": list("aabcd"),
+            "bloc": list("11234"),
+            "measure": ["target:plan.target"] + ["rate"] * 4,
+            "value": [90, 30, 40, 50, 60],
+        }
+    )
     same(spark.score(session.createDataFrame(table), covenant), cr.score(covenant, table))
 
 
@@ -234,10 +263,14 @@ def test_importing_the_module_needs_no_spark():
 def test_task_lists_beside_marks_give_the_totals_of_the_folder(session, tmp_path):
     write_officials(tmp_path, 5, "csv")
     bloc = cr.load(tmp_path)
-    marks, tasks = (session.createDataFrame(csv.read_csv(tmp_path / f"reports/{name}.csv")) for name in ("marks", "tasks"))
+    marks, tasks = (
+        session.createDataFrame(csv.read_csv(tmp_path / f"reports/{name}.csv")) for name in ("marks", "tasks")
+    )
     scores = spark.score(marks.selectExpr("*", "'Sở Nội vụ' as bloc"), bloc, tasks=tasks).collect()
 
-    assert {(row["unit"], row["total"], row["rank"]) for row in scores} == {(result.unit, result.total, result.rank) for result in cr.score(bloc)}
+    assert {(row["unit"], row["total"], row["rank"]) for row in scores} == {
+        (result.unit, result.total, result.rank) for result in cr.score(bloc)
+    }
     with pytest.raises(ReportError, match="E501"):
         spark.score(tasks, bloc, tasks=tasks)
 
@@ -283,4 +316,10 @@ def test_doubles_beside_tasks_get_no_exponent(session):
 
     rows = with_task_sums(marks, session.createDataFrame(pa.Table.from_pylist(tasks)), officials())
 
-    assert {row["value"] for row in rows.where("measure = 'revenue'").collect()} == {"25000000", "12345678.9", "0.0005", "9.5", None}
+    assert {row["value"] for row in rows.where("measure = 'revenue'").collect()} == {
+        "25000000",
+        "12345678.9",
+        "0.0005",
+        "9.5",
+        None,
+    }

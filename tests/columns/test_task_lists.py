@@ -142,7 +142,10 @@ def test_an_odd_row_is_read_as_in_a_folder(years, tmp_path, name, registered):
 @pytest.mark.bulk
 def test_lists_in_several_files_and_under_titles(years, tmp_path):
     marks, tasks = drawn_rows(Random(2))
-    titled = [{"STT": n, **{TITLES[key]: cell for key, cell in task.items()}, "Phòng làm việc": "A"} for n, task in enumerate(tasks[:30], 1)]
+    titled = [
+        {"STT": n, **{TITLES[key]: cell for key, cell in task.items()}, "Phòng làm việc": "A"}
+        for n, task in enumerate(tasks[:30], 1)
+    ]
     titled[9]["Họ và tên"] = "Người thứ 1"
     marks[12]["value"] = "99"
     pl.DataFrame(titled).write_parquet(tmp_path / "a.parquet")
@@ -159,7 +162,13 @@ def test_sums_are_those_of_the_decree(years, kind):
     for task in tasks:
         coefficient, assigned, done, defects, late = (Fraction(task[name]) for name in NUMBERS)
         fault = Fraction(1, 4 if task["list"] == "work" else 8)
-        counts = {"assigned": assigned, "done": done, "undone": assigned - done, "good": done - fault * defects, "timely": done - fault * late}
+        counts = {
+            "assigned": assigned,
+            "done": done,
+            "undone": assigned - done,
+            "good": done - fault * defects,
+            "timely": done - fault * late,
+        }
         for part, count in counts.items():
             expected[task["unit"], f"{task['list']}.{part}@{task['period']}"] += coefficient * max(0, count)
     frame = pl.DataFrame(tasks).cast({"coefficient": kind, "done": pl.Int8})
@@ -177,7 +186,11 @@ def test_a_frame_of_tasks_counts_its_rows_without_the_header(years, tmp_path, mo
     monkeypatch.setattr(joined, "MANY_TASKS", 0)
     monkeypatch.setattr(batch, "score_by_unit", None)
     scores = cr.score(years[True], pl.DataFrame(tasks))
-    assert (scores.table.to_dicts(), scores.bad, scores.warnings) == (ordinary.table.to_dicts(), ordinary.bad, ordinary.warnings)
+    assert (scores.table.to_dicts(), scores.bad, scores.warnings) == (
+        ordinary.table.to_dicts(),
+        ordinary.bad,
+        ordinary.warnings,
+    )
 
 
 @pytest.mark.parametrize(("cells", "numbers"), [
@@ -187,7 +200,10 @@ def test_a_frame_of_tasks_counts_its_rows_without_the_header(years, tmp_path, mo
 ])  # fmt: skip
 def test_sums_with_all_their_decimals_are_read_like_any_number(cells, numbers):
     words = {"coefficient": task_tables.NUMBER_COLUMNS["coefficient"]}
-    assert read_cells(pl.DataFrame({"coefficient": cells}), words, lambda: None).numbers["coefficient"].to_list() == numbers
+    assert (
+        read_cells(pl.DataFrame({"coefficient": cells}), words, lambda: None).numbers["coefficient"].to_list()
+        == numbers
+    )
 
 
 def compare_year(seed):
@@ -199,7 +215,9 @@ def compare_year(seed):
     tasks = [dict(task) for task in year.tasks]
     if seed % 2:
         dice.choice(tasks)[dice.choice(NUMBERS)] = dice.choice(["", "x"])
-    marks = [row for row in year.rows if dice.random() > 0.1 and not row["measure"].startswith(("agreed:", "self_score:"))]
+    marks = [
+        row for row in year.rows if dice.random() > 0.1 and not row["measure"].startswith(("agreed:", "self_score:"))
+    ]
     with TemporaryDirectory() as folder:
         write(Path(folder), tasks=tasks, **({"marks": marks} if marks else {}))
         return compare(signed, Path(folder), decimals=dice.choice([None, 2]))

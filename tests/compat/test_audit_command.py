@@ -63,9 +63,7 @@ def rows(folder):
     return sorted({int(figure.partition("-")[0]) for figure in verdicts(folder)})
 
 
-@pytest.mark.parametrize(
-    ("folder", "last"), [(BLOC, 35), (PROVINCE, 15), (CLUSTER, 14), (BAC_GIANG, 3), (NAM_DINH, 5)]
-)
+@pytest.mark.parametrize(("folder", "last"), [(BLOC, 35), (PROVINCE, 15), (CLUSTER, 14), (BAC_GIANG, 3), (NAM_DINH, 5)])
 def test_every_row_of_the_study_is_there(folder, last):
     """The study numbers the figures of each document from 1 on; none is left out."""
     assert rows(folder) == list(range(1, last + 1))
@@ -147,9 +145,7 @@ def test_a_failure_says_by_how_much(folder, figure, off):
 # The command
 
 
-@pytest.mark.parametrize(
-    ("folder", "code"), [(BLOC, 1), (PROVINCE, 0), (CLUSTER, 1), (BAC_GIANG, 0), (NAM_DINH, 0)]
-)
+@pytest.mark.parametrize(("folder", "code"), [(BLOC, 1), (PROVINCE, 0), (CLUSTER, 1), (BAC_GIANG, 0), (NAM_DINH, 0)])
 def test_exit_code(folder, code, capsys):
     """A document with a figure that cannot be gives 1, others 0, with or without a sheet beside it."""
     assert run(["audit", str(AUDITS / folder)]) == code
@@ -163,8 +159,7 @@ def test_text_in_vietnamese(capsys):
     assert "    in 91,8: 796 / 867 = 91,810…, làm tròn 1 chữ số là 91,8: khớp\n" in out
     assert "    in 986,25, nhưng mức cao nhất của bảng điểm = 981,25: lệch 5\n" in out
     assert out.endswith(
-        "39 số liệu: 20 khớp, 6 suy ra được, 1 khớp trong sai số, 1 hai cách hiểu, "
-        "5 không khớp, 6 không kiểm được\n"
+        "39 số liệu: 20 khớp, 6 suy ra được, 1 khớp trong sai số, 1 hai cách hiểu, 5 không khớp, 6 không kiểm được\n"
     )
 
 
@@ -173,9 +168,7 @@ def test_text_in_english(capsys):
     run(["audit", str(AUDITS / PROVINCE), "--lang", "en"])
     out = capsys.readouterr().out
     assert "with digits cut off the base = 686\n" in out
-    assert out.endswith(
-        "30 figures: 6 reconciles, 13 implies, 1 only if cut off, 10 not checkable\n"
-    )
+    assert out.endswith("30 figures: 6 reconciles, 13 implies, 1 only if cut off, 10 not checkable\n")
 
 
 def test_table_fits_eighty_columns(capsys):

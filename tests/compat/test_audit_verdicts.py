@@ -132,11 +132,7 @@ def test_a_hidden_base_that_only_fits_cut_off():
 def test_a_hidden_count_that_does_not_exist():
     """3/887 = 0.338 and 4/887 = 0.451: no count prints as 0.39, the nearest misses it by 0.05."""
     result = found(Ratio(None, P("887"), P("0.39")))
-    assert (result.verdict, result.recomputed, result.off) == (
-        Verdict.FAILS,
-        F(300, 887),
-        F("0.05"),
-    )
+    assert (result.verdict, result.recomputed, result.off) == (Verdict.FAILS, F(300, 887), F("0.05"))
 
 
 def test_a_hidden_count_that_exists():
@@ -251,9 +247,7 @@ def test_an_excess_without_a_reading_is_ambiguous():
     assert result.verdict is Verdict.AMBIGUOUS
     (_, points), (_, relative) = result.readings
     assert points.implied.exact == 80
-    assert relative.recomputed == F(
-        250, 3
-    )  # the 20 as it stands gives no whole number of children …
+    assert relative.recomputed == F(250, 3)  # the 20 as it stands gives no whole number of children …
     assert relative.implied.exact == 83  # … 83 do only where 100/83 - 1 = 20.48 % was rounded
 
 

@@ -23,8 +23,7 @@ pytestmark = pytest.mark.bulk
 
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.parametrize(
-    ("plugin", "rule"),
-    [("refused", "identity"), ("lazy", "identity"), ("lazy", "caught"), ("loading", "caught")],
+    ("plugin", "rule"), [("refused", "identity"), ("lazy", "identity"), ("lazy", "caught"), ("loading", "caught")]
 )
 def test_the_record_verifies_and_names_the_correction(install, plugin, rule, release):
     install("wards", PLUGINS[plugin])
@@ -32,9 +31,7 @@ def test_the_record_verifies_and_names_the_correction(install, plugin, rule, rel
     verification = cr.verify((HERE / f"{rule}-{release}.json").read_bytes())
 
     assert verification.standings["a"].total == 10
-    warning = " ".join(
-        found.message("en") for found in verification.warnings if found.code == "W344"
-    )
+    warning = " ".join(found.message("en") for found in verification.warnings if found.code == "W344")
     assert f"wards.{rule}" in warning
     assert "wards.sound" not in warning
     assert "rule-equals-python" in warning
@@ -51,12 +48,7 @@ def test_verifying_leaves_the_rule_of_today_as_it_is(install):
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_formula_that_the_function_never_gave_is_still_an_error(install, release):
-    install(
-        "wards",
-        LOADING.replace(
-            "Exception:\n        return 0 * points", "Exception:\n        return points"
-        ),
-    )
+    install("wards", LOADING.replace("Exception:\n        return 0 * points", "Exception:\n        return points"))
 
     with pytest.raises(cr.CovenantError, match="fp:"):
         cr.verify((HERE / f"caught-{release}.json").read_bytes())

@@ -26,11 +26,21 @@ RECORDS = {
     **{path.stem: path for path in HERE.glob("corrections/*.json")},
 }
 # These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/files/links.
-IN_SOURCES = {"short-form-keeps-target", "vetoes-follow-links", "merged-label-is-no-unit", "renumbering-is-followed", "answers-keep-their-heading"}
+IN_SOURCES = {
+    "short-form-keeps-target",
+    "vetoes-follow-links",
+    "merged-label-is-no-unit",
+    "renumbering-is-followed",
+    "answers-keep-their-heading",
+}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("correction", [one for one in all_corrections() if one.name not in IN_SOURCES and not one.in_rules], ids=lambda correction: correction.name)
+@pytest.mark.parametrize(
+    "correction",
+    [one for one in all_corrections() if one.name not in IN_SOURCES and not one.in_rules],
+    ids=lambda correction: correction.name,
+)
 def test_a_record_from_before_a_correction_names_it(correction):
     data = RECORDS[correction.name].read_bytes()
     verification = cr.verify(data)
@@ -49,10 +59,13 @@ def test_a_record_from_before_a_correction_names_it(correction):
 @pytest.mark.bulk
 def test_a_replay_lets_another_spelling_of_a_violation_escape_as_it_once_did():
     """The stored record of this correction shows only its other half, the word for no violation."""
-    standings = scored({"a": 90}, """
+    standings = scored(
+        {"a": 90},
+        """
 awards: [{id: co, title: Flag, when: [{not: {violation: ky-luat}}], quota: {at_most: none}}]
 facts: {violations: [{unit: a, kind: Kỉ luật}]}
-""")
+""",
+    )
     assert given(cr.conclude(standings), "co") == []
     with undoing(["violations-by-name"]):
         assert given(cr.conclude(standings), "co") == ["a"]

@@ -256,4 +256,6 @@ def test_a_linear_program_finds_the_best_corner(seed):
     found = maximise(goal, rows, limits)
     assert (None if found is None else found.value) == best
     if found is not None:
-        assert all(sum(p * x for p, x in zip(row, found.point, strict=True)) <= r for row, r in zip(rows, limits, strict=True))
+        assert all(
+            sum(p * x for p, x in zip(row, found.point, strict=True)) <= r for row, r in zip(rows, limits, strict=True)
+        )

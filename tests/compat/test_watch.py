@@ -192,7 +192,9 @@ def test_a_bloc_without_a_policy_cannot_be_watched() -> None:
 
 UNITS_EN = "use an id of registrations.yaml or `people:`: a, b, c"
 UNITS_VI = "dùng mã trong registrations.yaml hoặc `people:`: a, b, c"
-MEASURE_EN = "correct the id, or leave out a column that holds no figures; a measure of a period is written like `id@period`"
+MEASURE_EN = (
+    "correct the id, or leave out a column that holds no figures; a measure of a period is written like `id@period`"
+)
 MEASURE_VI = "sửa mã số liệu, hoặc bỏ cột không phải số liệu; số liệu của từng kỳ viết như `ma@ky`"
 COUNTED_EN = "check the members, those present and the votes in writing"
 COUNTED_VI = "kiểm tra số thành viên, số có mặt và phiếu gửi bằng văn bản"
@@ -307,7 +309,9 @@ def test_everything_that_cannot_be_in_a_ballot_is_said_at_once(unmoved: Watch) -
     with pytest.raises(CovenantError) as caught:
         unmoved.ballot(Count("phieu", present=10, written=1, votes={"a": 12}))
     told = [render(one, "en").splitlines()[0].partition(": ")[2] for one in caught.value.diagnostics]
-    assert told == [f"`{votes}` votes, but there can be no more than {most}" for votes, most in ((1, 0), (10, 9), (12, 11))]
+    assert told == [
+        f"`{votes}` votes, but there can be no more than {most}" for votes, most in ((1, 0), (10, 9), (12, 11))
+    ]
 
 
 def test_who_moves_up_is_said_to_be_missing() -> None:
@@ -357,7 +361,11 @@ def test_what_arrives_is_kept_as_it_was_told() -> None:
         assert opened.bloc.awards == opened.conclusions.policy
         assert decided(opened.conclusions) == decided(conclude(score(opened.bloc)))
         year = opened.conclusions.policy.year
-    assert year.violations == (Violation("c", "x"), Violation("a", "y"), Violation("b", "z", "biên bản 3", "công văn 4"))
+    assert year.violations == (
+        Violation("c", "x"),
+        Violation("a", "y"),
+        Violation("b", "z", "biên bản 3", "công văn 4"),
+    )
     assert year.disqualified == (Gone("a", "khai gian", "all", "kết luận 5"), Gone("b", "khai man"))
     assert year.withdrawn == (Gone("c", "tự rút", "co"), Gone("c", "nhường", "bang"))
 
@@ -409,7 +417,11 @@ def test_a_ballot_replaces_its_own_result_alone() -> None:
         assert (names(update.began), names(update.ceased), names(update.opened)) == ([("bang", "a")], [], [])
         again = Count("hai", present=9, votes={"a": 4, "b": 6})
         update = opened.ballot(again)
-        assert (names(update.began), names(update.ceased), names(update.opened)) == ([("bang", "b")], [("bang", "a")], [])
+        assert (names(update.began), names(update.ceased), names(update.opened)) == (
+            [("bang", "b")],
+            [("bang", "a")],
+            [],
+        )
         votes = {name: count.votes for name, count in opened.conclusions.policy.year.ballots.items()}
         assert votes == {first.ballot: first.votes, again.ballot: again.votes}
 

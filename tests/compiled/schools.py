@@ -44,23 +44,13 @@ pass_rate = school.measure(
     from_={"part": passed, "whole": pupils},
 )
 school.measure(
-    "reached",
-    LEVELS,
-    vi="Mức đạt",
-    en="Level reached",
-    rule=level,
-    from_={"rate": pass_rate},
-    with_={"first": 80},
+    "reached", LEVELS, vi="Mức đạt", en="Level reached", rule=level, from_={"rate": pass_rate}, with_={"first": 80}
 )
 REGISTRY = cr.Registry.of(school)
 COUNT = {"unit": "count", "low": 0, "high": 1000}
 # Each is written before what it is computed from.
 MEASURES: dict[str, Any] = {
-    "met": {
-        "title": "Standard",
-        "rule": "school.is_met",
-        "from": {"reached": "school.reached", "dropouts": "left"},
-    },
+    "met": {"title": "Standard", "rule": "school.is_met", "from": {"reached": "school.reached", "dropouts": "left"}},
     "size": {
         "title": "Size",
         "unit": "level",
@@ -78,19 +68,12 @@ CRITERIA = [
         "from": {"level": "school.reached"},
     },
     {"rule": "core.yes_no", "with": {"yes": 10, "no": 1}, "from": {"met": "met"}},
-    {
-        "rule": "core.levels",
-        "with": {"levels": {"small": 3, "large": 10}},
-        "from": {"level": "size"},
-    },
+    {"rule": "core.levels", "with": {"levels": {"small": 3, "large": 10}}, "from": {"level": "size"}},
 ]
 
 
 def covenant(measures: dict[str, Any] = MEASURES, criteria: list[Any] = CRITERIA) -> dict[str, Any]:
-    scored = [
-        {"id": f"1.{n}", "title": f"Item {n}", "points": 10, **one}
-        for n, one in enumerate(criteria, 1)
-    ]
+    scored = [{"id": f"1.{n}", "title": f"Item {n}", "points": 10, **one} for n, one in enumerate(criteria, 1)]
     return {
         "covenant": "khoi",
         "edition": "2026",
@@ -100,7 +83,5 @@ def covenant(measures: dict[str, Any] = MEASURES, criteria: list[Any] = CRITERIA
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
         "measures": measures,
-        "contents": [
-            {"id": "1", "title": "Nhiệm vụ", "points": 10 * len(scored), "criteria": scored}
-        ],
+        "contents": [{"id": "1", "title": "Nhiệm vụ", "points": 10 * len(scored), "criteria": scored}],
     }

@@ -116,7 +116,9 @@ def test_median_of_marks(marks: list[int], median: float) -> None:
     names = [f"m{number}" for number, _ in enumerate(marks)]
     measures = "".join(f"  {name}: {{title: {name}, unit: points, low: 0, high: 10}}\n" for name in names)
     head, rest = SHEET.split("contents:")
-    sheet = f"{head}{measures}contents:{rest}".replace("from: {actual: share_done}", f"from: {{actual: {{median: {names}}}}}")
+    sheet = f"{head}{measures}contents:{rest}".replace(
+        "from: {actual: share_done}", f"from: {{actual: {{median: {names}}}}}"
+    )
     sheet = sheet.replace("target: 100", "target: 10").replace("'", "")
     row = {"unit": "a", **dict(zip(names, marks, strict=True))}
     found = cr.score(cr.load(sheet.encode(), registrations=UNITS.encode(), reports=[row]))
@@ -137,13 +139,21 @@ def test_what_several_figures_come_to(source: str, target: int, total: float) ->
     head, rest = SHEET.split("contents:")
     sheet = f"{head}{answers}contents:{rest}".replace("actual: share_done", f"actual: {source}")
     row = {**ROWS[3], "late": 1, "agreed": "yes", "open": "no"}
-    found = cr.score(cr.load(sheet.replace("target: 100", f"target: {target}").encode(), registrations=UNITS.encode(), reports=[row]))
+    found = cr.score(
+        cr.load(sheet.replace("target: 100", f"target: {target}").encode(), registrations=UNITS.encode(), reports=[row])
+    )
     assert float(found["d"].total or 0) == total
 
 
 def test_what_a_meeting_agreed_on_beyond_the_sheet_stands_with_who_decided() -> None:
     """102 of 100 points are refused as stated, and taken as agreed: told in the account, recorded, and verified."""
-    row = {"unit": "d", "stage": "final", "measure": "points:1.1", "value": 102, "note": "Cuộc họp khối ngày 12/12/2026"}
+    row = {
+        "unit": "d",
+        "stage": "final",
+        "measure": "points:1.1",
+        "value": 102,
+        "note": "Cuộc họp khối ngày 12/12/2026",
+    }
     parts = {"registrations": UNITS.encode()}
     with pytest.raises(cr.CovenantError) as refused:
         cr.load(SHEET.encode(), **parts, reports=[row])

@@ -10,16 +10,7 @@ from typing import Any
 import polars as pl
 import pytest
 from attrs import evolve
-from tests.compiled.schools import (
-    COUNT,
-    CRITERIA,
-    MEASURES,
-    PUPILS,
-    REGISTRY,
-    Level,
-    covenant,
-    is_met,
-)
+from tests.compiled.schools import COUNT, CRITERIA, MEASURES, PUPILS, REGISTRY, Level, covenant, is_met
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -64,18 +55,13 @@ def test_frames_and_batch_agree(tmp_path: Path) -> None:
 
     cr.batch(bloc, tmp_path / "in.csv", tmp_path / "out.parquet", strict=True)
 
-    for table in (
-        pl.DataFrame(cr.score(bloc, pl.DataFrame(ROWS))),
-        pl.read_parquet(tmp_path / "out.parquet"),
-    ):
+    for table in (pl.DataFrame(cr.score(bloc, pl.DataFrame(ROWS))), pl.read_parquet(tmp_path / "out.parquet")):
         assert dict(zip(table["unit"], table["total"], strict=True)) == TOTALS
 
 
 def test_model_objects_and_pickles_agree() -> None:
     written = model.read(model.Covenant, cr.load(covenant(), registry=REGISTRY))
-    met = model.Measure(
-        "Standard", rule=is_met, from_={"reached": "school.reached", "dropouts": "left"}
-    )
+    met = model.Measure("Standard", rule=is_met, from_={"reached": "school.reached", "dropouts": "left"})
     built = evolve(written, measures={**written.measures, "met": met})
 
     bloc = cr.load(built, reports=ROWS, registry=REGISTRY)
@@ -100,15 +86,9 @@ def test_a_condition_takes_a_computed_answer_and_level() -> None:
             "quota": {"at_most": "none"},
         }
 
-    awards = {
-        "covenant": "khoi",
-        "compare": "rounded",
-        "awards": [award("met", "yes"), award("size", "1")],
-    }
+    awards = {"covenant": "khoi", "compare": "rounded", "awards": [award("met", "yes"), award("size", "1")]}
 
-    verdicts = cr.conclude(
-        cr.score(cr.load(covenant(), reports=ROWS, awards=awards, registry=REGISTRY))
-    ).verdicts
+    verdicts = cr.conclude(cr.score(cr.load(covenant(), reports=ROWS, awards=awards, registry=REGISTRY))).verdicts
 
     assert {(one.who, one.name) for one in verdicts if one.state == "given"} == {
         ("a", "met"),
@@ -121,20 +101,11 @@ def test_the_points_of_any_rule_are_a_figure() -> None:
     """80 of a target of 100 give 4 of 5 points, which the criterion doubles."""
     settings = {"target": 100, "exceed": "stop", "points": 5}
     measures = {
-        "mark": {
-            "title": "Mark",
-            "rule": "core.proportional",
-            "with": settings,
-            "from": {"actual": "school.passed"},
-        }
+        "mark": {"title": "Mark", "rule": "core.proportional", "with": settings, "from": {"actual": "school.passed"}}
     }
     criterion = {"rule": "core.achievement", "with": {"target": 5}, "from": {"actual": "mark"}}
 
-    bloc = cr.load(
-        covenant(measures, [criterion]),
-        reports=[{"unit": "a", "school.passed": 80}],
-        registry=REGISTRY,
-    )
+    bloc = cr.load(covenant(measures, [criterion]), reports=[{"unit": "a", "school.passed": 80}], registry=REGISTRY)
 
     assert cr.score(bloc)["a"].total == 8
 
@@ -147,65 +118,35 @@ BANDED = {"rule": "core.banded", "from": {"value": "school.pupils"}}
     [
         ({"from": {"mean": ["x", "school.pupils"]}}, "E262", "measures.x"),
         (
-            {
-                **BANDED,
-                "unit": "level",
-                "names": ["a", "b"],
-                "with": {"table": {"otherwise": "c", "0": "a"}},
-            },
+            {**BANDED, "unit": "level", "names": ["a", "b"], "with": {"table": {"otherwise": "c", "0": "a"}}},
             "E155",
             "measures.x.with.table.otherwise",
         ),
         (
-            {
-                "unit": "yes_no",
-                "rule": "core.per_case",
-                "with": {"each": 1},
-                "from": {"count": "school.pupils"},
-            },
+            {"unit": "yes_no", "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "school.pupils"}},
             "E264",
             "measures.x.with",
         ),
         ({**BANDED, "unit": "count", "with": {"table": {">= 0": 0.5}}}, "E265", "measures.x.with"),
         (
-            {
-                "rule": "school.level",
-                "with": {"first": "registered"},
-                "from": {"rate": "school.pass_rate"},
-            },
+            {"rule": "school.level", "with": {"first": "registered"}, "from": {"rate": "school.pass_rate"}},
             "E266",
             "measures.x.with.first",
         ),
         ({"rule": "school.is_met", "unit": "count"}, "E271", "measures.x.unit"),
         ({"rule": "school.level", "names": ["a", "b", "c"]}, "E271", "measures.x.names"),
         (
-            {
-                "rule": "core.decision",
-                "with": {"rows": [{"when": {}, "points": 1}]},
-                "from": {"a": "school.pupils"},
-            },
+            {"rule": "core.decision", "with": {"rows": [{"when": {}, "points": 1}]}, "from": {"a": "school.pupils"}},
             "E272",
             "measures.x.with.rows[0]",
         ),
+        ({"from": {"bloc": "maximum", "of": {"bloc": "mean", "of": "school.pass_rate"}}}, "E274", "measures.x.from.of"),
         (
-            {"from": {"bloc": "maximum", "of": {"bloc": "mean", "of": "school.pass_rate"}}},
-            "E274",
-            "measures.x.from.of",
-        ),
-        (
-            {
-                "rule": "core.achievement",
-                "with": {"target": 5},
-                "from": {"actual": "school.pupils"},
-            },
+            {"rule": "core.achievement", "with": {"target": 5}, "from": {"actual": "school.pupils"}},
             "E246",
             "measures.x.with",
         ),
-        (
-            {"rule": "core.per_case", "with": {"each": 1}, "from": "school.pupils"},
-            "E242",
-            "measures.x.from",
-        ),
+        ({"rule": "core.per_case", "with": {"each": 1}, "from": "school.pupils"}, "E242", "measures.x.from"),
         ({**BANDED, "with": {"table": {">= 0": 1}}, "merge": "sum"}, "E256", "measures.x.merge"),
         ({**COUNT, "with": {"each": 1}}, "E256", "measures.x.with"),
     ],
@@ -219,10 +160,7 @@ def test_a_faulty_figure_gets_one_error(measure: dict[str, Any], code: str, path
 
 
 def test_a_cycle_is_named_once() -> None:
-    measures = {
-        name: {"title": name, "from": {"sum": {other: 1}}}
-        for name, other in ("da", "ab", "bc", "ca")
-    }
+    measures = {name: {"title": name, "from": {"sum": {other: 1}}} for name, other in ("da", "ab", "bc", "ca")}
 
     (problem,) = errors(measures, [{"rule": "core.full"}])
 
@@ -233,13 +171,7 @@ def test_a_cycle_in_a_sector_is_named() -> None:
     loop = Sector("loop", vi="Vòng", en="Loop", api=1)
     for name, other in ("ab", "ba"):
         loop.measure(
-            name,
-            PUPILS,
-            vi=name,
-            en=name,
-            rule="core.per_case",
-            with_={"each": 1},
-            from_={"count": f"loop.{other}"},
+            name, PUPILS, vi=name, en=name, rule="core.per_case", with_={"each": 1}, from_={"count": f"loop.{other}"}
         )
     criterion = {"rule": "core.none_allowed", "from": {"count": "loop.a"}}
 
@@ -249,11 +181,7 @@ def test_a_cycle_in_a_sector_is_named() -> None:
 
 
 def test_a_line_refuses_a_rule_that_gives_no_points() -> None:
-    criterion = {
-        "rule": "school.level",
-        "with": {"first": 80},
-        "from": {"rate": "school.pass_rate"},
-    }
+    criterion = {"rule": "school.level", "with": {"first": 80}, "from": {"rate": "school.pass_rate"}}
 
     assert [problem.code for problem in errors({}, [criterion])] == ["E263"]
 
@@ -296,11 +224,7 @@ def test_a_changed_figure_is_one_difference_between_editions() -> None:
 
     ((difference,),) = changes(old, new)
 
-    assert (difference.where, "< 100" in difference.old.en, "< 90" in difference.new.en) == (
-        "size",
-        True,
-        True,
-    )
+    assert (difference.where, "< 100" in difference.old.en, "< 90" in difference.new.en) == ("size", True, True)
 
 
 def test_the_account_shows_each_figure_and_the_thresholds_of_its_rule() -> None:
@@ -309,11 +233,6 @@ def test_the_account_shows_each_figure_and_the_thresholds_of_its_rule() -> None:
 
     known, missing = (" ".join(standings[unit].ledger.text("en").split()) for unit in "bd")
 
-    for words in (
-        "Standard: no; level reached: mức 1",
-        "pass rate: 80.81 %",
-        "less than 95 %",
-        "80/99",
-    ):
+    for words in ("Standard: no; level reached: mức 1", "pass rate: 80.81 %", "less than 95 %", "80/99"):
         assert words in known
     assert "Level reached: not known yet; pass rate: not known yet" in missing

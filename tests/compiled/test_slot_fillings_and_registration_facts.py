@@ -36,7 +36,9 @@ def line(name, **settings):
 
 def slot(name, **floors):
     """Return a criterion that units fill; *floors* are the lowest targets that may be registered."""
-    return Criterion(name, text(name), Fraction(10), slot=Slot(Unknown.ZERO, {k: Fraction(v) for k, v in floors.items()}))
+    return Criterion(
+        name, text(name), Fraction(10), slot=Slot(Unknown.ZERO, {k: Fraction(v) for k, v in floors.items()})
+    )
 
 
 FIXED = Criterion("1.1", text("fixed"), Fraction(10))

@@ -76,7 +76,9 @@ contents:
 """
 
 
-@pytest.mark.parametrize("rows", ["a,final,b,,chờ\n", "a,final,b,,chờ\nb,final,b,3,\n", "a,final,b,,\nb,final,b,,chờ\n"])
+@pytest.mark.parametrize(
+    "rows", ["a,final,b,,chờ\n", "a,final,b,,chờ\nb,final,b,3,\n", "a,final,b,,\nb,final,b,,chờ\n"]
+)
 def test_a_total_may_be_final_before_its_parts(tmp_path, rows):
     """Under a ceiling an open bonus changes nothing any more; `check` compares no open points."""
     folder = write(tmp_path, CEILING, UNITS, rows)
@@ -112,7 +114,9 @@ PAIR = f"[{BONUS}, {BONUS}]"
 
 def codes(folder):
     """Return the errors of a sheet and what is said of lines that never count."""
-    return [found.code for found in check(folder, registry=CORE) if found.code[0] == "E" or found.code in ("W317", "W165")]
+    return [
+        found.code for found in check(folder, registry=CORE) if found.code[0] == "E" or found.code in ("W317", "W165")
+    ]
 
 
 @pytest.mark.parametrize(
@@ -132,7 +136,11 @@ def test_check_names_a_line_that_never_counts(tmp_path, line):
 
 @pytest.mark.parametrize(
     ("old", "new"),
-    [("limits: {}", "limits: {bonus: 0}"), ("limits: {penalty: 5}", "limits: {bonus: 0}"), ("limits: {penalty: 5}", "limits: {ceiling: 0}")],
+    [
+        ("limits: {}", "limits: {bonus: 0}"),
+        ("limits: {penalty: 5}", "limits: {bonus: 0}"),
+        ("limits: {penalty: 5}", "limits: {ceiling: 0}"),
+    ],
 )
 def test_check_names_a_line_that_a_cap_takes_whole(tmp_path, old, new):
     """A cap of zero around a bonus leaves nothing of it."""
@@ -149,7 +157,18 @@ def test_lines_that_count_are_not_named(tmp_path):
 @pytest.mark.parametrize(
     "line",
     [
-        *(f"{{{key}, best_of: {PAIR}}}" for key in ("only_if: full", "valid: {from: 2026-02-01}", "when_missing: zero", "when_invalid: zero", "points: 5", "from: {count: n}", "with: {each: 1}")),
+        *(
+            f"{{{key}, best_of: {PAIR}}}"
+            for key in (
+                "only_if: full",
+                "valid: {from: 2026-02-01}",
+                "when_missing: zero",
+                "when_invalid: zero",
+                "points: 5",
+                "from: {count: n}",
+                "with: {each: 1}",
+            )
+        ),
         BONUS.replace("{bonus", "{weight: 2, bonus"),
         f"{{best_of: [{BONUS.replace('{bonus', '{weight: 2, bonus')}, {BONUS}]}}",
         f"{{weight: 2, mean: {PAIR}}}",
@@ -207,7 +226,13 @@ contents:
 def test_an_empty_cell_leaves_a_unit_open_within_what_can_be(tmp_path, high, most):
     """Model-calculated: the least is 10 - 15 × 0.25, to one decimal 6.3; the greatest 10 and a bonus of 5, or of 3 where no more are possible."""
     head = HEAD.replace("decimals: 2, mode: half_up, at: total", "decimals: 1, mode: half_up, at: content")
-    folder = write(tmp_path, OPEN.replace("HIGH", str(high)), UNITS, "a,final,good,1,\na,final,late,2,\nb,final,good,,\n", head=head)
+    folder = write(
+        tmp_path,
+        OPEN.replace("HIGH", str(high)),
+        UNITS,
+        "a,final,good,1,\na,final,late,2,\nb,final,good,,\n",
+        head=head,
+    )
     bloc = load(folder, registry=CORE)
     totals = {r.card.unit: r.card.total for r in cr.score(bloc)}
     assert totals["a"].exact == Fraction("10.5")

@@ -22,7 +22,9 @@ MONEY = {"title": "Thu", "unit": "money", "low": 0, "high": 9000, "decimals": 3}
 SETTLED = {"done": {**COUNT, "merge": "sum"}, "received": {**COUNT, "merge": "sum"}}
 RATIO = covenant(criterion(source=share("done", "received")), measures=SETTLED)
 COMPUTED = covenant(measures={"rate": PERCENT, **SETTLED, "part": {"title": "Phần", "from": share("done", "received")}})
-NESTED = covenant(criterion(source={"least": ["rate", share("done", "received")]}), measures={"rate": PERCENT, **SETTLED})
+NESTED = covenant(
+    criterion(source={"least": ["rate", share("done", "received")]}), measures={"rate": PERCENT, **SETTLED}
+)
 CAPPED = criterion(rule="core.proportional", **{"with": {"target": 80, "exceed": "stop"}, "from": {"actual": "rate"}})
 BOUNDED = covenant(criterion(registered={"unfilled": "pending", "bounded": True}))
 PER_CASE = {"with": {"each": 5}, "from": {"count": "cases"}}
@@ -59,21 +61,36 @@ CASES = [
     ("E437", lambda juror: (covenant(measures={"rate": {**PERCENT, "juror": juror}}), {"a": {}}), True, False),
     ("W438", lambda part: (covenant(), {}, {"a": {"merged_from": ["y"], "shares": {"y": part}}}), 1, 100),
     *(
-        ("E439", lambda lines: (BOUNDED, {}, filled({"award": "core.full"}, *lines)), [{effect: "core.per_case", **PER_CASE}], [])
+        (
+            "E439",
+            lambda lines: (BOUNDED, {}, filled({"award": "core.full"}, *lines)),
+            [{effect: "core.per_case", **PER_CASE}],
+            [],
+        )
         for effect in ("bonus", "penalty", "veto")
     ),
     ("E439", lambda cap: (BOUNDED, {}, filled({"award": "core.per_case", "at_most": cap, **PER_CASE})), 101, 100),
     ("E440", lambda stage: (covenant(corrects={"final": stage}), {"a": {}}), "Final", "self"),
     ("W656", lambda stage: (covenant(corrects={stage: "self"}), rates(a=90)), "final", "review"),
     ("E641", lambda bloc: (covenant(), {"a": {"rate": 9, "bloc": bloc}}, {"a": {"bloc": "Bắc"}}), "Nam", "bắc"),
-    ("E642", lambda bloc: (covenant(), {"a": {"rate": 9, "bloc": "I"}, "b": {"rate": 9, "bloc": bloc}, "c": {}}), "II", "I"),
+    (
+        "E642",
+        lambda bloc: (covenant(), {"a": {"rate": 9, "bloc": "I"}, "b": {"rate": 9, "bloc": bloc}, "c": {}}),
+        "II",
+        "I",
+    ),
     ("E643", lambda juror: (with_jury("mean", juror, True), {"a": {"not_applicable:m1": "có"}}), "a", True),
     ("E644", lambda way: (merging(way), rates(x=90, y=81), MERGED), "sum", "mean"),
     ("E644", lambda rate: (banded({"0": 100, ">= 1": 0}), rates(x=0, y=rate), MERGED), 1, 2),
     ("W645", lambda points: (covenant(), {"a": {"rate": 80, "agreed:1.1": points}}), 950, 95),
     ("W645", lambda points: (covenant(periods=TWO_MONTHS), {"a": {"agreed:1": points}}), 101, 100),
     ("E522", lambda points: (covenant(periods=TWO_MONTHS), {"a": {"rate@t1": 80, "points:1.1@t1": points}}), 85, 80),
-    ("W646", lambda key: (covenant(periods=TWO_MONTHS), {"a": {key: 9, "not_applicable:@t1": "có"}}), "rate@t1", "rate@t2"),
+    (
+        "W646",
+        lambda key: (covenant(periods=TWO_MONTHS), {"a": {key: 9, "not_applicable:@t1": "có"}}),
+        "rate@t1",
+        "rate@t2",
+    ),
     ("W647", lambda mark: (with_jury("mean", "a", True), {"a": {mark: 90}}), "m0", "m1"),
     ("W648", lambda mark: (with_posts(), {"a": {f"not_applicable:{mark}": "có"}}), "1.2@t1", "1.2"),
     ("W649", lambda node: (with_posts(), {"a": {f"agreed:{node}": 90}}, {"a": {"post": "clerk"}}), "1.2", "1.1"),
@@ -95,7 +112,9 @@ def findings(sheet, *year):
     return [problem for problem in diagnostics if not problem.code.startswith(("W2", "W3", "W42"))]
 
 
-@pytest.mark.parametrize(("code", "year", "wrong", "sound"), CASES, ids=[f"{case[0]}-{n}" for n, case in enumerate(CASES)])
+@pytest.mark.parametrize(
+    ("code", "year", "wrong", "sound"), CASES, ids=[f"{case[0]}-{n}" for n, case in enumerate(CASES)]
+)
 def test_what_does_not_fit_is_named_with_its_location(code, year, wrong, sound):
     problems = findings(*year(wrong))
     assert [problem.code for problem in problems] == [code]

@@ -80,7 +80,11 @@ def test_a_computed_figure_may_be_the_whole() -> None:
 
 @pytest.mark.parametrize(
     ("written", "part", "whole", "code"),
-    [(CHAIN, "good", "done", "E269"), (CHAIN, "good", "given", "E269"), (OF_SECTOR, "school.passed", "school.pupils", "W270")],
+    [
+        (CHAIN, "good", "done", "E269"),
+        (CHAIN, "good", "given", "E269"),
+        (OF_SECTOR, "school.passed", "school.pupils", "W270"),
+    ],
 )
 def test_frames_and_batch_name_the_row(written: Any, part: str, whole: str, code: str, tmp_path: Path) -> None:
     bloc = cr.load(written, registry=REGISTRY)

@@ -18,13 +18,7 @@ def load(rows, target=None, *, in_slot=False, decimals=0):
     unit = {"unit": "an", "title": "An"}
     if in_slot:
         criterion["registered"] = {"unfilled": "pending", "with": rule}
-        unit["slots"] = {
-            "1": {
-                "title": "Việc làm",
-                "indicator": INDICATOR,
-                "with": signed or {"target": "registered"},
-            }
-        }
+        unit["slots"] = {"1": {"title": "Việc làm", "indicator": INDICATOR, "with": signed or {"target": "registered"}}}
     else:
         criterion |= {"indicator": INDICATOR, "with": {"target": "registered", **rule}}
         unit["targets"] = {"1": signed}
@@ -66,9 +60,7 @@ def test_only_an_exemption_at_every_stage_spares_the_target(rows, is_needed, in_
 
 def test_the_criterion_is_named_and_an_older_warning_still_prints():
     warning = warnings(load([RESULT]), "W410")[0]
-    older = evolve(
-        warning, values={key: warning.values[key] for key in ("unit", "line", "setting")}
-    )
+    older = evolve(warning, values={key: warning.values[key] for key in ("unit", "line", "setting")})
 
     assert "1 “Việc làm”" in warning.message("vi")
     assert "the target `target`" in older.message("en")
@@ -78,16 +70,9 @@ def test_the_criterion_is_named_and_an_older_warning_still_prints():
 @in_both_ways
 @pytest.mark.parametrize(
     ("target", "decimals", "points", "nearest"),
-    [
-        (299.2, 0, 0, ["299 and 300"]),
-        (299.004, 2, 0, ["299 and 299.01"]),
-        (299.2, 1, 0, []),
-        (299, 0, 20, []),
-    ],
+    [(299.2, 0, 0, ["299 and 300"]), (299.004, 2, 0, ["299 and 299.01"]), (299.2, 1, 0, []), (299, 0, 20, [])],
 )
-def test_a_target_between_two_results_counts_and_is_named(
-    target, decimals, points, nearest, in_slot
-):
+def test_a_target_between_two_results_counts_and_is_named(target, decimals, points, nearest, in_slot):
     bloc = load([RESULT], target, in_slot=in_slot, decimals=decimals)
 
     assert cr.score(bloc)["an"].total == points

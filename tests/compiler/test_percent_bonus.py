@@ -54,12 +54,7 @@ def test_apply_wording_still_returns_points():
 
 @pytest.mark.parametrize(
     ("settings", "is_told"),
-    [
-        ({}, True),
-        ({"target": 5}, False),
-        ({"counted": "relative"}, False),
-        ({"steps_of": "part"}, False),
-    ],
+    [({}, True), ({"target": 5}, False), ({"counted": "relative"}, False), ({"steps_of": "part"}, False)],
 )
 def test_a_step_larger_than_the_ceiling_is_named(settings, is_told):
     rate = cr.Measure("Hộ nghèo", "percent", low=0, high=100, decimals=2)

@@ -20,9 +20,7 @@ RATE = {"title": "Rate", "unit": "percent", "low": 0, "high": 100}
 
 
 def covenant(count=1, **keys):
-    criteria = [
-        {"id": f"1.{n + 1}", "title": "Target", "points": "100", **keys} for n in range(count)
-    ]
+    criteria = [{"id": f"1.{n + 1}", "title": "Target", "points": "100", **keys} for n in range(count)]
     return {
         "covenant": "k",
         "edition": "2026",
@@ -30,9 +28,7 @@ def covenant(count=1, **keys):
         "rounding": {"decimals": "2", "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "contents": [
-            {"id": "1", "title": "Tasks", "points": str(100 * count), "criteria": criteria}
-        ],
+        "contents": [{"id": "1", "title": "Tasks", "points": str(100 * count), "criteria": criteria}],
     }
 
 
@@ -54,11 +50,7 @@ def load(rule, *fillings, reports=(), count=1, **of_unit):
     result=st.integers(0, 100),
     rule=st.fixed_dictionaries(
         {"each": st.integers(1, 3)},
-        optional={
-            "below": st.just("proportion"),
-            "counted": st.just("relative"),
-            "per": st.integers(1, 5),
-        },
+        optional={"below": st.just("proportion"), "counted": st.just("relative"), "per": st.integers(1, 5)},
     ),
 )
 def test_the_same_target_and_result_earn_the_same_in_every_body(target, result, rule):
@@ -99,9 +91,7 @@ def test_what_breaks_the_rule_is_refused_once(rule, filling, code):
     assert [one.code for one in caught.value.diagnostics if one.code[0] == "E"] == [code]
 
 
-@pytest.mark.parametrize(
-    ("settings", "warns"), [({"target": 9}, False), ({"target": 75, "each": 5}, True)]
-)
+@pytest.mark.parametrize(("settings", "warns"), [({"target": 9}, False), ({"target": 75, "each": 5}, True)])
 def test_a_slot_without_a_rule_warns_of_unequal_scoring(settings, warns):
     bloc = load(None, OWN, OWN | {"with": settings})
     assert ("W414" in [warning.code for warning in bloc.warnings]) == warns
@@ -109,9 +99,7 @@ def test_a_slot_without_a_rule_warns_of_unequal_scoring(settings, warns):
 
 def test_an_own_target_is_registered_once_for_both_lines():
     filling = OWN | {"with": {"target": "registered"}}
-    bloc = load(
-        RULE, filling, reports=[{"unit": "u0", "rate": 84}], targets={"1.1": {"target": 80}}
-    )
+    bloc = load(RULE, filling, reports=[{"unit": "u0", "rate": 84}], targets={"1.1": {"target": 80}})
     assert cr.score(bloc)["u0"].total == 105
 
 
@@ -182,9 +170,7 @@ def test_what_a_miss_earns_counts_as_unequal_scoring():
         ("Thu hồi (USD)", 200, 206, "200"),
     ],
 )
-def test_a_target_of_money_is_read_and_printed_in_its_unit(
-    tmp_path, title, target, result, printed
-):
+def test_a_target_of_money_is_read_and_printed_in_its_unit(tmp_path, title, target, result, printed):
     with_rows(tmp_path, ["Thanh tra", "1.1", title, "đồng", "càng cao càng tốt", target])
     figures = f"unit,measure,value\nb,{title},{result}\n"
     (tmp_path / "reports.csv").write_text(figures, encoding="utf-8")
@@ -296,9 +282,7 @@ def test_a_title_in_other_letters_is_the_same_measure(tmp_path):
 
 
 @pytest.mark.parametrize("keeps_keys", [True, False])
-@pytest.mark.parametrize(
-    ("worksheet", "first", "count"), [("Cách chấm chỉ tiêu", 2, 1), ("Đơn vị", 2, 6)]
-)
+@pytest.mark.parametrize(("worksheet", "first", "count"), [("Cách chấm chỉ tiêu", 2, 1), ("Đơn vị", 2, 6)])
 def test_a_worksheet_is_read_without_optional_columns(tmp_path, worksheet, first, count, keeps_keys):
     path = with_rows(tmp_path, MONEY) / "covenant.xlsx"
     book = openpyxl.load_workbook(path)
@@ -325,8 +309,7 @@ def test_a_corrected_target_keeps_the_returned_form(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("rule", "by_rule", "by_target"),
-    [({**RULE, "each": 2}, 12, -14), ({"each": 1}, -3, -5), ({}, -12, 0)],
+    ("rule", "by_rule", "by_target"), [({**RULE, "each": 2}, 12, -14), ({"each": 1}, -3, -5), ({}, -12, 0)]
 )
 def test_a_changed_rule_is_told_with_what_it_moves(rule, by_rule, by_target):
     reports = [{"unit": "u0", "rate": 84}, {"unit": "u1", "rate": 84}]

@@ -48,7 +48,11 @@ def ways_to_sign(name, target):
 @pytest.mark.bulk
 @pytest.mark.parametrize(
     ("name", "target", "told"),
-    [("military.drills", "4", {"W422"}), ("military.recruits", "1200", {"W422"}), ("police.clearance", "0.75", {"W319", "W503", "W504"})],
+    [
+        ("military.drills", "4", {"W422"}),
+        ("military.recruits", "1200", {"W422"}),
+        ("police.clearance", "0.75", {"W319", "W503", "W504"}),
+    ],
 )
 def test_a_slip_is_told_once_where_it_is_written_unless_it_has_a_sign(name, target, told):
     descriptions = set()
@@ -73,7 +77,13 @@ def test_a_column_of_targets_is_doubted():
 
 @pytest.mark.parametrize(
     ("target", "rule", "told"),
-    [(4 * 10**9, {"each": 1}, ["W423"]), (4 * 10**9, RELATIVE, []), (4 * 10**9, {"each": 1, "per": 10**8}, []), (200, {"each": 1}, []), (4000, {"each": "0.01"}, [])],
+    [
+        (4 * 10**9, {"each": 1}, ["W423"]),
+        (4 * 10**9, RELATIVE, []),
+        (4 * 10**9, {"each": 1, "per": 10**8}, []),
+        (200, {"each": 1}, []),
+        (4000, {"each": "0.01"}, []),
+    ],
 )
 def test_a_tiny_step(target, rule, told):
     assert codes(one_slot(own(target), rule=rule, measures=MONEY)) == told
@@ -82,7 +92,14 @@ def test_a_tiny_step(target, rule, told):
 @pytest.mark.bulk
 @pytest.mark.parametrize(
     ("better", "result", "told"),
-    [("higher", 360_000, ["W424"]), ("higher", 36, ["W424"]), ("higher", 400, []), ("higher", 0, []), ("lower", 36, []), ("lower", 4, ["W424"])],
+    [
+        ("higher", 360_000, ["W424"]),
+        ("higher", 36, ["W424"]),
+        ("higher", 400, []),
+        ("higher", 0, []),
+        ("lower", 36, []),
+        ("lower", 4, ["W424"]),
+    ],
 )
 def test_a_far_result_is_told_by_every_route(better, result, told, tmp_path):
     for criterion, signed in (slot(), {"slots": {"1.1": own(4000, better)}}), (own(4000, better), {}):
@@ -112,14 +129,22 @@ def test_a_rate_near_its_ceiling_is_no_fraction():
 
 
 def test_the_paper_says_how_a_slots_figure_is_computed():
-    mark = {"title": "Mức", "rule": "core.banded", "with": {"table": {">= 85": 10, "otherwise": 0}}, "from": {"value": "rate"}}
+    mark = {
+        "title": "Mức",
+        "rule": "core.banded",
+        "with": {"table": {">= 85": 10, "otherwise": 0}},
+        "from": {"value": "rate"},
+    }
     bloc = one_slot(own(10), measures={"rate": RATE["m"], "m": mark})
     signed = fill(bloc.covenant, bloc.registrations[0])
     assert "85 % or more" in indicator_text(Method(next(signed.criteria), signed, "en"))
 
 
 @pytest.mark.bulk
-@pytest.mark.parametrize(("language", "words"), [("en", "in % of “Drills planned”, at least"), ("vi", "% của “Số cuộc diễn tập theo kế hoạch”, tối thiểu")])
+@pytest.mark.parametrize(
+    ("language", "words"),
+    [("en", "in % of “Drills planned”, at least"), ("vi", "% của “Số cuộc diễn tập theo kế hoạch”, tối thiểu")],
+)
 def test_the_workbook_describes_its_choices_and_columns(language, words):
     parts = {"covenant.yaml": covenant_with(ready("military.drills", "registered"))}
     book = openpyxl.load_workbook(io.BytesIO(bloc_workbook(parts, cr.Registry.discover(), language)))
@@ -133,7 +158,10 @@ def test_an_assigned_plan_is_signed_as_an_amount():
     indicator = {"indicator": {"figure": "military.enlisted", "better": "higher"}}
     figures = {"military.enlisted": 1080}
     shared = {**indicator, "with": {"target": "registered", "below": "proportion"}}
-    for bloc in one_slot({**indicator, "with": {"target": 1200}}, figures), year_of(shared, [{"targets": {"1.1": {"target": 1200}}}], figures):
+    for bloc in (
+        one_slot({**indicator, "with": {"target": 1200}}, figures),
+        year_of(shared, [{"targets": {"1.1": {"target": 1200}}}], figures),
+    ):
         assert (cr.score(bloc)["a"].total, codes(bloc)) == (90, [])
 
 
@@ -143,7 +171,12 @@ def test_a_plan_is_known_under_a_sectors_own_rule():
 
 @pytest.mark.parametrize(("limit", "told"), [("0.9", ["W319"]), ("0.9%", []), ("90", [])])
 def test_the_limits_of_a_units_own_table(limit, told):
-    filling = {"title": "Tỷ lệ (%)", "rule": "core.banded", "with": {"table": {f">= {limit}": 100, "otherwise": 0}}, "from": {"value": "m"}}
+    filling = {
+        "title": "Tỷ lệ (%)",
+        "rule": "core.banded",
+        "with": {"table": {f">= {limit}": 100, "otherwise": 0}},
+        "from": {"value": "m"},
+    }
     assert codes(year_of({"registered": {"unfilled": "pending"}}, [{"slots": {"1.1": filling}}], measures=RATE)) == told
 
 
@@ -155,6 +188,8 @@ def test_every_signed_target_of_a_drawn_year_is_described():
         bloc = years.load_without_lints(years.year_of(seed))
         for unit in bloc.registrations:
             signed.update((seed, unit.unit, *key) for key in unit.targets if key[1] == "target")
-            described.update((seed, unit.unit, one.line, one.setting) for one in cr.describe_targets(bloc, unit=unit.unit))
+            described.update(
+                (seed, unit.unit, one.line, one.setting) for one in cr.describe_targets(bloc, unit=unit.unit)
+            )
     assert signed
     assert signed <= described

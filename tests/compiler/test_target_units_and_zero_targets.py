@@ -122,10 +122,7 @@ WORK = {"idle": (0, 0), "weak": (10, 100), "best": (50, 100)}
 FIGURES = [
     (SHARE, lambda part, whole: {"part": part, "whole": whole}),
     ("share", lambda part, whole: {"part": part, "whole": whole}),
-    (
-        "police.offences_fall",
-        lambda part, whole: {"police.offences": whole - part, "police.offences_before": whole},
-    ),
+    ("police.offences_fall", lambda part, whole: {"police.offences": whole - part, "police.offences_before": whole}),
 ]
 
 

@@ -18,13 +18,7 @@ desk = Sector("desk", vi="Một cửa", en="Front desk", api=1)
 
 @desk.rule(vi="Vượt", en="Beyond")
 def beyond(
-    done: Amount,
-    /,
-    *,
-    plan: Positive,
-    stride: Positive,
-    counted: Literal["amount", "share"] = "amount",
-    points: Points,
+    done: Amount, /, *, plan: Positive, stride: Positive, counted: Literal["amount", "share"] = "amount", points: Points
 ) -> Points:
     """A point for each stride beyond the plan."""
     excess = max(done - plan, 0)
@@ -36,9 +30,7 @@ def beyond(
 def points_of(unit, done, **settings):
     title = "Thu (triệu đồng)" if unit == "money" else "Tỷ lệ"
     criterion = cr.Criterion("x", "Thu", 100, rule=beyond, with_=settings)
-    covenant = cr.covenant_of(
-        "Giao ước", [criterion], measures={"x": cr.Measure(title, unit, low=0, high=10**6)}
-    )
+    covenant = cr.covenant_of("Giao ước", [criterion], measures={"x": cr.Measure(title, unit, low=0, high=10**6)})
     return cr.evaluate(covenant, {"x": done}).points
 
 
@@ -49,8 +41,7 @@ def test_a_step_is_typed_like_its_figure_or_as_the_choice_says():
 
 
 @pytest.mark.parametrize(
-    ("stride", "counted", "code"),
-    [("5%", "amount", "E278"), ("1 tỷ", "share", "E162"), ("1 tỷ", "shar", "E216")],
+    ("stride", "counted", "code"), [("5%", "amount", "E278"), ("1 tỷ", "share", "E162"), ("1 tỷ", "shar", "E216")]
 )
 def test_a_step_of_the_other_choice_is_refused(stride, counted, code):
     with pytest.raises(cr.SpecError, match=code):
@@ -60,16 +51,12 @@ def test_a_step_of_the_other_choice_is_refused(stride, counted, code):
 def with_slot():
     slot = m.Slot("pending", with_={"each": 1, "counted": "relative"})
     return m.to_dict(
-        cr.covenant_of(
-            "Giao ước",
-            [cr.Criterion("1", "Chỉ tiêu", 100, registered=slot, limits=m.Limits(bonus=10))],
-        )
+        cr.covenant_of("Giao ước", [cr.Criterion("1", "Chỉ tiêu", 100, registered=slot, limits=m.Limits(bonus=10))])
     )
 
 
 @pytest.mark.parametrize(
-    ("scale", "messages"),
-    [(100, []), (110, []), (120, ["the contents add up to 100 (bonus 10), the scale says 120"])],
+    ("scale", "messages"), [(100, []), (110, []), (120, ["the contents add up to 100 (bonus 10), the scale says 120"])]
 )
 def test_the_scale_may_hold_the_bonuses_of_criteria(scale, messages):
     problems = cr.check(with_slot() | {"scale": scale})
@@ -81,14 +68,9 @@ def test_the_sum_of_the_manual_fills_a_slot_and_promises_no_bonus():
     page = (Path(__file__).parents[2] / "docs/targets.md").read_text(encoding="utf-8")
     filling = yaml.safe_load(re.search(r"add up its figures: `(.*?)`", page)[1])
     units = [{"unit": name, "title": name, "slots": {"1": filling}} for name in "ab"]
-    rows = [
-        {"unit": name, "courts.stayed": 0, "courts.acquitted": count}
-        for count, name in enumerate("ab")
-    ]
+    rows = [{"unit": name, "courts.stayed": 0, "courts.acquitted": count} for count, name in enumerate("ab")]
 
-    bloc = cr.load(
-        with_slot(), registrations={"covenant": "covenant", "units": units}, reports=rows
-    )
+    bloc = cr.load(with_slot(), registrations={"covenant": "covenant", "units": units}, reports=rows)
 
     assert [result.total for result in cr.score(bloc)] == [100, 0]
     words = cr.rule_in_words(bloc, "1", unit="a")

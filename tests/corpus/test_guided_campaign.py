@@ -35,7 +35,11 @@ def test_campaigns_begin_from_what_is_right_and_what_was_found(kind, tmp_path):
     held = {file.read_bytes() for file in tmp_path.iterdir()}
     right = [base[KINDS[kind].file] for base in KINDS[kind].bases()]
     assert {bytes([number]) + data for number, data in enumerate(right)} <= held
-    found = {"entry points": "entry-points-no-pair", "sheets": "thirty-thousand-keys", "command lines": "name-too-long"}[kind]
+    found = {
+        "entry points": "entry-points-no-pair",
+        "sheets": "thirty-thousand-keys",
+        "command lines": "name-too-long",
+    }[kind]
     assert (tmp_path / found).read_bytes()[1:] == (ROOT / "tests" / "corpus" / f"{found}.input").read_bytes()
 
 

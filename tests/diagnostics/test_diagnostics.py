@@ -48,8 +48,7 @@ ELSEWHERE = {
     "W994": "speaks of a cell of General: made in tests/office/covenant_xlsx/test_cells_with_a_line_per_unit.py",
     "E576": "needs a very long note: made in tests/api/test_host_criteria_rule_words_and_notes.py",
     **dict.fromkeys(
-        ("W907", "W908"),
-        "speaks of the worksheet Review: made in tests/office/rule_review/test_review_worksheet.py",
+        ("W907", "W908"), "speaks of the worksheet Review: made in tests/office/rule_review/test_review_worksheet.py"
     ),
     **dict.fromkeys(
         [
@@ -71,22 +70,17 @@ ELSEWHERE = {
         for code in tomllib.loads(CATALOGUE.joinpath("messages", "retired.toml").read_text("utf-8"))
         if code[0] in "EW"
     },
-    **dict.fromkeys(
-        ("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_likely_slips_in_reports.py"
-    ),
+    **dict.fromkeys(("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_likely_slips_in_reports.py"),
     **dict.fromkeys(("W470", "W471", "W542"), "made in tests/scoring/test_corrected_final_stage.py"),
     **dict.fromkeys(("W321", "W657"), "made in tests/compiler/test_standard_points_and_fractions.py"),
     "E419": "made in tests/office/covenant_xlsx/test_indicators_that_add_up.py",
-    **dict.fromkeys(
-        ("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_score_command.py"
-    ),
+    **dict.fromkeys(("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_score_command.py"),
     **dict.fromkeys(("W596", "W597", "W598"), "made in tests/folders/test_copies_and_empty_folders.py"),
     **dict.fromkeys(("W658", "W659"), "made in tests/scoring/test_corrections_withdraw_marks.py"),
     "W778": "made in tests/files/tabular/test_total_rows_and_result_headers.py",
     "E598": "made in tests/testing/test_invariants_of_a_covenant.py",
     **dict.fromkeys(
-        ("W345", "W346", "W347", "W348", "W349"),
-        "needs a rule with a slip: made in tests/rules/test_slips.py",
+        ("W345", "W346", "W347", "W348", "W349"), "needs a rule with a slip: made in tests/rules/test_slips.py"
     ),
     "W357": "needs a rule of a program: made in tests/rules/test_own_functions_and_their_source.py",
     "W358": "needs a rule without its source: made in tests/rules/test_own_functions_and_their_source.py",
@@ -246,20 +240,11 @@ ELSEWHERE = {
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
     **dict.fromkeys(
-        (
-            *(f"E{n}" for n in (962, 963, 964, *range(967, 973))),
-            "W965",
-            "W966",
-            "W973",
-            "W974",
-            "W988",
-            "W980",
-        ),
+        (*(f"E{n}" for n in (962, 963, 964, *range(967, 973))), "W965", "W966", "W973", "W974", "W988", "W980"),
         "made in the tests of drafting",
     ),
     **dict.fromkeys(
-        ("W975", "W976", "E977", "W978", "E979"),
-        "speaks of a PDF or a .doc file: made in the tests of drafting",
+        ("W975", "W976", "E977", "W978", "E979"), "speaks of a PDF or a .doc file: made in the tests of drafting"
     ),
     **dict.fromkeys(("E260", "E261"), "made in the tests of nested criteria"),
     **dict.fromkeys(
@@ -270,13 +255,9 @@ ELSEWHERE = {
         (*(f"E{n}" for n in range(955, 962)), *(f"W{n}" for n in range(955, 960))),
         "speaks of a filled scoring table: made in the tests of those",
     ),
+    **dict.fromkeys(("E940", "E941", "E942"), "speaks of a table to draft a sheet from: made in the tests of drafts"),
     **dict.fromkeys(
-        ("E940", "E941", "E942"),
-        "speaks of a table to draft a sheet from: made in the tests of drafts",
-    ),
-    **dict.fromkeys(
-        ("E943", "E944", "E945", "E946", "E947"),
-        "speaks of a sheet in a workbook: made in the tests of worksheets",
+        ("E943", "E944", "E945", "E946", "E947"), "speaks of a sheet in a workbook: made in the tests of worksheets"
     ),
     "E948": "speaks of the file to write: made in tests/office/covenant_xlsx/test_sheet_command_parts.py",
     "E895": "speaks of the policy that a command asks for",
@@ -324,11 +305,7 @@ ELSEWHERE = {
         "speaks of audits, thresholds, limits of weights, inference or a Watch: made in the tests of compat",
     ),
     **dict.fromkeys(
-        (
-            "E825",
-            "E826",
-            *(f"E{n}" for n in (830, 831, 833, 834, 835, 837, 840, 841, 842, 844, 846, 847)),
-        ),
+        ("E825", "E826", *(f"E{n}" for n in (830, 831, 833, 834, 835, 837, 840, 841, 842, 844, 846, 847))),
         "speaks of the assumptions of scenarios: made in the tests of what-if",
     ),
     **dict.fromkeys(
@@ -383,9 +360,7 @@ def expected(name: str) -> list[str]:
 
 @pytest.mark.bulk
 @pytest.mark.parametrize("name", CASES)
-def test_a_folder_gives_exactly_its_diagnostics(
-    name: str, tmp_path: Path, pytestconfig: pytest.Config
-) -> None:
+def test_a_folder_gives_exactly_its_diagnostics(name: str, tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Each fault is found once, at the very word that is wrong, and nothing else is found.
 
     What an official reads has no open blanks in either language. A folder shows the code in its name and no other, or is called `many`.
@@ -394,17 +369,13 @@ def test_a_folder_gives_exactly_its_diagnostics(
     folder = case.write(tmp_path)
     found = check(folder, registry=CORE)
     assert sorted(shown(one, folder) for one in found) == sorted(expected(name))
-    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(
-        f"{tmp_path}/", ""
-    )
+    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(f"{tmp_path}/", "")
     if pytestconfig.getoption("--update-golden"):
         case.store_message(message)
     else:
         assert message == case.message
     for language in LANGUAGES:
-        assert not any(
-            re.search(r"\{\w*\}", one.message(language) + one.help(language)) for one in found
-        )
+        assert not any(re.search(r"\{\w*\}", one.message(language) + one.help(language)) for one in found)
     codes, named = {one.code for one in found}, folder.name.partition("-")[0]
     assert len(codes) > 3 if named == "many" else codes == {named}
 
@@ -417,22 +388,15 @@ def test_every_code_has_a_folder_or_a_reason() -> None:
 
 
 @pytest.mark.slow
-def test_the_command_line_prints_every_place(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_the_command_line_prints_every_place(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """`check` of a folder of folders names every error of all of them in one run, and fails."""
     for case in CASES.values():
         case.write(tmp_path)
     assert run(["check", str(tmp_path), "--lang", "vi"]) == 1
     printed = capsys.readouterr().err
     found = re.findall(r"^\S.*\[([EW]\d+)\]: .*\n +--> (.+:\d+:\d+)$", printed, re.MULTILINE)
-    for code, file, repeats in re.findall(
-        r"^… .* ([EW]\d+) \S+ (.+):\n((?:    .*\n)+)", printed, re.MULTILINE
-    ):
-        found += [
-            (code, f"{file}:{place}")
-            for place in re.findall(r"^    (\d+:\d+):", repeats, re.MULTILINE)
-        ]
+    for code, file, repeats in re.findall(r"^… .* ([EW]\d+) \S+ (.+):\n((?:    .*\n)+)", printed, re.MULTILINE):
+        found += [(code, f"{file}:{place}") for place in re.findall(r"^    (\d+:\d+):", repeats, re.MULTILINE)]
     wanted = []
     for name in CASES:
         for line in expected(name):
@@ -494,9 +458,7 @@ def test_a_command_shows_exactly_the_warnings_that_affect_results(
         "papers {0} --out {1}",
     ],
 )
-def test_every_command_names_what_was_skipped(
-    words: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_every_command_names_what_was_skipped(words: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """A column that is not read may hold the penalties that decide the ranking."""
     folder = tmp_path / "bloc"
     folder.mkdir()
@@ -512,9 +474,7 @@ def test_every_command_names_what_was_skipped(
 COVENANT = CASES["W306-no-registrations"].files["covenant.yaml"]
 
 
-def told(
-    folder: Path, sheet: str, registry: Registry = CORE, more: str = ""
-) -> tuple[Diagnostic, ...]:
+def told(folder: Path, sheet: str, registry: Registry = CORE, more: str = "") -> tuple[Diagnostic, ...]:
     """Return the diagnostics of a folder with *sheet* and one unit, that has *more* beside its name."""
     folder.joinpath("covenant.yaml").write_text(sheet, encoding="utf-8")
     units = f"covenant: vi-du\nunits: [{{unit: a, title: {{vi: A, en: A}}{more}}}]\n"
@@ -543,13 +503,9 @@ def test_a_file_has_at_most_two_megabytes(tmp_path: Path) -> None:
     assert shown(found, tmp_path) == "E106 covenant.yaml:1:1"
 
 
-def test_a_file_has_a_limited_number_of_values(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_file_has_a_limited_number_of_values(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The first value that is too many is named (E108)."""
-    monkeypatch.setattr(
-        "covenant_rules.files.year_parts.MAX_YAML_VALUES", 1_000
-    )  # 200 000 would take seconds
+    monkeypatch.setattr("covenant_rules.files.year_parts.MAX_YAML_VALUES", 1_000)  # 200 000 would take seconds
     found = one(tmp_path, "source: [" + "a," * 1_000 + "]\n")
     # the mapping, the key and the list come first: the item that is too many is no. 998
     column = len("source: [") + 2 * 997 + 1
@@ -570,9 +526,7 @@ def test_a_policy_of_too_many_conditions() -> None:
     """The condition that is one too many is named (E879); nothing else is looked at."""
     root = HERE.parents[1]
     awards = (root / "tests/corpus/thousands-of-conditions.input").read_bytes()
-    conditions = [
-        number for number, line in enumerate(awards.splitlines(), 1) if line.startswith(b"      - ")
-    ]
+    conditions = [number for number, line in enumerate(awards.splitlines(), 1) if line.startswith(b"      - ")]
     (found,) = check(root / "specs/nghi-dinh-335/2026/to-chuc", awards=awards)
     assert (found.code, found.span and found.span.line) == ("E879", conditions[400])
 
@@ -591,10 +545,7 @@ def test_a_policy_of_too_many_conditions() -> None:
         (
             "registrations.yaml",
             "covenant: thu\nunits:\n"
-            + "".join(
-                f"  - {{unit: don-vi-{n}, title: {{vi: Đ, en: D}}, profile: x{n}}}\n"
-                for n in range(3_000)
-            ),
+            + "".join(f"  - {{unit: don-vi-{n}, title: {{vi: Đ, en: D}}, profile: x{n}}}\n" for n in range(3_000)),
             "E406",
             "103:56 x100",
         ),
@@ -615,9 +566,7 @@ def test_after_a_hundred_errors_the_next_ends_the_reading(
     assert [shown(one, tmp_path) for one in found if one.code == "E115"] == [f"E115 {file}:{end}"]
 
 
-def test_a_screen_shows_errors_of_one_kind_together(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_screen_shows_errors_of_one_kind_together(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """Three of a kind are shown in full, the others by their places, and all are counted."""
     put_bloc(tmp_path)
     rows = "".join(f"nobody-{number % 5},n,{number}\n" for number in range(80))
@@ -662,13 +611,7 @@ def test_bodies_that_had_ended_are_named(tmp_path: Path) -> None:
     districts = Sector("districts", vi="Cấp huyện", en="Districts", api=1, until=date(2025, 6, 30))
     districts.rule(vi="Đủ điểm", en="All points")(new_name)
     guard = Sector("guard", vi="Biên phòng", en="Border guard", api=1)
-    guard.profile(
-        "command",
-        vi="Bộ Chỉ huy",
-        en="Command",
-        slots=[{"rule": "core.full"}],
-        until=date(2025, 6, 30),
-    )
+    guard.profile("command", vi="Bộ Chỉ huy", en="Command", slots=[{"rule": "core.full"}], until=date(2025, 6, 30))
     registry = Registry.of(districts, guard)
     signed = with_rule("core.full").replace("rule: core.full", "registered: {unfilled: pending}")
     for sheet, more, shown, title in (

@@ -119,10 +119,7 @@ def changed(before: Bloc, after: Bloc) -> list[str]:
         figures = spread(before.covenant.measures)
         before, after = with_figures(before, figures), with_figures(after, figures)
     stages = dict.fromkeys(report.stage for report in after.reports)
-    old, new = (
-        [card.total for stage in stages for card in score_units(bloc, stage)]
-        for bloc in (before, after)
-    )
+    old, new = ([card.total for stage in stages for card in score_units(bloc, stage)] for bloc in (before, after))
     others = [pair for pair in zip(old, new, strict=True) if pair[0] != pair[1]]
     return ["scores: " + " => ".join(map(hull_text, zip(*others, strict=True)))] if others else []
 

@@ -95,7 +95,10 @@ def tree(tape, dice):
     found = trees.formula(tape, open_ends=False)
     names = {s.name: f"{s.name}{dice.randrange(3)}" for s in arrange_symbols(found)}
     # One name must have one quantity: it is told by the quantity too.
-    named = {s.name: Symbol(f"{names[s.name]}_{abs(hash(repr(s.quantity))) % 10**9}", s.quantity) for s in arrange_symbols(found)}
+    named = {
+        s.name: Symbol(f"{names[s.name]}_{abs(hash(repr(s.quantity))) % 10**9}", s.quantity)
+        for s in arrange_symbols(found)
+    }
     return substitute(found, named)
 
 
@@ -147,14 +150,7 @@ def outside(dice, row):
     return {
         name: found
         if dice.random() < 0.5 or split_variable_name(name)[0] not in (None, Role.TARGET, Role.STATED)
-        else dice.choice(
-            (
-                found * dice.choice(BEYOND),
-                found + Fraction(1, 7),
-                -found,
-                Fraction(dice.choice(BEYOND)),
-            )
-        )
+        else dice.choice((found * dice.choice(BEYOND), found + Fraction(1, 7), -found, Fraction(dice.choice(BEYOND))))
         for name, found in row.items()
     }
 
@@ -170,7 +166,9 @@ def known_of(ranges, rows, quantities=None):
         ends = [end for one in found for end in (one.low, one.high) if end is not None]
         scale = scales[name] = lcm(*(end.denominator for end in ends))
         every = {"": exact}
-        if quantities and any(one not in (quantities[name], one.point(one.low)) for one in found if one.low is not None):
+        if quantities and any(
+            one not in (quantities[name], one.point(one.low)) for one in found if one.low is not None
+        ):
             every |= {LOW_END_SUFFIX: [one.low for one in found], HIGH_END_SUFFIX: [one.high for one in found]}
         for mark, numbers in every.items():
             table[name + mark] = pl.Series([None if x is None else int(x * scale) for x in numbers], dtype=pl.Int128)

@@ -119,10 +119,14 @@ def base_and_steps(value, s):
 
 RULES = {  # v is the evidence, s the settings, p the standard points
     "full": lambda v, s, p: p,
-    "proportional": lambda v, s, p: p * (clamp(v / s["target"]) if s["exceed"] == "stop" else max(ZERO, v / s["target"])),
+    "proportional": lambda v, s, p: (
+        p * (clamp(v / s["target"]) if s["exceed"] == "stop" else max(ZERO, v / s["target"]))
+    ),
     "achievement": lambda v, s, p: p * (clamp(v / s["target"]) if s["target"] > 0 else 1),
     "reduction": lambda v, s, p: p * clamp(2 - v / s["target"]),
-    "scaled": lambda v, s, p: p * clamp((v - s["worst"]) / (s["best"] - s["worst"])) if s["best"] != s["worst"] else ZERO,
+    "scaled": lambda v, s, p: (
+        p * clamp((v - s["worst"]) / (s["best"] - s["worst"])) if s["best"] != s["worst"] else ZERO
+    ),
     "target_met": lambda v, s, p: p * (v == s["target"] or (v > s["target"]) == (s["better"] == "higher")),
     "towards_target": lambda v, s, p: p * towards_target(v, s),
     "target_ratio": lambda v, s, p: p * target_ratio(v, s),
@@ -153,7 +157,9 @@ JURIES = {  # of the sorted marks that count
     "median": median,
     "least": min,
     "greatest": max,
-    "mean_without_extremes": lambda marks: sum(marks[1:-1]) / (len(marks) - 2) if len(marks) >= 3 else sum(marks) / len(marks),
+    "mean_without_extremes": lambda marks: (
+        sum(marks[1:-1]) / (len(marks) - 2) if len(marks) >= 3 else sum(marks) / len(marks)
+    ),
 }
 
 
@@ -419,7 +425,10 @@ class Unit:
         if at == "total" or (at, stage) == ("content", "criterion"):
             return standard
         if stage == "content":
-            parts = [(Fraction(one["points"]), self.full(one), one.get("weight", 1)) for one in map(self.filled, node["criteria"])]
+            parts = [
+                (Fraction(one["points"]), self.full(one), one.get("weight", 1))
+                for one in map(self.filled, node["criteria"])
+            ]
         else:
             parts = [self.full_line(line, standard) for line in node["lines"] if effect(line) == "award"]
         exact, as_earned = both_combined(parts, node.get("combine", "sum"))
@@ -461,7 +470,11 @@ class Flawless(Unit):
         super().__init__(plain_standards(unit.sheet), unit.signed, [], unit.bloc)
         self.exempt = exempt
         stated = [key for key in unit.values if key.startswith("points:")]
-        self.values = unit.values | {key: nodes_of(unit.sheet)[key.removeprefix("points:")]["points"] for key in stated} if exempt else {}
+        self.values = (
+            unit.values | {key: nodes_of(unit.sheet)[key.removeprefix("points:")]["points"] for key in stated}
+            if exempt
+            else {}
+        )
         self.score()
 
     def in_force(self, line):
@@ -496,7 +509,9 @@ def compared_points(unit, name):
         return points * whole / applying if applying else points
     nodes = nodes_of(unit.sheet)
     around = next((content["id"] for content in unit.sheet["contents"] if nodes[name] in content["criteria"]), "")
-    contents = [(earned(Fraction(content["points"])), Fraction(content.get("weight", 1))) for content in unit.sheet["contents"]]
+    contents = [
+        (earned(Fraction(content["points"])), Fraction(content.get("weight", 1))) for content in unit.sheet["contents"]
+    ]
     standard = Fraction(nodes[around]["points"]) if around else combined(unit.sheet.get("combine", "sum"), contents)[0]
     return compared_points(unit, around) * Fraction(nodes[name]["points"]) / standard
 

@@ -23,7 +23,10 @@ MEASURES = {
     "g": {"unit": "points", "low": 0, "high": 2, "decimals": 1},
     **{answer: {"unit": "yes_no"} for answer in ANSWERS},
     # The first two jurors are units, whose marks for themselves do not count.
-    **{mark: {"unit": "percent", "low": 0, "high": 100, "juror": f"u{n}" if n <= 2 else True} for n, mark in enumerate(MARKS, 1)},
+    **{
+        mark: {"unit": "percent", "low": 0, "high": 100, "juror": f"u{n}" if n <= 2 else True}
+        for n, mark in enumerate(MARKS, 1)
+    },
     "level": {"unit": "level", "names": ["none", "some", "all"]},
     "sent": {"unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
     "due": {"unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
@@ -177,9 +180,7 @@ class Writer:
 
     # The sheet
 
-    def line(
-        self, name: str, effect: str, points: float, *, shares: bool = False
-    ) -> dict[str, Any]:
+    def line(self, name: str, effect: str, points: float, *, shares: bool = False) -> dict[str, Any]:
         """Return a line named *name*."""
         rule, given, source = self.award(name, points) if effect == "award" else self.change(name)
         self.gather(source)
@@ -193,8 +194,7 @@ class Writer:
             **({"from": source} if source else {}),
             **({"points": points} if shares else {}),
             **self.some(
-                0.2 * (effect != "veto"),
-                at_most=lambda: self.number(0, max(points, 1), 0.25 if quarters else 0.05),
+                0.2 * (effect != "veto"), at_most=lambda: self.number(0, max(points, 1), 0.25 if quarters else 0.05)
             ),
             **self.some(0.1, when_missing=lambda: self.of(*self.treatments)),
             **self.some(0.05, valid=lambda: self.of({"from": "2026-07-01"}, {"to": "2026-03-31"})),
@@ -221,10 +221,7 @@ class Writer:
         if kind == "mean":
             for member in members:
                 member.update(self.some(0.4, weight=lambda: self.of(1, 2, 3)))
-        return {
-            kind: members,
-            **self.some(0.4, at_most=lambda: self.number(0, max(points, 1), 0.05)),
-        }
+        return {kind: members, **self.some(0.4, at_most=lambda: self.number(0, max(points, 1), 0.05))}
 
     def limits(self, points: float) -> dict[str, Any]:
         drawn = self.some(
@@ -250,9 +247,7 @@ class Writer:
                     **({"from": source} if source else {})}  # fmt: skip
         awards = self.of(1, 1, 1, 2, 3)
         how = self.of("sum", "mean", "best_of")
-        effects = ["award"] * awards + [
-            self.of("bonus", "penalty") for _ in range(self.random.randint(0, 3))
-        ]
+        effects = ["award"] * awards + [self.of("bonus", "penalty") for _ in range(self.random.randint(0, 3))]
         if self.chance(0.05):
             effects.append("veto")
         if self.chance(0.3):
@@ -285,9 +280,7 @@ class Writer:
     def content(self, name: str, points: float, above: str, **keys: Any) -> dict[str, Any]:
         how = self.of("sum", "sum", "sum", "mean", "best_of")
         absent = ABSENT[: 5 if above == how == "sum" else 4 if how == "sum" else 3]
-        standards = (
-            self.of([1], [0.5, 0.5], [0.25, 0.75], [0.25, 0.25, 0.5]) if how == "sum" else [1, 1]
-        )
+        standards = self.of([1], [0.5, 0.5], [0.25, 0.75], [0.25, 0.25, 0.5]) if how == "sum" else [1, 1]
         criteria = []
         if how == "sum" and points >= 16 and self.chance(0.6):  # a fraction below 1 is refused
             standards = [Fraction(1, 3)] * 3
@@ -320,19 +313,13 @@ class Writer:
             for n in range(1, size + 1)
         ]  # fmt: skip
         ids = [c["id"] for c in contents] + [k["id"] for c in contents for k in c["criteria"]]
-        breakers = [
-            "bonus",
-            "penalty",
-            *({kind: self.of(*ids)} for kind in ("points", "bonus", "penalty")),
-        ]
+        breakers = ["bonus", "penalty", *({kind: self.of(*ids)} for kind in ("points", "bonus", "penalty"))]
         method = self.of("dense", "competition", "ordinal")
         ranking = {
             "method": method,
             "precision": self.of("rounded", "exact", 0, 1),
             "ties": "listed" if method == "ordinal" else "shared",
-            **self.some(
-                0.5, tie_breakers=lambda: self.random.sample(breakers, self.random.randint(1, 3))
-            ),
+            **self.some(0.5, tie_breakers=lambda: self.random.sample(breakers, self.random.randint(1, 3))),
         }
         measures = self.declared(self.used)
         return {
@@ -380,9 +367,7 @@ class Writer:
                 "signed": self.of("2026-02-01", "2026-02-15", "2026-02-20"),
                 **({"ranked": False, "because": "special"} if self.chance(0.05) else {}),
                 **({"targets": self.targets} if self.targets else {}),
-                **self.some(
-                    0.1, active=lambda: self.of({"from": "2026-05-01"}, {"to": "2026-04-30"})
-                ),
+                **self.some(0.1, active=lambda: self.of({"from": "2026-05-01"}, {"to": "2026-04-30"})),
                 **(
                     {"slots": {name: self.filling(name) for name in self.slots if self.chance(0.8)}}
                     if self.slots
@@ -427,10 +412,12 @@ class Writer:
         ]
         # At least one outsider stays, so that some mark always counts.
         absent_jurors = [mark for mark in sorted(self.used & set(MARKS)) if mark != "m3" and self.chance(0.1)]
-        rows += [[unit, f"not_applicable:{mark}{at}", "yes", "why"] for mark in absent_jurors for at in (("@h1", "@h2") if self.periods else ("",))]
         rows += [
-            [unit, f"waiver:{name}", "the province", "why"] for name in self.waivable if self.chance(0.1)
+            [unit, f"not_applicable:{mark}{at}", "yes", "why"]
+            for mark in absent_jurors
+            for at in (("@h1", "@h2") if self.periods else ("",))
         ]
+        rows += [[unit, f"waiver:{name}", "the province", "why"] for name in self.waivable if self.chance(0.1)]
         return rows
 
     def complete_rows(self) -> None:
@@ -449,11 +436,7 @@ class Writer:
     def texts(self) -> dict[str, str]:
         """The files of the folder; JSON is YAML."""
         slots = self.declared(self.used - self.sheet.get("measures", {}).keys())
-        signed = {
-            "covenant": "random",
-            **({"measures": slots} if slots else {}),
-            "units": self.units,
-        }
+        signed = {"covenant": "random", **({"measures": slots} if slots else {}), "units": self.units}
         lines = ["unit,measure,value,note", *(",".join(row) for row in self.rows)]
         return {
             "covenant.yaml": json.dumps(self.sheet, indent=1, default=str),

@@ -32,7 +32,32 @@ ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
 FENCE = re.compile(r"^```(?P<info>[^\n`]*)\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 NOTE = re.compile(r"<!-- ((?:not run|tested by|from): .+?) -->")
-NOT_OURS = {"build", "dist", "generated", "node_modules", "site-packages", "666de8e", "dc4eef3", "dc4eef3-more", "1f958e1", "1f958e1-more", "8a8e2ef", "8a8e2ef-more", "7a01b04", "7a01b04-more", "4f4984f", "3bc4723", "a1647b9", "3371061", "57331fa", "58098b3", "bab1937", "9ce31bd", "cd5652c", "e5aeb3f"}
+NOT_OURS = {
+    "build",
+    "dist",
+    "generated",
+    "node_modules",
+    "site-packages",
+    "666de8e",
+    "dc4eef3",
+    "dc4eef3-more",
+    "1f958e1",
+    "1f958e1-more",
+    "8a8e2ef",
+    "8a8e2ef-more",
+    "7a01b04",
+    "7a01b04-more",
+    "4f4984f",
+    "3bc4723",
+    "a1647b9",
+    "3371061",
+    "57331fa",
+    "58098b3",
+    "bab1937",
+    "9ce31bd",
+    "cd5652c",
+    "e5aeb3f",
+}
 
 
 @frozen
@@ -133,9 +158,7 @@ class Reader:
     def _examples(self, block):
         importlib.invalidate_caches()
         said = []
-        test = doctest.DocTestParser().get_doctest(
-            block.text, self.namespace, block.place, block.place, 0
-        )
+        test = doctest.DocTestParser().get_doctest(block.text, self.namespace, block.place, block.place, 0)
         runner = doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS)
         failed = runner.run(test, out=said.append, clear_globs=False).failed
         self.namespace.update(test.globs)
@@ -237,9 +260,7 @@ def merged(old, new):
         if same and isinstance(node, ast.FunctionDef) and not node.decorator_list:
             # A function without decorators keeps those it had, and its docstring where it shows none.
             text = new.splitlines()[node.body[0].lineno - 1 : node.end_lineno]
-            first = same[0].body[
-                0 if ast.get_docstring(node) else ast.get_docstring(same[0]) is not None
-            ]
+            first = same[0].body[0 if ast.get_docstring(node) else ast.get_docstring(same[0]) is not None]
             lines[first.lineno - 1 : same[0].end_lineno] = text
         elif same:
             lines[_first(same[0]) - 1 : same[0].end_lineno] = text

@@ -15,7 +15,10 @@ from .pages import DOCS, ROOT
 YEAR = ROOT / "specs/kien-giang/khoi-1/2017-illustration"
 PICTURES = {"en": DOCS / "report.png", "vi": DOCS / "vi/bao-cao.png"}
 # The demo's own title takes three lines to say what is made up. The READMEs say that under the picture.
-TITLE = {"vi": "Khối thi đua số 1 tỉnh Kiên Giang, 2017 (minh họa)", "en": "Emulation bloc 1 of Kiên Giang, 2017 (an illustration)"}
+TITLE = {
+    "vi": "Khối thi đua số 1 tỉnh Kiên Giang, 2017 (minh họa)",
+    "en": "Emulation bloc 1 of Kiên Giang, 2017 (an illustration)",
+}
 WIDTH = 1100  # pixels
 # Fails without the font. A browser would otherwise take the accented letters from a second font.
 REQUIRE_FONT = "new FontFace('required', 'local(\"Noto Sans Bold\")').load()"

@@ -16,12 +16,7 @@ ROWS = [
         "30",
         "Đạt từ 100% trở lên: 30 điểm; từ 90% đến dưới 100%: 20 điểm; dưới 90%: 0 điểm",
     ],
-    [
-        "2",
-        "Giải quyết việc làm mới",
-        "30",
-        "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ",
-    ],
+    ["2", "Giải quyết việc làm mới", "30", "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"],
     ["II", "Xây dựng phong trào", "40", ""],
     ["3", "Gửi báo cáo đúng hạn", "20", "Mỗi báo cáo chậm trừ 2 điểm, không quá 10 điểm"],
     ["4", "Có kế hoạch phát động thi đua", "10", "Có kế hoạch: 10 điểm; không có: 0 điểm"],

@@ -78,8 +78,7 @@ def test_twins_have_the_same_sections_tables_and_points(english, vietnamese):
 def test_twins_show_the_same_code(english, vietnamese):
     """The blocks of twins are the same files and programs in the same order, comments apart."""
     en, vi = (
-        [(block.language, written(block)) for block in blocks(DOCS / f"{name}.md")]
-        for name in (english, vietnamese)
+        [(block.language, written(block)) for block in blocks(DOCS / f"{name}.md")] for name in (english, vietnamese)
     )
     spoken = ("text", "bash")  # what is printed, and commands with names of their own
     assert [b for b in vi if b[0] not in spoken] == [b for b in en if b[0] not in spoken]

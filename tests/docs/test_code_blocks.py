@@ -31,9 +31,7 @@ def page_id(page):
 
 def unmarked(page):
     """Return the blocks of *page* that have no comment, leaving out directives of the site."""
-    return [
-        block for block in blocks(page) if not block.note and not block.language.startswith("{")
-    ]
+    return [block for block in blocks(page) if not block.note and not block.language.startswith("{")]
 
 
 def has_program(page):
@@ -100,9 +98,7 @@ def test_a_page_with_its_own_test_is_named_there():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "page",
-    [page for page in markdown_files() if page not in OWN_KINDS and has_program(page)],
-    ids=page_id,
+    "page", [page for page in markdown_files() if page not in OWN_KINDS and has_program(page)], ids=page_id
 )
 def test_the_blocks_of_a_page_run(page, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

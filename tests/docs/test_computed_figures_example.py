@@ -18,6 +18,9 @@ def test_the_measures_of_the_guide_are_computed(pupils, passed, points):
     levels = {"chưa đạt": 0, "mức 1": 6, "mức 2": 10}
     criterion = {"rule": "core.levels", "with": {"levels": levels}, "from": {"level": "level"}}
 
-    bloc = cr.load(covenant(yaml.safe_load(block)["measures"], [criterion]), reports=[{"unit": "a", "pupils": pupils, "passed": passed}])
+    bloc = cr.load(
+        covenant(yaml.safe_load(block)["measures"], [criterion]),
+        reports=[{"unit": "a", "pupils": pupils, "passed": passed}],
+    )
 
     assert cr.score(bloc)["a"].total == points

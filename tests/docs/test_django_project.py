@@ -69,12 +69,7 @@ def postgresql():
         run("initdb", "-A", "trust", "-U", "thi_dua", "-E", "UTF8", "--no-locale", "--no-sync")
         run("pg_ctl", "-w", "-l", place / "log", "-o", f"-h '' -k {place} -F", "start")
         try:
-            yield {
-                "ENGINE": "django.db.backends.postgresql",
-                "NAME": "postgres",
-                "USER": "thi_dua",
-                "HOST": str(place),
-            }
+            yield {"ENGINE": "django.db.backends.postgresql", "NAME": "postgres", "USER": "thi_dua", "HOST": str(place)}
         finally:
             run("pg_ctl", "-m", "immediate", "stop")
     finally:

@@ -34,7 +34,9 @@ def test_the_main_examples_run_outside_a_clone(name, tmp_path, monkeypatch):
     package = importlib.import_module("covenant_rules")
     value = getattr(package, name) if name else package
 
-    results = doctest.DocTestRunner(verbose=False).run(doctest.DocTestParser().get_doctest(value.__doc__, {}, name, None, 0))
+    results = doctest.DocTestRunner(verbose=False).run(
+        doctest.DocTestParser().get_doctest(value.__doc__, {}, name, None, 0)
+    )
 
     assert results.attempted
     assert not results.failed

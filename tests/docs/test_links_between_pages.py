@@ -40,7 +40,12 @@ def test_a_broken_link_is_noticed(tmp_path):
 
 
 def test_the_source_names_only_pages_that_exist():
-    files = [file for folder in ("src", "server/src") for kind in ("py", "toml") for file in (ROOT / folder).rglob(f"*.{kind}")]
+    files = [
+        file
+        for folder in ("src", "server/src")
+        for kind in ("py", "toml")
+        for file in (ROOT / folder).rglob(f"*.{kind}")
+    ]
     named = {name for file in files for name in re.findall(r"docs/[\w/-]+\.md", file.read_text(encoding="utf-8"))}
 
     assert [name for name in named if not (ROOT / name).exists()] == []

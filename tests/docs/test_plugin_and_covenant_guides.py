@@ -111,7 +111,9 @@ contents:
 
 def test_the_arithmetic_of_rescaling_in_the_guide():
     """Of criteria of 10, 5 and 5 points the first is dropped and the second rescaled: earning 4 gives 8."""
-    sheet = LINE_SHEET.partition("contents:")[0] + """\
+    sheet = (
+        LINE_SHEET.partition("contents:")[0]
+        + """\
 contents:
   - id: "1"
     title: One
@@ -121,6 +123,7 @@ contents:
       - {id: "1.2", title: B, points: 5, graded: 1, not_applicable: rescale}
       - {id: "1.3", title: C, points: 5, graded: 1}
 """
+    )
     rows = "unit,measure,value,note\na,not_applicable:1.1,yes,x\na,not_applicable:1.2,yes,x\na,1.3,4,\n"
 
     assert score(load(sheet.encode(), reports=rows.encode()))["a"].total == 8
@@ -128,12 +131,8 @@ contents:
 
 @SHEETS
 def test_the_tasks_of_the_guide_are_scored(name):
-    declaration, rows = (
-        block.text for block in blocks(DOCS / name) if "tasks_of_the_guide" in block.note
-    )
-    sheet = LINE_SHEET.replace("RULE", "core.proportional").replace(
-        "FROM", "{actual: work.quality}"
-    )
+    declaration, rows = (block.text for block in blocks(DOCS / name) if "tasks_of_the_guide" in block.note)
+    sheet = LINE_SHEET.replace("RULE", "core.proportional").replace("FROM", "{actual: work.quality}")
     sheet += "        with: {target: 100, exceed: stop}\n"
     (result,) = score(load((sheet + declaration).encode(), reports=rows.encode()))
 
@@ -145,9 +144,7 @@ def test_the_tasks_of_the_guide_are_scored(name):
 
 
 def test_the_entry_points_of_the_reference_are_in_the_groups_that_are_read():
-    snippets = [
-        block.text for block in blocks(DOCS / "plugins.md") if block.language == "toml"
-    ]
+    snippets = [block.text for block in blocks(DOCS / "plugins.md") if block.language == "toml"]
     groups = tomllib.loads("".join(snippets))["project"]["entry-points"]
 
     assert set(groups) == {ENTRY_POINT_GROUP, formats.GROUP}
@@ -220,7 +217,9 @@ def test_statuses_and_variables_are_documented():
 
 def test_the_page_names_only_codes_and_checks_that_exist():
     assert set(re.findall(r"\b[PW]\d{3}\b", REFERENCE)) <= set(catalogue())
-    assert max(re.findall(r"\bK\d\d\b", REFERENCE)) == max(check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE))
+    assert max(re.findall(r"\bK\d\d\b", REFERENCE)) == max(
+        check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE)
+    )
 
 
 # The list of diagnostics

@@ -126,7 +126,11 @@ def test_each_condition_of_the_table_admits_the_good_unit_alone(row):
     facts = value_of(re.sub("`(.+)`", r"`dict(\1)`", row[2])) or {}
     awards = m.Awards(
         compare="rounded",
-        classes=[m.ClassRule("top", "Top", ">= 90"), m.ClassRule("good", "Good", "70 ..< 90"), m.ClassRule("poor", "Poor", "< 70")],
+        classes=[
+            m.ClassRule("top", "Top", ">= 90"),
+            m.ClassRule("good", "Good", "70 ..< 90"),
+            m.ClassRule("poor", "Poor", "< 70"),
+        ],
         awards=[m.AwardRule("flag", "Flag", [condition], None), m.AwardRule("other", "Other", [clean], None)],
         facts=m.Facts(violations=[m.Violation("hoa", "discipline")], **facts),
     )

@@ -46,7 +46,9 @@ def test_the_year_gets_no_counted_warning(name, tmp_path):
         reader.follow(block)
     year = reader.namespace
 
-    problems = cr.check(year["covenant"], registrations=year["units"], reports=[year["an"], year["hoa"]], awards=year["awards"])
+    problems = cr.check(
+        year["covenant"], registrations=year["units"], reports=[year["an"], year["hoa"]], awards=year["awards"]
+    )
 
     assert {problem.code for problem in problems} <= REMARKS
     assert year["decided"].warnings == ()

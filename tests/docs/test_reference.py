@@ -72,7 +72,9 @@ def test_the_key_tables_have_every_field_of_the_model(language):
     assert keys <= set(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE))
 
 
-@pytest.mark.parametrize("suffix", ["", ".model", ".types", ".plugin", ".testing", pytest.param(".spark", marks=pytest.mark.external)])
+@pytest.mark.parametrize(
+    "suffix", ["", ".model", ".types", ".plugin", ".testing", pytest.param(".spark", marks=pytest.mark.external)]
+)
 def test_the_reference_has_every_public_name(suffix):
     """A name that two modules offer stands once, and a constant is explained in the text."""
     text = "".join(page.read_text(encoding="utf-8") for page in DOCS.glob("api/*.md"))
@@ -103,7 +105,9 @@ def test_the_limits_are_those_of_the_code():
     assert documented == {label: resolve_name(f"covenant_rules.{name}") for label, name in LIMITS.items()}
 
 
-@pytest.mark.parametrize(("axis", "label"), [("row", "rows of an xlsx worksheet"), ("column", "columns of an xlsx worksheet")])
+@pytest.mark.parametrize(
+    ("axis", "label"), [("row", "rows of an xlsx worksheet"), ("column", "columns of an xlsx worksheet")]
+)
 def test_a_worksheet_is_read_up_to_exactly_its_limit(axis, label):
     def read_with_a_cell_at(number):
         book = openpyxl.Workbook()
@@ -145,7 +149,9 @@ def test_every_cited_tag_is_a_listed_source():
 
 def test_the_architecture_gives_the_layers_of_the_contract():
     contract = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"][0]
-    layers = {name: number for number, layer in enumerate(reversed(contract["layers"]), 1) for name in layer.split(" | ")}
+    layers = {
+        name: number for number, layer in enumerate(reversed(contract["layers"]), 1) for name in layer.split(" | ")
+    }
     rows = re.findall(r"^\| (`.*`) \| (\d+) \|", (DOCS / "architecture.md").read_text("utf-8"), re.MULTILINE)
 
     assert {name.strip("`"): int(number) for names, number in rows for name in names.split(", ")} == layers

@@ -37,19 +37,7 @@ def test_the_year_of_an_official_is_true(name, tmp_path):
 @pytest.mark.parametrize("name", ["targets.md", "vi/chi-tieu.md"])
 def test_the_page_of_targets_is_true(name, tmp_path):
     follow(name, tmp_path)
-    assert (
-        run(
-            [
-                "papers",
-                str(tmp_path / "cum"),
-                "--only",
-                "bao-cao-tong-ket",
-                "--out",
-                str(tmp_path / "van-ban"),
-            ]
-        )
-        == 0
-    )
+    assert run(["papers", str(tmp_path / "cum"), "--only", "bao-cao-tong-ket", "--out", str(tmp_path / "van-ban")]) == 0
     report = docx.Document(str(tmp_path / "van-ban/bao-cao-tong-ket.docx"))
     assert "235" in "\n".join(one.text for one in report.paragraphs)
 

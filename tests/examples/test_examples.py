@@ -18,7 +18,9 @@ pytestmark = pytest.mark.slow
 
 def printed(program, name, *arguments):
     environment = {**os.environ, "PYTHONUTF8": "1"}
-    done = subprocess.run([program, EXAMPLES / name, *arguments], capture_output=True, encoding="utf-8", env=environment, check=False)
+    done = subprocess.run(
+        [program, EXAMPLES / name, *arguments], capture_output=True, encoding="utf-8", env=environment, check=False
+    )
     assert done.returncode == 0, done.stderr
     return done.stdout.splitlines()
 
@@ -68,7 +70,9 @@ def server(tmp_path):
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     program = shutil.which("covenant-rules-server", path=Path(sys.executable).parent)
-    with subprocess.Popen([program, "--data", tmp_path / "data", "--host", "127.0.0.1", "--port", str(port)]) as process:
+    with subprocess.Popen(
+        [program, "--data", tmp_path / "data", "--host", "127.0.0.1", "--port", str(port)]
+    ) as process:
         try:
             while not listens(port):
                 assert process.poll() is None, "the server stopped"
@@ -81,4 +85,7 @@ def server(tmp_path):
 @pytest.mark.skipif(shutil.which("node") is None, reason="Node is not installed")
 @pytest.mark.skipif(find_spec("covenant_rules_server") is None, reason="the server is not installed")
 def test_node_scores_rows_over_http(server):
-    assert printed("node", "score.mjs", server) == ["1 hoa-loi 100 good", "2 an-binh 93.57 fair"]  # 16/19 is 84.21 %, of a target of 90
+    assert printed("node", "score.mjs", server) == [
+        "1 hoa-loi 100 good",
+        "2 an-binh 93.57 fair",
+    ]  # 16/19 is 84.21 %, of a target of 90

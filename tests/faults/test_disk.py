@@ -27,13 +27,16 @@ from covenant_rules.cli import run
 sys.exit(run(sys.argv[1:]))
 """
 # The superuser of Linux may write everywhere; without its capabilities it is a user like any other.
-POWERLESS = """
+POWERLESS = (
+    """
 import ctypes, os
 if os.geteuid() == 0:
     header = (ctypes.c_uint32 * 2)(0x20080522, 0)
     if ctypes.CDLL(None, use_errno=True).capset(header, (ctypes.c_uint32 * 6)()):
         raise SystemExit(77)
-""" + PLAIN
+"""
+    + PLAIN
+)
 COMMANDS = {
     "score": ["score", "bloc", "--out", "out/file.json"],
     "record": ["record", "bloc", "--out", "out/file.json"],

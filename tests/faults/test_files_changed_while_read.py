@@ -134,4 +134,7 @@ def test_a_batch_of_evidence_that_changed_has_no_scores(bloc, monkeypatch, capsy
     monkeypatch.setattr(Outcome, "ranked", changed)
     assert run(["batch", str(bloc), "--in", str(evidence), "--out", str(out), "--lang", "en"]) == 1
     assert f"error[E709]: file `{evidence}` changed" in capsys.readouterr().err
-    assert (out.read_text(), sorted(p.name for p in bloc.parent.iterdir())) == ("old", ["bloc", "evidence.csv", "scores.csv"])
+    assert (out.read_text(), sorted(p.name for p in bloc.parent.iterdir())) == (
+        "old",
+        ["bloc", "evidence.csv", "scores.csv"],
+    )

@@ -141,7 +141,9 @@ STEERING = "\x1b[2J\x1b[HSAME\x9b1A\rSAME\u202e\u200f\u061c"
 UNSEEN = ("Cc", "Cf")
 
 
-@pytest.mark.parametrize("place", ["a record", "the title of the sheet", "the title of a unit", "a name in a report", "the name of a file"])
+@pytest.mark.parametrize(
+    "place", ["a record", "the title of the sheet", "the title of a unit", "a name in a report", "the name of a file"]
+)
 @pytest.mark.parametrize("command", ["score", "explain", "check"])
 def test_nothing_steers_a_screen(place, command, tmp_path, monkeypatch, capfd):
     """What comes from a file is shown with its control characters made visible, whoever prints it."""
@@ -178,15 +180,19 @@ def test_who_made_a_record_steers_no_screen(part, tmp_path, capfd):
     assert not {one for one in printed if unicodedata.category(one) in UNSEEN} - {"\n"}
 
 
-@pytest.mark.parametrize("command", [["plugins", "list"], ["plugins", "show", "wards"], ["plugins", "doctor", "wards"], ["rules", "wards.full"]])
+@pytest.mark.parametrize(
+    "command",
+    [["plugins", "list"], ["plugins", "show", "wards"], ["plugins", "doctor", "wards"], ["rules", "wards.full"]],
+)
 def test_what_a_package_says_of_itself_steers_no_screen(command, install, tmp_path, capfd):
     """Neither its version, which a broken package has too, nor what it writes of a rule."""
     source = PLUGIN.replace("DOC", f"Full. {STEERING}".encode("unicode_escape").decode())
     install("wards", source)
     metadata = tmp_path / "covenant_rules_wards-1.0.dist-info" / "METADATA"
-    metadata.write_text(f"Metadata-Version: 2.1\nName: covenant-rules-wards\nVersion: 1{STEERING[:16]}\n", encoding="utf-8")
+    metadata.write_text(
+        f"Metadata-Version: 2.1\nName: covenant-rules-wards\nVersion: 1{STEERING[:16]}\n", encoding="utf-8"
+    )
     assert run([*command, "--lang", "en"]) == 0
     printed = "".join(capfd.readouterr())
     assert "wards" in printed
     assert not {one for one in printed if unicodedata.category(one) in UNSEEN} - {"\n"}
-

@@ -49,17 +49,25 @@ TABLES = {
 
 OFFICE = "http://schemas.openxmlformats.org"
 SPACES = f'xmlns="{OFFICE}/spreadsheetml/2006/main" xmlns:r="{OFFICE}/officeDocument/2006/relationships"'
-ROW = '<row r="{0}">' + "".join(f'<c r="{c}{{0}}" t="inlineStr"><is><t>{{{n}}}</t></is></c>' for n, c in enumerate("ABCD", 1)) + "</row>"
+ROW = (
+    '<row r="{0}">'
+    + "".join(f'<c r="{c}{{0}}" t="inlineStr"><is><t>{{{n}}}</t></is></c>' for n, c in enumerate("ABCD", 1))
+    + "</row>"
+)
 FIRST = ROW.format(1, "unit", "stage", "measure", "value") + ROW.format(2, "don-vi-1", "final", "n", "5")
 
 
 def links(*parts: str) -> str:
     """Return what links a part to others, each named by its kind and its file."""
     kinds = (part.split() for part in parts)
-    return f'<Relationships xmlns="{OFFICE}/package/2006/relationships">' + "".join(
-        f'<Relationship Id="r{n}" Type="{OFFICE}/officeDocument/2006/relationships/{kind}" Target="{file}"/>'
-        for n, (kind, file) in enumerate(kinds, 1)
-    ) + "</Relationships>"
+    return (
+        f'<Relationships xmlns="{OFFICE}/package/2006/relationships">'
+        + "".join(
+            f'<Relationship Id="r{n}" Type="{OFFICE}/officeDocument/2006/relationships/{kind}" Target="{file}"/>'
+            for n, (kind, file) in enumerate(kinds, 1)
+        )
+        + "</Relationships>"
+    )
 
 
 def workbook(rows: str = "", after: str = "", before: str = "", sheets: str = "", **others: str) -> dict[str, str]:

@@ -37,9 +37,7 @@ def forged(record, **parts):
 
 HOSTILE = {
     "a list of millions": b"[" + b"[]," * (SIZE // 3) + b"[]]",
-    "a key twice among millions": b"{"
-    + b"".join(b'"%d":"",' % n for n in range(SIZE // 12))
-    + b'"1":""}',
+    "a key twice among millions": b"{" + b"".join(b'"%d":"",' % n for n in range(SIZE // 12)) + b'"1":""}',
     "rules that nobody has": {"rules": {f"core.unknown_{n}@1": "x" for n in range(400)}},
     "a rule with a long name": {"rules": {"core." + "x" * SIZE: "x"}},
     "a long stage": {"decision": {"stage": "x" * SIZE}},
@@ -102,9 +100,7 @@ def test_no_name_is_written_that_cannot_be_read_back(stage, tmp_path, capsys):
     assert [*(tmp_path / "chain").iterdir()] == []
 
 
-@pytest.mark.parametrize(
-    "part", [{"engine": "x" * SIZE}, {"previous": "x" * SIZE}, {"engine": "1\nR.json: SAME"}]
-)
+@pytest.mark.parametrize("part", [{"engine": "x" * SIZE}, {"previous": "x" * SIZE}, {"engine": "1\nR.json: SAME"}])
 def test_who_made_a_record_is_said_in_a_few_words(part, record, tmp_path, capsys):
     """What `verify` repeats of a record fills no screen, and passes for no other line."""
     (tmp_path / "R.json").write_bytes(serialize_record(forged(record, **part)))
@@ -120,10 +116,7 @@ def test_a_large_record_has_one_value_on_a_line(record, monkeypatch):
     data = serialize_record(forged(record, results=odd))
     monkeypatch.setattr(form, "ALWAYS_PARSED", 0)
     assert read(data, "R.json").parts["results"] == odd
-    for right, wrong in (
-        (b'        "",\n', b'        "", '),
-        (b'          "1"\n', b'           "1"\n'),
-    ):
+    for right, wrong in ((b'        "",\n', b'        "", '), (b'          "1"\n', b'           "1"\n')):
         assert right in data
         with pytest.raises(RecordError) as caught:
             read(data.replace(right, wrong), "R.json")

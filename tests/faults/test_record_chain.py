@@ -70,8 +70,7 @@ def test_eight_writers_lose_no_link(tmp_path, chain, capsys):
     capsys.readouterr()
     command = [sys.executable, "-c", WRITER, str(tmp_path / "R.json"), str(chain), str(EACH)]
     writers = [
-        subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        for _ in range(WRITERS)
+        subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) for _ in range(WRITERS)
     ]
     for writer in writers:  # all begin at once
         assert writer.stdout.readline() == "ready\n"

@@ -4,21 +4,17 @@ import polars as pl
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.support.small_covenants import (
-    COUNT,
-    SHARE,
-    covenant,
-    criterion,
-    percentage,
-    proportional,
-)
+from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, percentage, proportional
 
 import covenant_rules as cr
 
 ON_TIME = "Tỷ lệ hồ sơ đúng hạn"
 PLEASED = "Tỷ lệ người dân hài lòng"
 RATES = covenant(
-    [criterion(60, percentage("on_time"), title=ON_TIME), criterion(40, percentage("pleased", when_invalid="zero"), title=PLEASED)],
+    [
+        criterion(60, percentage("on_time"), title=ON_TIME),
+        criterion(40, percentage("pleased", when_invalid="zero"), title=PLEASED),
+    ],
     {"on_time": SHARE | {"title": ON_TIME}, "pleased": SHARE | {"title": PLEASED}},
     when_missing="zero",
 )
@@ -142,7 +138,9 @@ def test_a_dash_hides_no_header():
     assert totals(load(RATES, f"Điều cần biết,Xã An\nDân số,-\n{ON_TIME},50")) == {"Xã An": 30}
 
 
-@pytest.mark.parametrize(("figure", "expected"), [(52_000, []), (5_000, []), (0, []), (520, ["W421"]), (52_000_000, ["W421"])])
+@pytest.mark.parametrize(
+    ("figure", "expected"), [(52_000, []), (5_000, []), (0, []), (520, ["W421"]), (52_000_000, ["W421"])]
+)
 def test_a_slip_of_scale_is_named_and_a_weak_unit_is_not(figure, expected):
     revenue = {"title": "Revenue", "unit": "money", "low": 0, "high": 10**9}
     sheet = covenant([criterion(100, proportional("revenue", 60_000))], {"revenue": revenue})

@@ -12,7 +12,8 @@ EXAMPLE = Path(__file__).parents[2] / "specs/tien-giang/moi-truong/mau"
 
 @pytest.mark.parametrize("command", ["form", "sheet"])
 @pytest.mark.parametrize(
-    ("name", "is_misnamed"), [("reports/all.csv", False), ("reports.xlsx", False), ("reports.docx", False), ("report.csv", True)]
+    ("name", "is_misnamed"),
+    [("reports/all.csv", False), ("reports.xlsx", False), ("reports.docx", False), ("report.csv", True)],
 )
 def test_a_command_that_needs_no_reports_warns_only_of_a_wrong_name(command, name, is_misnamed, tmp_path, capsys):
     year = copytree(EXAMPLE, tmp_path / "year")

@@ -9,11 +9,7 @@ import covenant_rules as cr
 
 SPECS = Path(__file__).parents[2] / "specs"
 # A bloc that needs plugins, officials with leaders, and their agencies, which link to them.
-REAL = (
-    "kien-giang/khoi-1/2017-illustration",
-    "nghi-dinh-335/2026/cong-chuc",
-    "nghi-dinh-335/2026/to-chuc",
-)
+REAL = ("kien-giang/khoi-1/2017-illustration", "nghi-dinh-335/2026/cong-chuc", "nghi-dinh-335/2026/to-chuc")
 
 
 def write_mixed_nation(root):

@@ -38,10 +38,7 @@ def kill_a_worker(command):
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):
             pid = int(process.name)
-            if (
-                os.getpgid(pid) == command.pid
-                and b"spawn_main" in (process / "cmdline").read_bytes()
-            ):
+            if os.getpgid(pid) == command.pid and b"spawn_main" in (process / "cmdline").read_bytes():
                 os.kill(pid, signal.SIGKILL)
                 return
 
@@ -64,30 +61,13 @@ def fill_the_disk(command):
 def test_the_earlier_table_stands(fault, code, message, nation, tmp_path):
     out = tmp_path / "out.csv"
     out.write_bytes(b"earlier")
-    words = [
-        sys.executable,
-        "-B",
-        "-c",
-        COMMAND,
-        "score",
-        nation,
-        "--out",
-        out,
-        "--jobs",
-        "2",
-        "--lang",
-        "en",
-    ]
+    words = [sys.executable, "-B", "-c", COMMAND, "score", nation, "--out", out, "--jobs", "2", "--lang", "en"]
 
-    with subprocess.Popen(
-        words, stderr=subprocess.PIPE, encoding="utf-8", start_new_session=True
-    ) as command:
+    with subprocess.Popen(words, stderr=subprocess.PIPE, encoding="utf-8", start_new_session=True) as command:
         try:
             command.stderr.readline()
             fault(command)
-            _, errors = command.communicate(
-                timeout=60
-            )  # a lingering worker would hold the pipe open
+            _, errors = command.communicate(timeout=60)  # a lingering worker would hold the pipe open
         finally:
             with suppress(ProcessLookupError):
                 os.killpg(command.pid, signal.SIGKILL)

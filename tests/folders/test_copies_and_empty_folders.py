@@ -82,12 +82,7 @@ def test_what_gave_nothing_is_named(tmp_path):
     for file in ("a/1.zip", "a/1/annex.zip", "a/2.ZIP", "a/._2.zip", "packed/1.7z", "z.rar"):
         (tmp_path / file).touch()
 
-    assert warned(tmp_path) == {
-        "a/2.ZIP": "W598",
-        "empty": "W597",
-        "packed/1.7z": "W598",
-        "z.rar": "W598",
-    }
+    assert warned(tmp_path) == {"a/2.ZIP": "W598", "empty": "W597", "packed/1.7z": "W598", "z.rar": "W598"}
 
 
 def test_archives_alone_are_still_an_error(tmp_path):

@@ -88,9 +88,7 @@ def test_json_names_the_faulty_folders(nation):
 
     document = json.loads(Path("out.json").read_bytes())
     assert [row["total"] for row in document["rows"]] == ["75.00", "90.00", "90.00", "45.00", None]
-    assert [(faulty["folder"], faulty["errors"][0]["code"]) for faulty in document["faulty"]] == [
-        ("a/0", "E156")
-    ]
+    assert [(faulty["folder"], faulty["errors"][0]["code"]) for faulty in document["faulty"]] == [("a/0", "E156")]
 
 
 def test_the_workbook_has_numbers_titles_and_notes(nation):
@@ -100,12 +98,7 @@ def test_the_workbook_has_numbers_titles_and_notes(nation):
 
     results, notes = load_workbook("out.xlsx")
     first = {header.value: cell for header, cell in zip(results[1], results[2], strict=True)}
-    assert [first[name].value for name in ("Unit", "Total", "Rank", "Awards")] == [
-        "=1+1",
-        75,
-        1,
-        "Cờ",
-    ]
+    assert [first[name].value for name in ("Unit", "Total", "Rank", "Awards")] == ["=1+1", 75, 1, "Cờ"]
     assert first["Unit"].data_type == "s"
     assert any(folder == "b" and "provisional" in note for folder, note in notes.values)
     assert notes.row_dimensions[notes.max_row].height > 50  # an error has several lines
@@ -141,8 +134,7 @@ def test_a_bloc_with_folders_inside_is_still_scored_alone(nation, capsys):
 
 
 @pytest.mark.parametrize(
-    "options",
-    ["--period q1", "--reports r.csv", "--registrations r.yaml", "--format json --out out.csv"],
+    "options", ["--period q1", "--reports r.csv", "--registrations r.yaml", "--format json --out out.csv"]
 )
 def test_an_option_of_one_bloc_is_refused(options, capsys):
     assert score(*options.split()) == 2
@@ -155,11 +147,7 @@ def test_no_jobs_are_refused():
 
 @pytest.mark.parametrize(
     ("name", "options", "code"),
-    [
-        ("out.docx", [], "E561"),
-        ("out.xlsx", [], "E592"),
-        ("out.csv", ["--stage", "finale"], "E594"),
-    ],
+    [("out.docx", [], "E561"), ("out.xlsx", [], "E592"), ("out.csv", ["--stage", "finale"], "E594")],
 )
 def test_a_refusal_keeps_the_earlier_table(name, options, code, monkeypatch, capsys):
     monkeypatch.setattr("covenant_rules.office.xlsx.folders.MAX_ROWS", 4)

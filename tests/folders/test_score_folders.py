@@ -27,18 +27,11 @@ def test_one_process_and_the_pool_give_the_rows_of_each_folder(tmp_path):
     assert pooled == alone
     assert set(pooled) == set(alone)
     assert [row.to_dict() for scored in alone for row in scored.rows] == expected
-    assert [(scored.folder, error.code) for scored in alone for error in scored.errors] == [
-        ("faulty", "E156")
-    ]
+    assert [(scored.folder, error.code) for scored in alone for error in scored.errors] == [("faulty", "E156")]
 
 
 @pytest.mark.slow
-@settings(
-    max_examples=8,
-    deadline=None,
-    phases=[Phase.generate],
-    suppress_health_check=list(HealthCheck),
-)
+@settings(max_examples=8, deadline=None, phases=[Phase.generate], suppress_health_check=list(HealthCheck))
 @given(bloc_years(complete=False) | bloc_years(mid_year=True))
 def test_a_drawn_year_gives_the_rows_of_its_dicts(year):
     with TemporaryDirectory() as folder:

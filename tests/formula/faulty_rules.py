@@ -182,12 +182,7 @@ def may_be_negative(a: Value, /, *, target: Goal, points: Points) -> Points:
 
 
 def with_choices(
-    a: Value,
-    /,
-    *,
-    better: Literal["higher", "lower"] = "lower",
-    exceed: Literal["stop", "go"],
-    points: Points,
+    a: Value, /, *, better: Literal["higher", "lower"] = "lower", exceed: Literal["stop", "go"], points: Points
 ) -> Points:
     gain = a if better == "higher" else 240 - a
     return points * clamp(gain / (240 if exceed == "stop" else 120), 0, 1)
@@ -221,9 +216,7 @@ def evidence_with_default(a: Value = 5, /, *, points: Points) -> Points:
     return points * clamp(a / 240, 0, 1)
 
 
-def word_that_is_none_of_them(
-    a: Value, /, *, better: Literal["higher", "lower"] = "more", points: Points
-) -> Points:
+def word_that_is_none_of_them(a: Value, /, *, better: Literal["higher", "lower"] = "more", points: Points) -> Points:
     return points * clamp(a / 240, 0, 1)
 
 
@@ -257,7 +250,9 @@ def bands_over_one_of_two(
     return label("bước", bands(b, table))
 
 
-def decision_over_all(a: Value, b: Value, /, *, rows: Annotated[Table, TableOver(Shape.DECISION)], points: Points) -> Points:
+def decision_over_all(
+    a: Value, b: Value, /, *, rows: Annotated[Table, TableOver(Shape.DECISION)], points: Points
+) -> Points:
     return decide(rows, a, b)
 
 

@@ -32,11 +32,7 @@ from covenant_rules.plugin import (
 from covenant_rules.text.diagnostics import FormulaError
 
 BANDS = Table(("value",), (Row((Band(low=Fraction(90)),), Fraction(5)),), Fraction(0))
-GRID = Table(
-    ("row", "column"),
-    (Row((Band(low=Fraction(5)), Band(high=Fraction(1))), Fraction(2)),),
-    Fraction(0),
-)
+GRID = Table(("row", "column"), (Row((Band(low=Fraction(5)), Band(high=Fraction(1))), Fraction(2)),), Fraction(0))
 
 # word applied to the numbers; the value found independently
 CASES = {
@@ -96,7 +92,10 @@ def test_a_word_means_the_same_on_numbers_and_on_symbols(name):
 
 def test_all_words_are_tested_here():
     """Each word that plugin authors may import has a case above."""
-    words = {name for name in plugin.__all__ if name.islower()} - {"hookimpl", "percent_of"}  # these two are no part of a formula
+    words = {name for name in plugin.__all__ if name.islower()} - {
+        "hookimpl",
+        "percent_of",
+    }  # these two are no part of a formula
     assert words <= {name for word, _, _ in CASES.values() for name in word.__code__.co_names}
 
 

@@ -145,14 +145,8 @@ def test_overlap_and_idle_rows():
 def test_two_columns_are_proved_together():
     """In a grid each cell is probed: the one that is missing is named by both its values."""
     small, big = band("< 1000"), band(">= 1000")
-    rows = (
-        Row((small, EVERYTHING), Fraction(1)),
-        Row((big, band(">= 5")), Fraction(2)),
-    )
-    quantities = {
-        "row": Quantity("count", low=0, high=2000),
-        "column": Quantity("count", low=0, high=5),
-    }
+    rows = (Row((small, EVERYTHING), Fraction(1)), Row((big, band(">= 5")), Fraction(2)))
+    quantities = {"row": Quantity("count", low=0, high=2000), "column": Quantity("count", low=0, high=5)}
     uncovered = coverage(Table(("row", "column"), rows), quantities).uncovered
     assert (Fraction(1000), Fraction(4)) in uncovered
     assert all(row >= 1000 and column < 5 for row, column in uncovered)
@@ -161,9 +155,7 @@ def test_two_columns_are_proved_together():
 def test_too_many_limits():
     """A table that cannot be proved in reasonable time is refused, never trusted."""
     columns = tuple("abcdef")
-    rows = tuple(
-        Row(tuple(band(f">= {number}") for _ in columns), Fraction(0)) for number in range(10)
-    )
+    rows = tuple(Row(tuple(band(f">= {number}") for _ in columns), Fraction(0)) for number in range(10))
     with pytest.raises(NumberError) as caught:
         coverage(Table(columns, rows, Fraction(0)), dict.fromkeys(columns, PERCENT))
     assert caught.value.diagnostics[0].code == "E336"
@@ -286,7 +278,7 @@ def test_gaps_are_named_as_runs():
     found = coverage(table({"2 .. 3": 1, "6 .. 7": 2}), {"value": whole})
     ends = [(first[0], last[0]) for first, last in found.gaps]
     assert ends == [(0, 1), (4, 5), (8, 10)]
-    assert [value for value, in found.uncovered] == sorted({v for v, in found.uncovered})
+    assert [value for (value,) in found.uncovered] == sorted({v for (v,) in found.uncovered})
     assert (found.doubled, found.idle) == ((), ())
     two = coverage(Table(GRID.columns, GRID.rows), {"row": whole, "column": Quantity("count", low=5, high=5)})
     assert [first == last for first, last in two.gaps] == [True] * len(two.gaps) != []
@@ -304,7 +296,9 @@ def test_a_row_behind_another_is_idle():
     assert coverage(table({">= 80": 5, ">= 90": 4, "< 80": 0}), {"value": PERCENT}).idle == (1,)
 
 
-@pytest.mark.parametrize(("rows", "most", "proved"), [(1, 12, True), (1, 11, False), (2, 24, True), (2, 23, False), (0, 12, True)])
+@pytest.mark.parametrize(
+    ("rows", "most", "proved"), [(1, 12, True), (1, 11, False), (2, 24, True), (2, 23, False), (0, 12, True)]
+)
 def test_a_table_is_proved_up_to_the_most_probes(rows, most, proved, monkeypatch):
     """Counts from 0 to 2 and from 0 to 3 are 3 × 4 = 12 cells, and each row is looked at in each of them."""
     monkeypatch.setattr("covenant_rules.formula.table.MOST_PROBES", most)

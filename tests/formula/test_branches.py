@@ -10,16 +10,7 @@ from covenant_rules.formula.tree import arrange
 from covenant_rules.formula.words import describe_formula
 from covenant_rules.text.diagnostics import CovenantError
 
-FIGURES = {
-    "share": 92,
-    "done": 3,
-    "due": 0,
-    "change": 0,
-    "hard": "yes",
-    "level": "fair",
-    "target": 90,
-    "points": 10,
-}
+FIGURES = {"share": 92, "done": 3, "due": 0, "change": 0, "hard": "yes", "level": "fair", "target": 90, "points": 10}
 
 
 def refusal_of(body, **options):
@@ -35,18 +26,9 @@ def refusal_of(body, **options):
         ("points if share >= 95 else 0", "when(share >= 95, points, 0)"),
         ("points * min(share / target, 1)", "points * minimum(share / target, 1)"),
         ("max(points - 2 * done, 0)", "maximum(points - 2 * done, 0)"),
-        (
-            "points if share > 90 and done < 3 else 0",
-            "when(all_of(share > 90, done < 3), points, 0)",
-        ),
-        (
-            "points if done in {1, 2} else 0",
-            "when(any_of(equals(done, 1), equals(done, 2)), points, 0)",
-        ),
-        (
-            "points if share >= (90 if hard else 95) else 0",
-            "when(share >= when(hard, 90, 95), points, 0)",
-        ),
+        ("points if share > 90 and done < 3 else 0", "when(all_of(share > 90, done < 3), points, 0)"),
+        ("points if done in {1, 2} else 0", "when(any_of(equals(done, 1), equals(done, 2)), points, 0)"),
+        ("points if share >= (90 if hard else 95) else 0", "when(share >= when(hard, 90, 95), points, 0)"),
         ("points if share <= 100 else None", "points"),
     ],
 )
@@ -55,7 +37,9 @@ def test_branches_give_the_formula_that_words_give(plain, with_words):
 
 
 def test_independent_conditions_stay_a_short_sum():
-    body = "total = 0\nfor weight, v in enumerate((share, done, due, change), 1):\n    if v > 5:\n        total += weight"
+    body = (
+        "total = 0\nfor weight, v in enumerate((share, done, due, change), 1):\n    if v > 5:\n        total += weight"
+    )
 
     formula = rule_of(f"{body}\nreturn points * total / 10").reading.formula({})
 
@@ -73,14 +57,8 @@ def test_a_branch_narrows_the_range_of_its_figure():
     ("body", "points"),
     [
         ("points * done / due if done < due else points / 2", 5),
-        (
-            "try:\n    return points * min(done / due, 1)\nexcept ZeroDivisionError:\n    return 0",
-            0,
-        ),
-        (
-            "match level:\n    case 0:\n        return 0\n    case 1 | 2:\n        return points / 4",
-            Fraction(5, 2),
-        ),
+        ("try:\n    return points * min(done / due, 1)\nexcept ZeroDivisionError:\n    return 0", 0),
+        ("match level:\n    case 0:\n        return 0\n    case 1 | 2:\n        return points / 4", Fraction(5, 2)),
         ("points * math.ceil(share / 10) / 10", 10),
         ("points * round(share / 8) / 13", Fraction(120, 13)),  # 11.5 goes to the even 12
     ],
@@ -97,10 +75,7 @@ def test_the_proofs_use_what_a_branch_knows(body, points):
         ("points * share / 50 if share < 51 else 0", "P104"),  # a measure may have decimals
         ("if share > 50:\n    return points\nif share < 50:\n    return 0", "P125"),
         ("points * bands(share + 1, {'>= 50': 1}) if share > 60 else 0", "E330"),
-        (
-            "try:\n    return points * math.sqrt(share) / 10\nexcept Exception:\n    return 0",
-            "P122",
-        ),
+        ("try:\n    return points * math.sqrt(share) / 10\nexcept Exception:\n    return 0", "P122"),
         ("points * cleaned(share) / 100", "P163"),
         ("points if hard is True else 0", "P164"),
         ("points if share == 'good' else 0", "P165"),
@@ -119,7 +94,13 @@ def test_what_no_formula_can_say_is_refused_in_the_rule(body, code):
 
 
 def test_a_figure_may_not_be_kept():
-    assert refusal_of("kept.append(share)\nreturn points * bool(kept[0] > 5)", before="import collections\nkept = collections.deque()").code == "P171"
+    assert (
+        refusal_of(
+            "kept.append(share)\nreturn points * bool(kept[0] > 5)",
+            before="import collections\nkept = collections.deque()",
+        ).code
+        == "P171"
+    )
 
 
 @pytest.mark.parametrize(
@@ -139,9 +120,7 @@ def test_a_rule_that_was_right_in_a_release_keeps_its_formula(harmless):
 
 
 def test_is_between_constants_is_no_test_of_a_figure():
-    rule = rule_of(
-        "points if STRICT is True and share is not None and hard else 0", before="STRICT = True"
-    )
+    rule = rule_of("points if STRICT is True and share is not None and hard else 0", before="STRICT = True")
 
     assert rule.points(**FIGURES) == 10
 
@@ -159,6 +138,5 @@ def test_evidence_is_given_by_position_or_by_name():
 
 def test_a_rule_shows_its_name_and_parameters():
     assert (
-        repr(rule_of("points"))
-        == "<Rule own.rule@1(share, done, due, change, hard, level, target=…, points=…): Rule>"
+        repr(rule_of("points")) == "<Rule own.rule@1(share, done, due, change, hard, level, target=…, points=…): Rule>"
     )

@@ -5,15 +5,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.direction import (
-    FALLING,
-    RISING,
-    STEADY,
-    UNKNOWN,
-    direction,
-    tight_range,
-    tight_ranges,
-)
+from covenant_rules.formula.direction import FALLING, RISING, STEADY, UNKNOWN, direction, tight_range, tight_ranges
 from covenant_rules.formula.expression import Expression
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
@@ -47,8 +39,7 @@ def table(*points, otherwise=None):
     """Return bands below 3, from 3 to below 6 and from 6 with the given points."""
     limits = (None, Fraction(3)), (Fraction(3), Fraction(6)), (Fraction(6), None)
     rows = [
-        Row((Band(low, high, with_high=False),), Fraction(p))
-        for (low, high), p in zip(limits, points, strict=False)
+        Row((Band(low, high, with_high=False),), Fraction(p)) for (low, high), p in zip(limits, points, strict=False)
     ]
     return Table(("value",), tuple(rows), otherwise)
 
@@ -118,9 +109,7 @@ FIRST = [
 ]
 
 
-@pytest.mark.parametrize(
-    ("formula", "expected"), [case[1:] for case in FIRST], ids=[c[0] for c in FIRST]
-)
+@pytest.mark.parametrize(("formula", "expected"), [case[1:] for case in FIRST], ids=[c[0] for c in FIRST])
 def test_direction_by_hand(formula, expected):
     """Each formula moves with `a` as found independently; what may turn is unknown."""
     assert direction(formula().node, "a") is expected
@@ -145,9 +134,7 @@ def test_tight_ranges():
     both = tight_ranges([share.node, (10 - share).node], {})  # tried together, each with its own ends
     assert [*both.values()] == [Interval.of(0, "20/11"), Interval.of("90/11", 10)]
     assert tight_range((A * 0 + 3).node, {}) == Interval.of(3, 3)
-    assert tight_range((A + S).node, {"a": Interval(Fraction(0), None)}) == Interval(
-        Fraction(-5), None
-    )
+    assert tight_range((A + S).node, {"a": Interval(Fraction(0), None)}) == Interval(Fraction(-5), None)
 
 
 def test_ends_are_sharper_than_what_parts_may_reach():

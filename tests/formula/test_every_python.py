@@ -28,24 +28,12 @@ IDIOMS = [
     ("points if all([v > 5 for v in (share, done)]) else 0", BOTH),
     ("points if 5 < share <= 100 else 0", MET),
     ("points if share > 5 and done > 5 else 0", BOTH),
-    (
-        "points if not (share > 5 or done > 5) else 0",
-        "when(any_of(share > 5, done > 5), 0, points)",
-    ),
+    ("points if not (share > 5 or done > 5) else 0", "when(any_of(share > 5, done > 5), 0, points)"),
     ("open_ended = FEW is None\nreturn points if share > 5 and not open_ended else 0", MET),
     ("points if Fraction(share > 5) else 0", "when((share > 5) >= 1, points, 0)"),
-    (
-        "points if done in (1, 2) else 0",
-        "when(any_of(equals(done, 1), equals(done, 2)), points, 0)",
-    ),
-    (
-        "points if done in {1, 2} else 0",
-        "when(any_of(equals(done, 1), equals(done, 2)), points, 0)",
-    ),
-    (
-        "match done:\n    case 0:\n        return points\nreturn 0",
-        "when(equals(done, 0), points, 0)",
-    ),
+    ("points if done in (1, 2) else 0", "when(any_of(equals(done, 1), equals(done, 2)), points, 0)"),
+    ("points if done in {1, 2} else 0", "when(any_of(equals(done, 1), equals(done, 2)), points, 0)"),
+    ("match done:\n    case 0:\n        return points\nreturn 0", "when(equals(done, 0), points, 0)"),
     ("points * min(share / target, 1)", "points * minimum(share / target, 1)"),
     ("points if at_least(5)(share) else 0", "when(share >= 5, points, 0)"),
 ]
@@ -56,9 +44,7 @@ def test_an_idiom_gives_the_formula_of_its_twin(idiom, twin):
     assert rule_of(idiom).fingerprint == rule_of(twin).fingerprint
 
 
-@pytest.mark.parametrize(
-    "committed", sorted(PLUGINS.glob("*/*/fingerprints.json")), ids=lambda path: path.parent.name
-)
+@pytest.mark.parametrize("committed", sorted(PLUGINS.glob("*/*/fingerprints.json")), ids=lambda path: path.parent.name)
 def test_a_shipped_rule_gives_its_committed_formula(committed):
     sector = cr.Registry.discover().sector(committed.parent.name.removeprefix("covenant_rules_"))
     recorded = json.dumps(json.loads(committed.read_text(encoding="utf-8")))
@@ -100,9 +86,7 @@ def test_a_debugger_may_look_at_the_figures():
     assert [rule.points(share, points=10) for share in (89, 90)] == [0, 10]
 
 
-@pytest.mark.parametrize(
-    "harmless", ["import uuid\nuuid.uuid4()", "drawn = random.Random(2026).random()"]
-)
+@pytest.mark.parametrize("harmless", ["import uuid\nuuid.uuid4()", "drawn = random.Random(2026).random()"])
 def test_a_right_rule_may_name_chance(harmless):
     body = "return when(share >= target, points, 0)"
 

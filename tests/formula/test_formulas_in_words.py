@@ -98,7 +98,11 @@ def test_a_formula_in_words(node, vi, en):
     ("mode", "vi", "en"),
     [
         (RoundingMode.HALF_UP, "làm tròn 2 chữ số thập phân của x", "rounded half up to 2 decimals: x"),
-        (RoundingMode.HALF_EVEN, "làm tròn về số chẵn 2 chữ số thập phân của x", "rounded half to even to 2 decimals: x"),
+        (
+            RoundingMode.HALF_EVEN,
+            "làm tròn về số chẵn 2 chữ số thập phân của x",
+            "rounded half to even to 2 decimals: x",
+        ),
         (RoundingMode.DOWN, "cắt bỏ phần lẻ 2 chữ số thập phân của x", "cut off to 2 decimals: x"),
         (RoundingMode.FLOOR, "làm tròn xuống 2 chữ số thập phân của x", "rounded down to 2 decimals: x"),
         (RoundingMode.CEILING, "làm tròn lên 2 chữ số thập phân của x", "rounded up to 2 decimals: x"),
@@ -222,9 +226,19 @@ def test_what_changes_nothing_is_not_told(kind, x, y, told):
         (op(Op.ALL, X, op(Op.EQUAL, X, Y)), (2, 2), "2 và đúng: đúng", "2 and true: true"),
         (op(Op.WHEN, op(Op.MORE, X, Y), X, Y), (3, 2), "điều kiện đúng, lấy 3", "the condition holds: 3"),
         (op(Op.WHEN, op(Op.MORE, X, Y), X, Y), (2, 3), "điều kiện sai, lấy 3", "the condition does not hold: 3"),
-        (op(Op.STEPS, X, Y, number(2)), (7, 2), "số bước tròn 2 của 7 trên 2 = 2", "whole steps of 2 by which 7 is above 2 = 2"),
+        (
+            op(Op.STEPS, X, Y, number(2)),
+            (7, 2),
+            "số bước tròn 2 của 7 trên 2 = 2",
+            "whole steps of 2 by which 7 is above 2 = 2",
+        ),
         (op(Op.LABEL, X, data="tỷ lệ"), (7, 0), "tỷ lệ: 7", "tỷ lệ: 7"),
-        (op(Op.LABEL, op(Op.DIVIDE, X, Y), data=Text(vi="tỷ lệ", en="share")), (1, 13), "tỷ lệ: ≈ 0,0769", "share: ≈ 0.0769"),
+        (
+            op(Op.LABEL, op(Op.DIVIDE, X, Y), data=Text(vi="tỷ lệ", en="share")),
+            (1, 13),
+            "tỷ lệ: ≈ 0,0769",
+            "share: ≈ 0.0769",
+        ),
         (
             op(Op.ROUND, op(Op.DIVIDE, X, Y), data=(1, RoundingMode.HALF_UP)),
             (5, 4),
@@ -235,7 +249,12 @@ def test_what_changes_nothing_is_not_told(kind, x, y, told):
         (op(Op.TABLE, X, data=BANDS), (85, 0), "85 thuộc mức “80 ..< 90”: 7,5", "85 is in the band “80 ..< 90”: 7.5"),
         (op(Op.TABLE, X, data=BANDS), (55, 0), "55 không thuộc mức nào được ghi: 0", "55 is in no band written out: 0"),
         (op(Op.TABLE, X, Y, data=GRID), (2, 5), "2, 5 thuộc mức “1 .. 2, …”: 9", "2, 5 is in the band “1 .. 2, …”: 9"),
-        (op(Op.TABLE, X, Y, data=GRID), (3, 5), "3, 5 không thuộc mức nào được ghi: 6", "3, 5 is in no band written out: 6"),
+        (
+            op(Op.TABLE, X, Y, data=GRID),
+            (3, 5),
+            "3, 5 không thuộc mức nào được ghi: 6",
+            "3, 5 is in no band written out: 6",
+        ),
     ],
 )
 def test_an_operation_on_numbers(node, values, vi, en):
@@ -288,7 +307,11 @@ WANTED = Constant(Fraction(1), LEVEL.quantity)
     [
         (op(Op.SUBTRACT, DAY, DUE), date(2026, 4, 3).toordinal(), ["2026-04-03 − 2026-03-31 = 3"]),
         (op(Op.ADD, DAY, number(30)), date(2026, 1, 1).toordinal(), ["2026-01-01 + 30 = 2026-01-31"]),
-        (op(Op.MORE, DAY, op(Op.ADD, DUE, number(1))), date(2026, 4, 3).toordinal(), ["2026-03-31 + 1 = 2026-04-01", "2026-04-03 > 2026-04-01: true"]),
+        (
+            op(Op.MORE, DAY, op(Op.ADD, DUE, number(1))),
+            date(2026, 4, 3).toordinal(),
+            ["2026-03-31 + 1 = 2026-04-01", "2026-04-03 > 2026-04-01: true"],
+        ),
         (op(Op.MINIMUM, DAY, DUE), date(2026, 4, 3).toordinal(), ["smallest(2026-04-03; 2026-03-31) = 2026-03-31"]),
         (op(Op.AT_LEAST, LEVEL, op(Op.SUBTRACT, WANTED, number(1))), 2, ["khá − 1 = yếu", "tốt ≥ yếu: true"]),
         (op(Op.WHEN, op(Op.MORE, LEVEL, WANTED), LEVEL, WANTED), 2, ["tốt > khá: true", "the condition holds: tốt"]),

@@ -8,13 +8,7 @@ import pytest
 from tests.support import trees
 
 from covenant_rules.formula.direction import needs_trial, tight_range
-from covenant_rules.formula.ends import (
-    HIGH_END_SUFFIX,
-    LOW_END_SUFFIX,
-    UNBOUNDED_SUFFIX,
-    UNDECIDED,
-    end_formulas,
-)
+from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX, UNBOUNDED_SUFFIX, UNDECIDED, end_formulas
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of, ranges
 from covenant_rules.formula.table import Band, Row, Table

@@ -29,10 +29,7 @@ from covenant_rules.text.diagnostics import RuleError, Span
 OPEN = Interval(None, None)
 A = Expression(Symbol("a", Quantity("count", low=0, high=10)))
 B = Expression(Symbol("b", Quantity("any", decimals=None)))
-TABLE = Table(
-    ("value",),
-    (Row((Band(low=Fraction(8)),), Fraction(5)), Row((Band(high=Fraction(3)),), Fraction(1))),
-)
+TABLE = Table(("value",), (Row((Band(low=Fraction(8)),), Fraction(5)), Row((Band(high=Fraction(3)),), Fraction(1))))
 
 
 def of(*ends):

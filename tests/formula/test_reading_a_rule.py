@@ -115,9 +115,7 @@ def test_signature(name, code, named):
 
 def built(name):
     """Read and prove a rule of the test module."""
-    return build_rule(
-        f"test.{name}", getattr(faulty_rules, name), title=Text.same("t"), origin=Origin("t", "1")
-    )
+    return build_rule(f"test.{name}", getattr(faulty_rules, name), title=Text.same("t"), origin=Origin("t", "1"))
 
 
 @pytest.mark.parametrize(
@@ -184,10 +182,7 @@ def test_evidence_of_any_number_is_only_asked_of_a_table(name):
 def test_a_function_without_source_is_still_told():
     """A rule typed at a prompt has no line to show, but its lesson comes all the same."""
     space = dict(vars(faulty_rules))
-    exec(
-        "def typed(a: Value, /, *, points: Points) -> Points:\n    return points * math.sqrt(a)",
-        space,
-    )
+    exec("def typed(a: Value, /, *, points: Points) -> Points:\n    return points * math.sqrt(a)", space)
     with pytest.raises(FormulaError) as caught:
         read(space["typed"])
     (found,) = caught.value.diagnostics

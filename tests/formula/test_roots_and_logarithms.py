@@ -15,9 +15,7 @@ LEAST, MOST = Fraction(1, 10**30), Fraction(10**30)
 DECIMALS = st.integers(0, 15)
 POSITIVE = st.one_of(
     st.fractions(LEAST, MOST, max_denominator=10**30),
-    st.builds(
-        lambda m, e: Fraction(m) * Fraction(10) ** e, st.integers(1, 999), st.integers(-30, 27)
-    ),
+    st.builds(lambda m, e: Fraction(m) * Fraction(10) ** e, st.integers(1, 999), st.integers(-30, 27)),
 )
 
 
@@ -63,9 +61,7 @@ def surely_below(power: Fraction, value: Fraction) -> bool:
 @example(value=MOST, degree=3, decimals=15)
 @example(value=Fraction(1, 4), degree=2, decimals=0)  # exactly half way: up
 @example(value=Fraction(49, 400), degree=2, decimals=1)  # 0.35, half way: up
-def test_a_root_is_the_nearest_number_of_its_decimals(
-    value: Fraction, degree: int, decimals: int
-) -> None:
+def test_a_root_is_the_nearest_number_of_its_decimals(value: Fraction, degree: int, decimals: int) -> None:
     """The true root lies from half a last digit below the result up to, but not at, half above."""
     half = Fraction(1, 2 * 10**decimals)
     found = root(value, degree, decimals)

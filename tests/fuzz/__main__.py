@@ -90,17 +90,7 @@ def campaign(kind: str, seed: int, seconds: float, found: Path, guide: Sequence[
     tally, end, again = Tally(), time.monotonic() + seconds, 0
     with tempfile.TemporaryDirectory() as name:
         while (left := end - time.monotonic()) > 1 or not again:
-            command = [
-                sys.executable,
-                "-m",
-                "tests.fuzz",
-                "--work",
-                kind,
-                str(seed + again),
-                str(left),
-                name,
-                *guide,
-            ]
+            command = [sys.executable, "-m", "tests.fuzz", "--work", kind, str(seed + again), str(left), name, *guide]
             again += 1
             with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as process:
                 hung = _watch(process, tally, kind, found)
@@ -138,10 +128,7 @@ def _watch(process: subprocess.Popen[str], tally: Tally, kind: str, found: Path)
         for line in lines:
             fault, seconds, megabytes, base, *data = json.loads(line)
             tally.executions += 1
-            tally.slowest, tally.largest = (
-                max(tally.slowest, seconds),
-                max(tally.largest, megabytes),
-            )
+            tally.slowest, tally.largest = (max(tally.slowest, seconds), max(tally.largest, megabytes))
             if fault:
                 tally.crashes += 1
                 if _gist(fault) not in tally.faults:

@@ -163,7 +163,10 @@ def main(years: int = 200, first: int = 0) -> int:
                     known.add(kind)
                     print(json.dumps(smaller(year, lambda one: gist(told(one, folder, Counter())) == kind)), flush=True)
             if done % 100 == 0 or done == years:
-                print(f"{done} bloc-years, {wrong} with a fault, {time.process_time():.0f} s; {dict(ends.most_common())}", flush=True)
+                print(
+                    f"{done} bloc-years, {wrong} with a fault, {time.process_time():.0f} s; {dict(ends.most_common())}",
+                    flush=True,
+                )
     return int(wrong > 0)
 
 

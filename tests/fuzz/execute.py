@@ -81,13 +81,10 @@ class Watch:
             self.faults.append(f"{event} {arguments!r}"[:200])
 
     def _touch(self, event: str, path: Any) -> None:
-        shown = (
-            os.path.abspath(os.fsdecode(path))
-            if isinstance(path, str | bytes | os.PathLike)
-            else ""
-        )
+        shown = os.path.abspath(os.fsdecode(path)) if isinstance(path, str | bytes | os.PathLike) else ""
         inside = shown.startswith((self.root, self.temporary)) or any(
-            shown == one or shown.startswith((f"{one}{os.sep}", os.path.join(os.path.dirname(one), f".{os.path.basename(one)}")))
+            shown == one
+            or shown.startswith((f"{one}{os.sep}", os.path.join(os.path.dirname(one), f".{os.path.basename(one)}")))
             for one in self.named
         )
         bytecode = "__pycache__" in shown  # the interpreter keeps it for modules that it reads late
@@ -145,10 +142,7 @@ class Executor:
             (folder / "loop").symlink_to(folder)
             path = sys.path[:]
             if plugins:  # this one package alone, so that the others need not be loaded each time
-                sys.path[:] = [
-                    str(folder / "site"),
-                    *(one for one in path if "site-packages" not in one),
-                ]
+                sys.path[:] = [str(folder / "site"), *(one for one in path if "site-packages" not in one)]
             try:
                 return self._all(kind, data, folder, temporary)
             finally:
@@ -257,6 +251,4 @@ def _peak() -> Iterator[list[float]]:
 
 
 def _field(status: Path, name: str) -> int:
-    return next(
-        int(line.split()[1]) for line in status.read_text().splitlines() if line.startswith(name)
-    )
+    return next(int(line.split()[1]) for line in status.read_text().splitlines() if line.startswith(name))

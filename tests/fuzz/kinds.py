@@ -135,12 +135,7 @@ def office_tables(suffix: str) -> Sequence[Folder]:
     """Return bloc-years, with and without registrations, whose reports are laid out as offices do it."""
     from tests.support import office
 
-    writers = {
-        "csv": office.as_csv,
-        "xlsx": office.as_xlsx,
-        "ods": office.as_ods,
-        "docx": office.as_docx,
-    }
+    writers = {"csv": office.as_csv, "xlsx": office.as_xlsx, "ods": office.as_ods, "docx": office.as_docx}
     files = [path.read_bytes() for path in (SPECS.parent / "tests/files/tabular").glob(f"saved.{suffix}")]
     if suffix in writers:
         for draw in map(Random, range(6)):
@@ -148,9 +143,7 @@ def office_tables(suffix: str) -> Sequence[Folder]:
             files.append(writers[suffix](office.decorate(header, rows, draw)))
     covenant = {f"bloc/{COVENANT}": office.COVENANT.encode()}
     registered = {**covenant, f"bloc/{REGISTRATIONS}": office.REGISTRATIONS.encode()}
-    return tuple(
-        {**base, f"office.{suffix}": data} for base in (registered, covenant) for data in files
-    )
+    return tuple({**base, f"office.{suffix}": data} for base in (registered, covenant) for data in files)
 
 
 def _office_kind(suffix: str, change: Callable[[Sequence[bytes], Random], bytes]) -> Kind:
@@ -165,11 +158,7 @@ def tables() -> Sequence[Folder]:
     from pyarrow import parquet
 
     (base,) = small()
-    columns = {
-        "unit": [f"don-vi-{n}" for n in range(9)],
-        "stage": ["final"] * 9,
-        "measure": ["n"] * 9,
-    }
+    columns = {"unit": [f"don-vi-{n}" for n in range(9)], "stage": ["final"] * 9, "measure": ["n"] * 9}
     values = (
         [str(n) for n in range(9)], list(range(9)), [float("nan"), float("inf"), 1e300, *map(float, range(6))], [None] * 9,
         [[1]] * 9, [{"a": 1}] * 9, [True] * 9, [b"1"] * 9, [2**63 - 1] * 9,
@@ -246,10 +235,7 @@ def keys() -> Sequence[Folder]:
     from covenant_rules.records.signing import new_keys
 
     private, public = new_keys()
-    return (
-        {**records()[0], **small()[0], "key.pem": public},
-        {**records()[0], **small()[0], "key.pem": private},
-    )
+    return ({**records()[0], **small()[0], "key.pem": public}, {**records()[0], **small()[0], "key.pem": private})
 
 
 PLUGIN = "from covenant_rules.plugin import Sector, hookimpl\n@hookimpl\ndef covenant_rules_sector():\n    return Sector('zz', vi='Thử', en='Trial', api=1)\n"
@@ -284,9 +270,7 @@ def _scoring_table(name: str, change: Callable[[Sequence[bytes], Random], bytes]
 
 
 # every kind of file that holds what people wrote
-_WRITTEN = tuple(
-    ("score", "bloc", "--out", f"out.{kind}") for kind in ("html", "xlsx", "docx", "csv")
-)
+_WRITTEN = tuple(("score", "bloc", "--out", f"out.{kind}") for kind in ("html", "xlsx", "docx", "csv"))
 _FORM = ("form", "bloc", "--out", "form.xlsx")
 _PLUGINS = (("plugins", "list"), ("plugins", "doctor", "zz"), ("plugins", "show", "zz"))
 KINDS: Mapping[str, Kind] = {

@@ -48,10 +48,7 @@ ROWS = (
     Row("wide terminal", {"COLUMNS": "300", "TERM": "xterm-256color"}),
     Row("one core, other home", {"HOME": "/", "OMP_NUM_THREADS": "1"}),
 )
-QUICK = (
-    ROWS[0],
-    Row("all at once", ROWS[1].environment | ROWS[3].environment | ROWS[7].environment, ("-O",)),
-)
+QUICK = (ROWS[0], Row("all at once", ROWS[1].environment | ROWS[3].environment | ROWS[7].environment, ("-O",)))
 DROPPED = ("LC_", "LANG", "PYTHON", "TZ", "COVENANT_RULES")
 
 
@@ -103,9 +100,7 @@ def main() -> int:
     """Read the command line and compare; the exit code says whether there is one digest."""
     parser = argparse.ArgumentParser(prog="python -m tests.fuzz.matrix", description=__doc__)
     parser.add_argument("--python", action="append", default=[], help="another interpreter")
-    parser.add_argument(
-        "--quick", action="store_true", help="a few rows and outputs, as the tests do"
-    )
+    parser.add_argument("--quick", action="store_true", help="a few rows and outputs, as the tests do")
     asked = parser.parse_args()
     if asked.quick:
         return 1 if compare(QUICK, 0) else 0

@@ -134,9 +134,7 @@ def hostile_bytes(seeds: Sequence[bytes], draw: Random) -> bytes:
         elif what == 2:
             del data[at : at + 1 + draw.randrange(30)]
         elif what == 3:
-            data[at : at + 8] = draw.choice(
-                (b"\xff" * 8, b"\0" * 8, b"\x7f\xff\xff\xff\xff\xff\xff\xff")
-            )
+            data[at : at + 8] = draw.choice((b"\xff" * 8, b"\0" * 8, b"\x7f\xff\xff\xff\xff\xff\xff\xff"))
         else:
             del data[at:]
     return bytes(data)
@@ -159,16 +157,10 @@ def hostile_zip(seeds: Sequence[bytes], draw: Random) -> bytes:
     elif what == 8:
         members[name] = b" " * draw.choice((1_000_000, 100_000_000, 300_000_000))
     elif what == 9:
-        laughs = "".join(
-            f'<!ENTITY {c} "{f"&{p};" * 10}">' for p, c in zip("abcdefgh", "bcdefghi", strict=True)
-        )
-        members[name] = (
-            f'<?xml version="1.0"?><!DOCTYPE a [<!ENTITY a "ha">{laughs}]><a>&i;</a>'.encode()
-        )
+        laughs = "".join(f'<!ENTITY {c} "{f"&{p};" * 10}">' for p, c in zip("abcdefgh", "bcdefghi", strict=True))
+        members[name] = f'<?xml version="1.0"?><!DOCTYPE a [<!ENTITY a "ha">{laughs}]><a>&i;</a>'.encode()
     elif what == 10:
-        members[draw.choice(("../../evil", "/etc/evil", "xl\\evil", "a" * 300, name.upper()))] = (
-            members.pop(name)
-        )
+        members[draw.choice(("../../evil", "/etc/evil", "xl\\evil", "a" * 300, name.upper()))] = members.pop(name)
     else:
         del members[name]
     stream = io.BytesIO()
@@ -211,8 +203,5 @@ def hostile_arguments(_: Sequence[bytes], draw: Random) -> bytes:
             words[at : at + (what > 0)] = [new] if what < 2 else []
         return "\x1e".join(words).encode("utf-8", "surrogatepass")
     words = [draw.choice(COMMANDS)] if draw.randrange(9) else []
-    words += [
-        draw.choice(WORDS) if draw.randrange(6) else draw.choice(NASTY[:-1])
-        for _ in range(draw.randrange(7))
-    ]
+    words += [draw.choice(WORDS) if draw.randrange(6) else draw.choice(NASTY[:-1]) for _ in range(draw.randrange(7))]
     return "\x1e".join(words).encode("utf-8", "surrogatepass")

@@ -46,10 +46,7 @@ def outputs(*, quick: bool = False) -> Iterator[tuple[str, bytes]]:
         for bloc in BLOCS[-1:] if quick else BLOCS:
             yield f"{bloc} table", _printed(("score", bloc, "--lang", "vi"))
             for kind in format_names(filed=True):
-                yield (
-                    f"{bloc} .{kind}",
-                    _written(("score", bloc, "--lang", "vi"), Path(folder, f"f.{kind}")),
-                )
+                yield (f"{bloc} .{kind}", _written(("score", bloc, "--lang", "vi"), Path(folder, f"f.{kind}")))
             yield f"{bloc} record", _written(("record", bloc), Path(folder, "r.json"))
         yield "form", _written(("form", BLOCS[-1]), Path(folder, "form.xlsx"))
 

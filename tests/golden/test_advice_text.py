@@ -34,11 +34,7 @@ def test_advice_for_programs_stands_beside_the_account(capsys):
     assert run(["explain", str(FOLDER), "toa-an", "--format", "json", *ASKED]) == 0
     document = json.loads(capsys.readouterr().out)
     assert {"entries", "gains", "goal", "reasons"} <= document.keys()
-    (settled,) = [
-        gain
-        for gain in document["gains"]["gains"]
-        if (gain["before"], gain["wish"]) == ("887", "point")
-    ]
+    (settled,) = [gain for gain in document["gains"]["gains"] if (gain["before"], gain["wish"]) == ("887", "point")]
     # 887 of 997 are settled; each further case is 100/997 of a point, so a point needs ten: 1000/997.
     assert (settled["after"], settled["gains"]) == ("897", "1000/997")
     assert run(["explain", str(FOLDER), "toa-an", "--format", "json"]) == 0
@@ -48,15 +44,11 @@ def test_advice_for_programs_stands_beside_the_account(capsys):
 @pytest.mark.parametrize("style", ["markdown", "html"])
 def test_advice_follows_in_every_format(style, capsys):
     """Markdown and HTML carry the same sentences."""
-    assert (
-        run(["explain", str(FOLDER), "toa-an", "--lang", "en", "--format", style, "--gains"]) == 0
-    )
+    assert run(["explain", str(FOLDER), "toa-an", "--lang", "en", "--format", style, "--gains"]) == 0
     assert "up to 897" in capsys.readouterr().out
 
 
-@pytest.mark.parametrize(
-    ("option", "code"), [(("--goal-rank", "0"), 2), (("--goal-total", "9,5"), 1)]
-)
+@pytest.mark.parametrize(("option", "code"), [(("--goal-rank", "0"), 2), (("--goal-total", "9,5"), 1)])
 def test_a_goal_that_is_none_is_refused(option, code, capsys):
     """A rank below 1, or a total that is no number, is an error and not an answer."""
     assert run(["explain", str(FOLDER), "toa-an", *option]) == code

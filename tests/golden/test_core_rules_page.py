@@ -55,7 +55,9 @@ def table(group, language):
 
 def pasted(measures, criteria, points, reports):
     """Return the bloc of a reader who pastes these two pieces of YAML into a covenant."""
-    text = COVENANT.format(measures=indent(measures.strip() or "{}", "  "), criteria=indent(criteria, " " * 6), points=points)
+    text = COVENANT.format(
+        measures=indent(measures.strip() or "{}", "  "), criteria=indent(criteria, " " * 6), points=points
+    )
     units = [{"unit": f"u{number}", "title": f"Unit {number}"} for number in range(len(reports))]
     rows = [{"unit": f"u{number}", **figures} for number, figures in enumerate(reports) if figures]
     return cr.load(text.encode(), registrations={"covenant": "example", "units": units}, reports=rows or None)
@@ -70,7 +72,9 @@ def total(criteria, points, figures):
 @pytest.mark.parametrize("language", PAGES)
 def test_the_page_has_a_row_for_each_core_rule(language, update_golden):
     page = PAGES[language]
-    expected = WRITTEN_TABLE.sub(lambda old: f"{old['comment']}\n{table(old['group'], language)}\n", page.read_text("utf-8"))
+    expected = WRITTEN_TABLE.sub(
+        lambda old: f"{old['comment']}\n{table(old['group'], language)}\n", page.read_text("utf-8")
+    )
     if update_golden and expected != page.read_text("utf-8"):
         page.write_text(expected, encoding="utf-8")
 
@@ -123,11 +127,7 @@ def test_the_rules_in_other_lines_score(language, row, points, keys, figures, ex
 @pytest.mark.parametrize("language", PAGES)
 @pytest.mark.parametrize(
     ("number", "figures", "expected"),
-    [
-        (1, {"faults": 2, "rate": 60}, "7.5"),
-        (1, {"faults": 3, "rate": 60}, "0"),
-        (2, {"rate": 60, "weight": 8}, "4.8"),
-    ],
+    [(1, {"faults": 2, "rate": 60}, "7.5"), (1, {"faults": 3, "rate": 60}, "0"), (2, {"rate": 60, "weight": 8}, "4.8")],
 )
 def test_the_recipes_score(language, number, figures, expected):
     text = list(blocks(PAGES[language]))[number].text

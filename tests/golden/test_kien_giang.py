@@ -173,18 +173,14 @@ def test_printed_targets_are_scored_by_the_sector_of_their_agency():
     """Of what the article prints of the six agencies, one line alone needs `core`, and none another's sector."""
     used = {
         registration.unit: Counter(
-            line.rule.id.partition(".")[0]
-            for filling in registration.slots.values()
-            for line in filling.lines
+            line.rule.id.partition(".")[0] for filling in registration.slots.values() for line in filling.lines
         )
         for registration in bloc(BLOC).registrations
     }
     assert used == {
         # Enlistment, volunteers and theirs passed, the programme, good training passed; and that it was good.
         "bo-chi-huy-quan-su": {"military": 5, "core": 1},
-        "bo-doi-bien-phong": {
-            "military": 4
-        },  # training, pupils: each a target and by how much it was passed
+        "bo-doi-bien-phong": {"military": 4},  # training, pupils: each a target and by how much it was passed
         "vien-kiem-sat": {"courts": 6},  # three targets
         "toa-an": {"courts": 4},
         "thanh-tra-tinh": {"oversight": 4},
@@ -243,9 +239,7 @@ def test_highest_total_of_the_bloc_is_what_the_printed_parts_allow(unit, high):
     assert units(BLOC)[unit]["high"] == high
 
 
-@pytest.mark.parametrize(
-    ("unit", "printed"), [("cong-an-tinh", "986.25"), ("bo-chi-huy-quan-su", "978.85")]
-)
+@pytest.mark.parametrize(("unit", "printed"), [("cong-an-tinh", "986.25"), ("bo-chi-huy-quan-su", "978.85")])
 def test_the_ranges_hold_the_printed_totals(unit, printed):
     """ "Công an Kiên Giang đạt 986,25", and the military command "đạt 978,85/1000"."""
     found = units(BLOC)[unit]
@@ -447,9 +441,7 @@ def test_excess_is_relative_in_the_cluster_and_in_points_in_the_bloc():
         "police.clearance_excess", "police.wanted_excess",
     }  # fmt: skip
     relative = {(rule, given) for rule, given in rules["khoi-1"] if rule not in percentage_points}
-    assert relative == {
-        ("military.sponsored_excess", ("military.pupils",))
-    }  # a count, the one ambiguous case
+    assert relative == {("military.sponsored_excess", ("military.pupils",))}  # a count, the one ambiguous case
 
 
 def test_all_three_traffic_measures_must_fall():
@@ -485,27 +477,15 @@ def test_illustration_keeps_what_is_printed_of_the_whole_cluster():
     def of(measure: str) -> list[F]:
         return [F(values[district, measure]) for district in districts]
 
-    disbursed = zip(
-        of("districts.capital_disbursed"), of("districts.capital_allocated"), strict=True
-    )
+    disbursed = zip(of("districts.capital_disbursed"), of("districts.capital_allocated"), strict=True)
     poverty = zip(of("districts.poverty_rate_before"), of("districts.poverty_rate"), strict=True)
-    assert (
-        sum(v > 100 for v in of("budget_collected")) == 5
-    )  # "cả 5 huyện đều thu vượt"; the plan is 100
-    assert (
-        sum(part / whole >= F("0.8") for part, whole in disbursed) == 4
-    )  # "4/5 đơn vị đạt từ 80% trở lên"
-    assert (
-        sum(before - now > 1 for before, now in poverty) == 4
-    )  # "4/5 huyện vượt chỉ tiêu" of one point
-    assert (
-        sum(v > 1000 for v in of("jobs_found")) == 5
-    )  # "5/5 huyện vượt chỉ tiêu kế hoạch"; the plan is 1000
+    assert sum(v > 100 for v in of("budget_collected")) == 5  # "cả 5 huyện đều thu vượt"; the plan is 100
+    assert sum(part / whole >= F("0.8") for part, whole in disbursed) == 4  # "4/5 đơn vị đạt từ 80% trở lên"
+    assert sum(before - now > 1 for before, now in poverty) == 4  # "4/5 huyện vượt chỉ tiêu" of one point
+    assert sum(v > 1000 for v in of("jobs_found")) == 5  # "5/5 huyện vượt chỉ tiêu kế hoạch"; the plan is 1000
     assert sum(v >= 100 for v in of("cultural_hamlets_completion")) == 4  # "4/5 huyện đạt và vượt"
     assert sum(v >= 100 for v in of("health_insurance_completion")) == 3  # "3/5 đơn vị"
-    assert (
-        sum(v == 7 for v in of("districts.organisations_good")) == 2
-    )  # "2 đơn vị ... cả 7 tổ chức"
+    assert sum(v == 7 for v in of("districts.organisations_good")) == 2  # "2 đơn vị ... cả 7 tổ chức"
     third = [F(unit["contents"]["3"]) for unit in units(CLUSTER + COMPLETED).values()]
     assert sum(points > 60 for points in third) == 3  # "3/5 đơn vị có mức điểm trên 60/100"
 

@@ -45,7 +45,9 @@ def test_markup_in_a_report_stays_text(tmp_path) -> None:
     source = SPECS / "rule-forms/R24"
     for file in source.iterdir():
         text = file.read_text(encoding="utf-8")
-        (tmp_path / file.name).write_text(text.replace("waiver:discipline,", "waiver:discipline,<b>#Sở</b> "), encoding="utf-8")
+        (tmp_path / file.name).write_text(
+            text.replace("waiver:discipline,", "waiver:discipline,<b>#Sở</b> "), encoding="utf-8"
+        )
     ledger = cr.score(cr.load(tmp_path))["warning-waived"].ledger
     assert "<b>#Sở</b>" in ledger.text("vi")
     assert "&lt;b&gt;#Sở&lt;/b&gt;" in ledger.html("vi")

@@ -90,7 +90,9 @@ def test_quality_force_majeure_and_the_raised_share_of_bodies() -> None:
     with (folder / "reports.csv").open(encoding="utf-8") as file:
         reports = [row | {"faulty": int(row["unit"] == "so-e")} for row in csv.DictReader(file)]
     policy = (folder / "awards.yaml").read_text(encoding="utf-8").replace("khang: []", "khang: [phong-l]")
-    policy = policy.replace("decided: []", "decided: [{unit: phong-l, class: hoan-thanh, authority: UBND, because: bão}]")
+    policy = policy.replace(
+        "decided: []", "decided: [{unit: phong-l, class: hoan-thanh, authority: UBND, because: bão}]"
+    )
     classes = cr.conclude(cr.score(cr.load(folder, reports=reports, awards=policy.encode()))).classes
     assert (classes["so-e"], classes["phong-l"], classes["so-a"]) == ("hoan-thanh", "hoan-thanh", "hoan-thanh-tot")
 
@@ -175,7 +177,10 @@ def test_check_names_the_gap_of_article_8(capsys: pytest.CaptureFixture[str]) ->
     """A body with 50 points that did 70 % of its tasks belongs to no class."""
     assert run(["check", str(YEAR / "to-chuc"), "--lang", "en"]) == 0
     printed = capsys.readouterr()
-    assert "warning[W874]: a unit like this gets no class: total 50 points and Share of tasks done: 70 %" in printed.out + printed.err
+    assert (
+        "warning[W874]: a unit like this gets no class: total 50 points and Share of tasks done: 70 %"
+        in printed.out + printed.err
+    )
 
 
 # Hướng dẫn 05-HD/TU of 16 June 2026 (Tỉnh ủy Đắk Lắk), Phụ lục 2: six tasks of a deputy head, as it prints them.
@@ -243,16 +248,33 @@ def test_what_bars_from_every_class_above_the_last(kind: str) -> None:
 )  # fmt: skip
 def test_a_head_with_95_points_is_rated_as_the_body(body: str, class_: str) -> None:
     """Article 20.6, for each class of the body."""
-    assert rated({"x": "95", **dict.fromkeys("abcde", "80")}, "violations: []", {"dung-dau": "x", body: "x"})["x"] == class_
+    assert (
+        rated({"x": "95", **dict.fromkeys("abcde", "80")}, "violations: []", {"dung-dau": "x", body: "x"})["x"]
+        == class_
+    )
 
 
-def rated(totals: dict[str, str], violations: str = "violations: []", groups: dict[str, str] | None = None) -> dict[str, str | None]:
+def rated(
+    totals: dict[str, str], violations: str = "violations: []", groups: dict[str, str] | None = None
+) -> dict[str, str | None]:
     """Return the classes of people with these totals, under the policy of the folder."""
     policy = (YEAR / "cong-chuc" / "awards.yaml").read_text(encoding="utf-8")
-    named = ("om-dau-thai-san", "to-chuc-hoan-thanh", "dung-dau", "to-chuc-xuat-sac", "to-chuc-tot", "to-chuc-khong-hoan-thanh")
+    named = (
+        "om-dau-thai-san",
+        "to-chuc-hoan-thanh",
+        "dung-dau",
+        "to-chuc-xuat-sac",
+        "to-chuc-tot",
+        "to-chuc-khong-hoan-thanh",
+    )
     held = ", ".join(f"{name}: [{(groups or {}).get(name, '')}]" for name in named)
     policy = policy[: policy.index("facts:")] + f"facts:\n  {violations}\n  groups: {{{held}}}\n"
     units = "".join(f"  - {{unit: {who}, title: {who}, post: chuyen-mon}}\n" for who in totals)
     reports = [{"unit": who, "agreed:2": total, "points:1": 0, "note": "thử"} for who, total in totals.items()]
-    bloc = cr.load((YEAR / "cong-chuc" / "covenant.yaml").read_bytes(), registrations=f"covenant: nghi-dinh-335\nunits:\n{units}".encode(), reports=reports, awards=policy.encode())
+    bloc = cr.load(
+        (YEAR / "cong-chuc" / "covenant.yaml").read_bytes(),
+        registrations=f"covenant: nghi-dinh-335\nunits:\n{units}".encode(),
+        reports=reports,
+        awards=policy.encode(),
+    )
     return dict(cr.conclude(cr.score(bloc)).classes)

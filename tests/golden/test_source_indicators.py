@@ -19,8 +19,7 @@ import covenant_rules as cr
 ROOT = Path(__file__).parents[2]
 ROWS = list(
     csv.DictReader(
-        Path(__file__).with_name("source_indicators.csv").read_text(encoding="utf-8").splitlines(),
-        delimiter="|",
+        Path(__file__).with_name("source_indicators.csv").read_text(encoding="utf-8").splitlines(), delimiter="|"
     )
 )
 FOLDERS = {
@@ -96,9 +95,7 @@ def test_no_row_of_a_document_is_left_out(source: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "row", ROWS, ids=[f"{r['source']}-{r['row']}-{r['indicator']}" for r in ROWS]
-)
+@pytest.mark.parametrize("row", ROWS, ids=[f"{r['source']}-{r['row']}-{r['indicator']}" for r in ROWS])
 def test_an_indicator_has_its_line_and_its_case(row: dict[str, str]) -> None:
     """The line gives the unit points or none, never an interval; the case is of the document and the line's rule."""
     card = scored(row["source"])[row["unit"]].card
@@ -122,9 +119,7 @@ def test_an_illustration_adds_to_what_is_printed(source: str) -> None:
     printed = ROOT / "specs" / FOLDERS[source]
     completed = printed.with_name(f"{printed.name}-illustration")
     sheet = (completed / "covenant.yaml").read_text(encoding="utf-8")
-    untitled, remarks = re.subn(
-        r" \((minh họa|an illustration)[;,].*\)$", "", sheet, flags=re.MULTILINE
-    )
+    untitled, remarks = re.subn(r" \((minh họa|an illustration)[;,].*\)$", "", sheet, flags=re.MULTILINE)
     assert (untitled, remarks) == ((printed / "covenant.yaml").read_text(encoding="utf-8"), 2)
     evidence, added = rows(printed), rows(completed)
     for row in evidence:
@@ -139,9 +134,7 @@ def test_an_illustration_adds_to_what_is_printed(source: str) -> None:
 @pytest.mark.parametrize("source", FOLDERS)
 def test_an_illustration_is_final_and_within_what_is_printed(source: str) -> None:
     """Every unit has a total, one comes first, and no total lies outside what the document alone allows."""
-    allowed = {
-        one.card.unit: one.card.total for one in cr.score(cr.load(ROOT / "specs" / FOLDERS[source]))
-    }
+    allowed = {one.card.unit: one.card.total for one in cr.score(cr.load(ROOT / "specs" / FOLDERS[source]))}
     for one in scored(source):
         total = one.card.total.exact
         assert total is not None
@@ -173,12 +166,7 @@ def test_what_a_document_allows(source: str, unit: str, low: str, high: str) -> 
 @pytest.mark.parametrize(
     ("source", "unit", "criterion", "points"),
     [
-        (
-            "001",
-            "toan-tinh",
-            "1.2",
-            "5.1465",
-        ),  # 50.16 is more than half of the plan: 5; 14.65 % growth: 0.1465
+        ("001", "toan-tinh", "1.2", "5.1465"),  # 50.16 is more than half of the plan: 5; 14.65 % growth: 0.1465
         ("001", "toan-tinh", "2.7", "0"),  # deaths rose from 59 to 73
         ("001", "toan-tinh", "3.2", "0"),  # 55.31 % is under 60 %
         ("003", "cong-an-tinh", "1.4", "0"),  # 1 190 000 cards of 1 200 000 are not all
@@ -186,8 +174,6 @@ def test_what_a_document_allows(source: str, unit: str, low: str, high: str) -> 
         ("004", "cong-an-tinh", "1.4", "15"),  # first, and one of the leading two
     ],
 )
-def test_what_the_three_blocs_are_there_to_show(
-    source: str, unit: str, criterion: str, points: str
-) -> None:
+def test_what_the_three_blocs_are_there_to_show(source: str, unit: str, criterion: str, points: str) -> None:
     """Half a plan at mid-year, all or nothing, places in a list of others."""
     assert scored(source)[unit].card.criteria[criterion].points.exact == Fraction(points)

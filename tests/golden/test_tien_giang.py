@@ -29,9 +29,7 @@ def office(bloc) -> Callable[..., cr.Scorecard]:
     alone = evolve(bloc, registrations=(bloc.registrations[0],))
 
     def score(**changes: str) -> cr.Scorecard:
-        read = {
-            name: bloc.covenant.measures[name].quantity.parse(changes[name]) for name in changes
-        }
+        read = {name: bloc.covenant.measures[name].quantity.parse(changes[name]) for name in changes}
         changed = evolve(report, values={**report.values, **read})
         return cr.score(evolve(alone, reports=(changed,)))["huyen-a"].card
 
@@ -164,10 +162,7 @@ def test_the_published_total_needs_the_uncapped_bonuses(bloc):
     none = dict.fromkeys(("a7_solutions", "a9_early_replies", "s2_early_reports"), F(0))
     without = cr.Report("huyen-a", "final", none)
     alone = evolve(bloc, registrations=(bloc.registrations[0],))
-    reach = [
-        cr.score(evolve(alone, reports=reports))["huyen-a"].card.total
-        for reports in ((), (without,))
-    ]
+    reach = [cr.score(evolve(alone, reports=reports))["huyen-a"].card.total for reports in ((), (without,))]
 
     assert reach[0].contains(F("118.4"))
     assert reach[1].high == 100 + capped == F("113.7")
@@ -223,15 +218,12 @@ AMOUNTS = {
 
 @pytest.mark.bulk
 @pytest.mark.parametrize(
-    ("criterion", "measure"),
-    [(node, measure) for node, given in AMOUNTS.items() for measure in given],
+    ("criterion", "measure"), [(node, measure) for node, given in AMOUNTS.items() for measure in given]
 )
 def test_one_case_adds_the_printed_amount(bloc, office, criterion, measure):
     """One case, or the other answer, changes its criterion by the printed amount and the total by no more."""
     before = bloc.at("final")["huyen-a"].values[measure]
-    changed = office(
-        **{measure: str(1 - before)}
-    )  # a count of 0 becomes 1; yes and no change places
+    changed = office(**{measure: str(1 - before)})  # a count of 0 becomes 1; yes and no change places
     standard = bloc.covenant.nodes[criterion].points
 
     assert points(changed, criterion) == standard + F(AMOUNTS[criterion][measure])
@@ -285,11 +277,7 @@ def test_bonus_caps(office, criterion, measure, bonus):
     ("changes", "criterion", "left"),
     [
         ({"c3_documents": "không", "c3_missing_documents": "7"}, "C3", 5 - 2),
-        (
-            {"c3_collects": "không", "c3_communes_without": "20", "c3_communes_short": "20"},
-            "C3",
-            5 - 3,
-        ),
+        ({"c3_collects": "không", "c3_communes_without": "20", "c3_communes_short": "20"}, "C3", 5 - 3),
         ({"c6_documents": "không", "c6_missing_documents": "4"}, "C6", 1 - 1),
     ],
 )
@@ -318,21 +306,16 @@ def test_penalties_without_a_cap_may_pass_the_standard(office):
         ("90", "90", "95", "9", "1.5", 0),  # 1 + 0.5 + 4.5, at most 2
     ],
 )
-def test_a4_is_one_of_two_bonuses_and_only_if_all_is_met(
-    office, invited, certified, overall, complaints, award, bonus
-):
+def test_a4_is_one_of_two_bonuses_and_only_if_all_is_met(office, invited, certified, overall, complaints, award, bonus):
     """a4.2: +1 or +2, never both, and neither when one of the three requirements is missed."""
-    card = office(
-        a4_invited=invited, a4_certified=certified, a4_overall=overall, a4_complaints=complaints
-    )
+    card = office(a4_invited=invited, a4_certified=certified, a4_overall=overall, a4_complaints=complaints)
 
     assert card.score("a4").bonus.exact == bonus
     assert points(card, "a4") == F(award) + bonus
 
 
 @pytest.mark.parametrize(
-    ("value", "expected"),
-    [("98", 5), ("97.99", 4), ("97", 4), ("96.99", 3), ("96", 3), ("95.99", 0), ("0", 0)],
+    ("value", "expected"), [("98", 5), ("97.99", 4), ("97", 4), ("96.99", 3), ("96", 3), ("95.99", 0), ("0", 0)]
 )
 def test_c1_bands(office, value, expected):
     """C1: 98, 97 and 96 % each begin a band; below the last there is nothing."""
@@ -362,9 +345,7 @@ def test_d1_is_relative_to_the_plan(office, done, expected):
     assert points(office(d1_planned="200", d1_done=done), "d1") == expected
 
 
-@pytest.mark.parametrize(
-    ("withdrawals", "wrong", "expected"), [(0, 7, 0), (0, 8, 0), (2, 9, 0), (2, 8, 1), (2, 0, 9)]
-)
+@pytest.mark.parametrize(("withdrawals", "wrong", "expected"), [(0, 7, 0), (0, 8, 0), (2, 9, 0), (2, 8, 1), (2, 0, 9)])
 def test_d2_is_capped_after_bonus_and_penalty_are_netted(office, withdrawals, wrong, expected):
     """d2: bonus minus penalty is at least -7, so a bonus outweighs penalties before the cap."""
     card = office(d2_withdrawals=str(withdrawals), d2_wrong_cases=str(wrong))
@@ -377,8 +358,7 @@ def test_a_waiver_lifts_one_penalty_and_no_other(bloc):
     report = bloc.at("final")["huyen-b"]
     alone = evolve(bloc, registrations=(bloc.registrations[1],))
     waived, not_waived = (
-        cr.score(evolve(alone, reports=(given,)))["huyen-b"].card
-        for given in (report, evolve(report, waivers={}))
+        cr.score(evolve(alone, reports=(given,)))["huyen-b"].card for given in (report, evolve(report, waivers={}))
     )
 
     assert points(waived, "2.1") == 1 - 1

@@ -13,7 +13,9 @@ from covenant_rules import model as m
 
 RATE = cr.Criterion("rate", "On time", 10, rule="core.percentage")
 PER_IDEA = cr.Line(bonus="core.per_case", with_={"each": 2})
-GROUPS = st.fixed_dictionaries({"rate": st.integers(0, 100), "ideas": st.integers(0, 4), "cap": st.integers(1, 6), "weight": st.integers(1, 3)})
+GROUPS = st.fixed_dictionaries(
+    {"rate": st.integers(0, 100), "ideas": st.integers(0, 4), "cap": st.integers(1, 6), "weight": st.integers(1, 3)}
+)
 
 
 def error_paths(covenant, **parts):
@@ -29,7 +31,9 @@ def test_each_content_has_its_figures_cap_and_weight(combine, groups):
     for number, group in enumerate(groups):
         criteria = [evolve(RATE, id=f"{number}.1"), cr.Criterion(f"{number}.2", "Ideas", 0, lines=[PER_IDEA])]
         weight = group["weight"] if combine == "mean" else None
-        contents.append(cr.Content(str(number), "Group", 10, criteria, weight=weight, limits=m.Limits(bonus=group["cap"])))
+        contents.append(
+            cr.Content(str(number), "Group", 10, criteria, weight=weight, limits=m.Limits(bonus=group["cap"]))
+        )
         row |= {f"{number}.1": group["rate"], f"{number}.2": group["ideas"]}
     points = [Fraction(group["rate"], 10) + min(2 * group["ideas"], group["cap"]) for group in groups]
     weights = [group["weight"] for group in groups]
@@ -43,7 +47,9 @@ def test_each_content_has_its_figures_cap_and_weight(combine, groups):
 
 def test_a_criterion_may_be_like_one_of_another_content():
     other = cr.Criterion("online", "Online", 10, like="rate")
-    covenant = cr.covenant_of("Covenant", [cr.Content("1", "Tasks", "10", [RATE]), cr.Content("2", "Reform", 10, [other])])
+    covenant = cr.covenant_of(
+        "Covenant", [cr.Content("1", "Tasks", "10", [RATE]), cr.Content("2", "Reform", 10, [other])]
+    )
     bloc = cr.load(covenant, reports=[{"unit": "a", "rate": 80, "online": 50}])
 
     assert cr.verify(cr.record(bloc)).standings["a"].total == 8 + 5
@@ -59,7 +65,9 @@ def test_criteria_and_contents_are_not_mixed():
 def test_points_are_read_however_they_are_given(points, combine, total):
     criteria = [evolve(RATE, points=points), evolve(RATE, id="online", points=Fraction(25, 2))]
 
-    assert cr.evaluate(cr.covenant_of("Covenant", criteria, combine=combine), {"rate": 80, "online": 40}).points == total
+    assert (
+        cr.evaluate(cr.covenant_of("Covenant", criteria, combine=combine), {"rate": 80, "online": 40}).points == total
+    )
 
 
 @pytest.mark.parametrize("points", ["", None, "ten", [10], Decimal("NaN")])
@@ -71,7 +79,9 @@ def test_faulty_points_get_one_error_at_their_place(points, combine):
 
 
 @pytest.mark.parametrize("key", ["not_applicable:rate", "invalid:rate"])
-@pytest.mark.parametrize(("foreseen", "note"), [({"not_applicable": "full", "when_invalid": "zero"}, None), ({}, "A reason")])
+@pytest.mark.parametrize(
+    ("foreseen", "note"), [({"not_applicable": "full", "when_invalid": "zero"}, None), ({}, "A reason")]
+)
 def test_a_refused_exemption_or_rejection_stands_at_its_row(key, foreseen, note):
     covenant = cr.covenant_of("Covenant", [evolve(RATE, **foreseen)])
     marked = {"rate": 50, key: "yes", "note": note}

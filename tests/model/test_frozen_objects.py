@@ -85,7 +85,9 @@ def test_every_enum_takes_exactly_its_words():
                 kind, words = get_args(get_type_hints(function)["word"])
                 accepted[kind] = {function(word) for word in get_args(words)}
 
-    enums = [kind for kind in (getattr(m, name) for name in m.__all__) if isinstance(kind, type) and issubclass(kind, Enum)]
+    enums = [
+        kind for kind in (getattr(m, name) for name in m.__all__) if isinstance(kind, type) and issubclass(kind, Enum)
+    ]
     assert accepted == {kind: set(kind) - {m.Unit.ANY} for kind in enums}
     assert m.Rounding(2, "half_up", "total").at is m.Stage.TOTAL
 

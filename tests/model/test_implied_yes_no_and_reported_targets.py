@@ -39,7 +39,11 @@ def test_yes_or_no_gives_all_points_or_none(points, rule):
 
 
 def test_a_criterion_like_yes_or_no_gives_its_own_points():
-    criteria = [m.Criterion("1", "A", 5, rule="core.yes_no"), m.Criterion("2", "B", 10, like="1"), m.Criterion("3", "C", 20, like="2")]
+    criteria = [
+        m.Criterion("1", "A", 5, rule="core.yes_no"),
+        m.Criterion("2", "B", 10, like="1"),
+        m.Criterion("3", "C", 20, like="2"),
+    ]
 
     assert total(criteria, {"1": False, "2": True, "3": True}) == 30
 
@@ -55,7 +59,12 @@ def test_yes_or_no_in_a_line_or_with_one_setting_is_refused():
         TASK,
         attrs.evolve(TASK, rule="core.proportional", with_={"target": {"from": "planned"}, "exceed": "stop"}),
         attrs.evolve(TASK, rule=None, with_=None, lines=[m.Line(award="core.towards_target", with_=PLANNED)]),
-        attrs.evolve(TASK, rule=None, indicator=m.Indicator("1.1", "higher"), with_={"target": {"from": "planned"}, "below": "proportion"}),
+        attrs.evolve(
+            TASK,
+            rule=None,
+            indicator=m.Indicator("1.1", "higher"),
+            with_={"target": {"from": "planned"}, "below": "proportion"},
+        ),
     ],
 )
 def test_a_reported_target_has_the_unit_of_its_result(criterion):
@@ -73,7 +82,9 @@ def test_a_reported_target_needs_no_measure_at_all():
 
 
 def test_a_ready_criterion_takes_a_reported_target():
-    cleared = m.Criterion("1", "Cleared", 100, use="police.clearance", with_={"target": {"from": "planned"}, "below": "proportion"})
+    cleared = m.Criterion(
+        "1", "Cleared", 100, use="police.clearance", with_={"target": {"from": "planned"}, "below": "proportion"}
+    )
 
     assert cr.evaluate(cleared, {"solved_cases": 72, "offences": 100, "planned": 75}).points == 96
 
@@ -110,7 +121,13 @@ def test_a_target_may_be_named_after_its_result(result, name):
     named = with_target_from(name, result)
     line = m.Line(award=named.rule, with_=named.with_, from_={"actual": result})
     in_a_line = m.Criterion("2", "Task", 40, lines=[line])
-    indicated = m.Criterion("2", "Task", 40, indicator=m.Indicator(result, "higher"), with_={"target": {"from": name}, "below": "proportion"})
+    indicated = m.Criterion(
+        "2",
+        "Task",
+        40,
+        indicator=m.Indicator(result, "higher"),
+        with_={"target": {"from": name}, "below": "proportion"},
+    )
     alike = attrs.evolve(named, rule=None, like="1.1")
     figures = {result: 3, name: 4}
 
@@ -161,7 +178,9 @@ def test_a_date_has_the_limits_of_its_rule(low, high, limits):
     day = Annotated[date, Quantity("date", low=low, high=high)]
     by_deadline.__annotations__ = {"sent": day, "due": day, "points": Points, "return": Points}
     rule = Sector("office", vi="Văn phòng", en="Office").rule(vi="Hạn", en="Deadline")(by_deadline)
-    covenant = cr.covenant_of("Covenant", [m.Criterion("1", "Report", 30, rule=rule, with_={"due": date(2026, 11, 15)})])
+    covenant = cr.covenant_of(
+        "Covenant", [m.Criterion("1", "Report", 30, rule=rule, with_={"due": date(2026, 11, 15)})]
+    )
 
     assert (covenant.measures["1"].low, covenant.measures["1"].high) == limits
     assert cr.evaluate(covenant, {"1": date(2026, 11, 21)}).points == Fraction(24)
@@ -184,7 +203,9 @@ def test_order_and_compare_have_no_default():
         m.Awards(classes=[])
 
 
-@pytest.mark.parametrize(("kind", "defaults"), [(m.Quota, {"ties": "undecided", "unused": "lost"}), (m.Awards, {"covenant": "covenant"})])
+@pytest.mark.parametrize(
+    ("kind", "defaults"), [(m.Quota, {"ties": "undecided", "unused": "lost"}), (m.Awards, {"covenant": "covenant"})]
+)
 def test_a_written_constructor_passes_on_every_field(kind, defaults, monkeypatch):
     parameters = inspect.signature(kind).parameters
     fields = attrs.fields(kind)
@@ -193,7 +214,9 @@ def test_a_written_constructor_passes_on_every_field(kind, defaults, monkeypatch
 
     kind(**{name: name for name in parameters})
 
-    assert [(name, one.kind is one.KEYWORD_ONLY) for name, one in parameters.items()] == [(one.name, one.kw_only) for one in fields]
+    assert [(name, one.kind is one.KEYWORD_ONLY) for name, one in parameters.items()] == [
+        (one.name, one.kw_only) for one in fields
+    ]
     assert passed == {one.name: one.name for one in fields}
     for one in fields:
         if one.name in defaults or not isinstance(one.default, attrs.Factory | type(attrs.NOTHING)):

@@ -25,7 +25,13 @@ def covenant():
     on_time = m.Criterion("1.1", "Hồ sơ đúng hạn", 60, rule="core.percentage", from_={"value": "rate"})
     tasks = m.Content("1", "Nhiệm vụ", 100, [on_time, m.Criterion("1.2", "Dự họp", 40, graded=1)])
     return m.Covenant(
-        "khoi-xa", "2026", "Giao ước khối xã", contents=[tasks], measures={"rate": rate}, when_missing="pending", **m.USUAL
+        "khoi-xa",
+        "2026",
+        "Giao ước khối xã",
+        contents=[tasks],
+        measures={"rate": rate},
+        when_missing="pending",
+        **m.USUAL,
     )
 
 
@@ -74,7 +80,9 @@ def test_drawn_years_load_alike_as_objects(seed):
     parts = {name: m.read(kind, expected) for name, kind in KINDS.items() if getattr(year, name)}
     for part in parts.values():
         assert_round_trips(part)
-    actual = cr.load(parts.pop("covenant"), **parts, reports=year.reports or None, sources=expected.sources, registry=year.registry)
+    actual = cr.load(
+        parts.pop("covenant"), **parts, reports=year.reports or None, sources=expected.sources, registry=year.registry
+    )
 
     def meaning(bloc):
         awards = bloc.awards and evolve(bloc.awards, digest="")
@@ -85,14 +93,23 @@ def test_drawn_years_load_alike_as_objects(seed):
 
 @pytest.mark.parametrize(
     ("change", "code"),
-    [({"id": "một"}, "E211"), ({"points": "many"}, "E151"), ({"rule": "core.percent"}, "E204"), ({"lines": "a"}, "E201")],
+    [
+        ({"id": "một"}, "E211"),
+        ({"points": "many"}, "E151"),
+        ({"rule": "core.percent"}, "E204"),
+        ({"lines": "a"}, "E201"),
+    ],
 )
 def test_objects_get_the_diagnostics_of_files(covenant, change, code):
     first, second = covenant.contents[0].criteria
     wrong = with_criteria(covenant, evolve(first, **change), second)
     problems = cr.check(wrong)
-    assert (code, f"contents[0].criteria[0].{next(iter(change))}") in [(problem.code, problem.span.path) for problem in problems]
-    assert [problem.message("vi") for problem in problems] == [problem.message("vi") for problem in cr.check(m.to_yaml(wrong).encode())]
+    assert (code, f"contents[0].criteria[0].{next(iter(change))}") in [
+        (problem.code, problem.span.path) for problem in problems
+    ]
+    assert [problem.message("vi") for problem in problems] == [
+        problem.message("vi") for problem in cr.check(m.to_yaml(wrong).encode())
+    ]
 
 
 def test_a_rule_is_given_as_itself(covenant):
@@ -100,7 +117,14 @@ def test_a_rule_is_given_as_itself(covenant):
     registry = cr.Registry.of(police["police"])
     covenant = evolve(covenant, measures={"time": m.Measure("Phút", m.Unit.MINUTE, 0, 240)})
     for rule in (police["response_time"], registry["police.response_time"]):
-        values = {"id": "1.1", "title": "Nhanh", "points": 100, "rule": rule, "with": {"target": Decimal("12.5")}, "from": {"actual": "time"}}
+        values = {
+            "id": "1.1",
+            "title": "Nhanh",
+            "points": 100,
+            "rule": rule,
+            "with": {"target": Decimal("12.5")},
+            "from": {"actual": "time"},
+        }
         typed = m.Criterion("1.1", "Nhanh", 100, rule=rule, with_=values["with"], from_=values["from"])
         assert m.read(m.Criterion, values) == typed
         bloc = cr.load(with_criteria(covenant, typed), reports=[{"unit": "a", "time": 15}], registry=registry)
@@ -115,7 +139,11 @@ def test_what_cannot_be_converted_is_named(covenant):
         cr.load(bloc.covenant)
     with pytest.raises(TypeError, match="gives the Covenant"):
         m.read(m.Criterion, bloc)
-    for kind, source, code in ((m.Awards, bloc, "E101"), (m.Awards, "nowhere.yaml", "E101"), (m.Line, {"awards": 1}, "E203")):
+    for kind, source, code in (
+        (m.Awards, bloc, "E101"),
+        (m.Awards, "nowhere.yaml", "E101"),
+        (m.Line, {"awards": 1}, "E203"),
+    ):
         with pytest.raises(cr.SpecError, match=code):
             m.read(kind, source)
 

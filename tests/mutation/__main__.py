@@ -48,7 +48,9 @@ def main() -> int:
     parser.add_argument("--markers", default="not external", help="which of these tests, as for pytest -m")
     parser.add_argument("--one-in", type=int, default=1, help="try a random sample, one change in so many")
     parser.add_argument("--seed", type=int, default=0, help="of the sample (default: 0)")
-    parser.add_argument("--draw", type=int, help="run nothing; print so many changes of the sample, to be made in the source")
+    parser.add_argument(
+        "--draw", type=int, help="run nothing; print so many changes of the sample, to be made in the source"
+    )
     parser.add_argument("--operators", action="store_true", help="with --draw: only changes of one operator or number")
     parser.add_argument("--show", action="store_true", help="run nothing; print what was not noticed and has no reason")
     parser.add_argument("--table", action="store_true", help="run nothing; print the figures")
@@ -67,8 +69,21 @@ def main() -> int:
         return _show(paths, options.only)
     if not options.table:
         KEPT.mkdir(exist_ok=True)
-        off = [word for plugin in ("randomly", "cacheprovider", "xdist", "cov", "benchmark") for word in ("-p", f"no:{plugin}")]
-        arguments = ["-q", "-s", *off, "-o", "tmp_path_retention_policy=none", "-m", options.markers, *dict.fromkeys(tests)]
+        off = [
+            word
+            for plugin in ("randomly", "cacheprovider", "xdist", "cov", "benchmark")
+            for word in ("-p", f"no:{plugin}")
+        ]
+        arguments = [
+            "-q",
+            "-s",
+            *off,
+            "-o",
+            "tmp_path_retention_policy=none",
+            "-m",
+            options.markers,
+            *dict.fromkeys(tests),
+        ]
         code = pytest.main(arguments, plugins=[Judge(paths, options)])
         if code != pytest.ExitCode.OK:
             return int(code)
@@ -92,7 +107,9 @@ def _is_of_an_operator(change) -> bool:
 
 def _paths(name: str) -> list[Path]:
     path = SOURCE / name.replace(".", "/")
-    return sorted(p for p in path.glob("*.py") if p.name != "__init__.py") if path.is_dir() else [path.with_suffix(".py")]
+    return (
+        sorted(p for p in path.glob("*.py") if p.name != "__init__.py") if path.is_dir() else [path.with_suffix(".py")]
+    )
 
 
 def _records(path: Path) -> list[dict]:

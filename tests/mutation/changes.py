@@ -116,9 +116,17 @@ def changes_of(path: Path, one_in: int = 1, seed: int = 0) -> Iterator[Change]:
             numbers[where] = numbers.get(where, 0) + 1
             spot = places[mutation.original_node]
             yield Change(
-                f"{name}:{where}#{numbers[where]}", path, where, spot.start.line, spot.end.line,
-                frozenset(range(place.start.line, place.end.line + 1)), before, after, code,
-                (str(path), where, first), defaults,
+                f"{name}:{where}#{numbers[where]}",
+                path,
+                where,
+                spot.start.line,
+                spot.end.line,
+                frozenset(range(place.start.line, place.end.line + 1)),
+                before,
+                after,
+                code,
+                (str(path), where, first),
+                defaults,
             )
 
 

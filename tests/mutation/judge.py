@@ -76,7 +76,10 @@ class Judge:
                 continue
             known[str(path)] = (_digest(path), answer)
             kept.write_bytes(pickle.dumps(known))
-            print(f"{path.name}: {len(answer)} of {len(tests)} tests, {sum(s for s, _ in answer.values()):.1f} s", flush=True)
+            print(
+                f"{path.name}: {len(answer)} of {len(tests)} tests, {sum(s for s, _ in answer.values()):.1f} s",
+                flush=True,
+            )
         return {
             name: (seconds, {file: EVERY_LINE if file in moved else part for file, part in lines.items()})
             for key, value in known.items()
@@ -116,7 +119,9 @@ class Judge:
         records, jobs = [], []
         for change in changes_of(path, self.options.one_in, self.options.seed):
             record = known.get((change.where, change.after), {})
-            record.update(name=change.name, where=change.where, line=change.first, after=change.after, diff=diff_of(change))
+            record.update(
+                name=change.name, where=change.where, line=change.first, after=change.after, diff=diff_of(change)
+            )
             records.append(record)
             again = self.options.again or record.get("verdict") not in (NOTICED, LOOPED)
             if again and self.options.only in change.name:

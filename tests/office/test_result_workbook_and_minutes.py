@@ -54,9 +54,7 @@ def test_the_workbook_is_the_standings(completed):
         "Tổng điểm",
         "Đã gồm thưởng",
     ]
-    assert [row[:2] for row in rows[:6]] == [
-        [str(result.rank), result.title.vi] for result in completed
-    ]
+    assert [row[:2] for row in rows[:6]] == [[str(result.rank), result.title.vi] for result in completed]
     assert rows[0][2:] == [690, 200, 91.25, 5, 986.25, 40]
     assert rows[1][6] == 978.85  # as published
     # The court settled 887 of 997 cases, which no decimal writes: a cell holds what it shows.
@@ -66,17 +64,11 @@ def test_the_workbook_is_the_standings(completed):
 @pytest.mark.slow
 def test_a_content_has_a_row_for_every_unit_of_a_large_bloc(tmp_path):
     """Also the hundredth and last unit of a large bloc has its points beside each criterion."""
-    units = "".join(
-        f"  - {{unit: u{n}, title: {{vi: Đơn vị {n}, en: Unit {n}}}}}\n" for n in range(101)
-    )
+    units = "".join(f"  - {{unit: u{n}, title: {{vi: Đơn vị {n}, en: Unit {n}}}}}\n" for n in range(101))
     folder = sheet.write(tmp_path / "bloc", registrations=f"covenant: vi-du\nunits:\n{units}")
     head, *rows = table(standings_workbook(score(load(folder)), "vi"), "Nội dung 2")
     assert [row[1] for row in rows[:101]] == [f"Đơn vị {n}" for n in range(101)]
-    assert dict(zip(head[2:], rows[100][2:], strict=True)) == {
-        "2.1": "0–6",
-        "2.2": "0–4",
-        "Cộng nội dung": "0–10",
-    }
+    assert dict(zip(head[2:], rows[100][2:], strict=True)) == {"2.1": "0–6", "2.2": "0–4", "Cộng nội dung": "0–10"}
 
 
 @pytest.mark.slow
@@ -156,9 +148,7 @@ def with_words(bloc, words):
     )
 
 
-@pytest.mark.parametrize(
-    "words", ["=1+1", "+1", "-1", "@SUM(A1)", '=HYPERLINK("http://x")', "http://x.vn", "{=1}"]
-)
+@pytest.mark.parametrize("words", ["=1+1", "+1", "-1", "@SUM(A1)", '=HYPERLINK("http://x")', "http://x.vn", "{=1}"])
 def test_no_text_becomes_a_formula_or_a_link(two_stages, words):
     """Whatever a title or a note begins with, the workbook holds it as text, unchanged."""
     data = standings_workbook(score(with_words(two_stages, words)), "vi")
@@ -212,16 +202,7 @@ def test_the_minutes_have_the_standings_as_a_table(completed):
     assert head == [
         "Hạng", "Đơn vị", "Nội dung 1 (650)", "Nội dung 2 (200)", "Nội dung 3 (100)", "Nội dung 4 (10)", "Tổng điểm", "Trong đó: điểm thưởng",
     ]  # fmt: skip
-    assert rows[0] == [
-        "1",
-        "Công an tỉnh Kiên Giang",
-        "690,00",
-        "200,00",
-        "*91,25",
-        "5,00",
-        "986,25",
-        "40,00",
-    ]
+    assert rows[0] == ["1", "Công an tỉnh Kiên Giang", "690,00", "200,00", "*91,25", "5,00", "986,25", "40,00"]
     assert [row[1] for row in rows] == [result.card.title.vi for result in completed]
     assert [row[0] for row in rows] == ["1", "2", "3", "4", "5", "6"]
     assert [row[6] for row in rows][1:] == ["978,85", "970,75", "960,00", "955,00", "929,24"]
@@ -232,10 +213,7 @@ def test_the_minutes_follow_the_form_of_a_vietnamese_document(completed):
     data = minutes(completed, "vi")
     paragraphs, tables = texts(data)
     left, right = tables[0][0]
-    assert right.split("\n")[:2] == [
-        "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM",
-        "Độc lập - Tự do - Hạnh phúc",
-    ]
+    assert right.split("\n")[:2] == ["CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc"]
     assert right.endswith("…………, ngày …… tháng …… năm ……")
     assert "Số: ……/BB-………" in left
     title = paragraphs.index("BIÊN BẢN")

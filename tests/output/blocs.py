@@ -87,8 +87,7 @@ def write_hostile(folder: Path) -> Path:
     """Leave the hostile bloc in *folder*."""
     rows = REPORTS.splitlines()
     quoted = [
-        ",".join(f'"{hostile(cell, chr(34))}"' if "[" in cell else cell for cell in row.split(","))
-        for row in rows
+        ",".join(f'"{hostile(cell, chr(34))}"' if "[" in cell else cell for cell in row.split(",")) for row in rows
     ]
     for name, text in (
         ("covenant.yaml", hostile(SHEET, "'")),

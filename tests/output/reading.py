@@ -95,7 +95,11 @@ def ranking(tables):
 
 def text_account(result):
     pattern = r"^( *)(\S+?)(?: .*)?: (\S*[\d—…])(?: of \S+(?: \d+/\d+)? points)?$"
-    lines = (line for line in result.ledger.text("en").splitlines()[2:] if not line.lstrip()[:1].islower() or line.endswith(("points", "—")))
+    lines = (
+        line
+        for line in result.ledger.text("en").splitlines()[2:]
+        if not line.lstrip()[:1].islower() or line.endswith(("points", "—"))
+    )
     lines = (line for line in lines if not line.lstrip().startswith("The rule as worded"))
     return [(not indent, name, points) for indent, name, points in re.findall(pattern, "\n".join(lines), re.MULTILINE)]
 
@@ -113,7 +117,11 @@ def word_account(standings, unit):
     table = docx.Document(BytesIO(write_account(Year(standings, "en"), unit))).tables[1]
     headings = {heading.id for criterion in standings.covenant.criteria for heading in criterion.headings}
     return [
-        (bool(title.paragraphs[0].runs[0].bold) and name.text not in headings, name.text or title.text.split()[0], points.text)
+        (
+            bool(title.paragraphs[0].runs[0].bold) and name.text not in headings,
+            name.text or title.text.split()[0],
+            points.text,
+        )
         for name, title, _, points in (row.cells for row in table.rows[1:])
     ]
 

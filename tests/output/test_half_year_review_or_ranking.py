@@ -24,9 +24,23 @@ from covenant_rules.testing import bloc_years
 NAMES = ("An", "Binh", "Cam", "Dong")
 DONE = {"An": 874, "Binh": 1130, "Cam": 1010, "Dong": 720}  # of 2,000
 GRADES = {"An": 30, "Binh": 40, "Cam": 20, "Dong": 10}
-VOTE = {"members": 4, "denominator": "members", "passes": "> 50 %", "manner": "open", "written": False, "quorum": {"share": "none"}}
+VOTE = {
+    "members": 4,
+    "denominator": "members",
+    "passes": "> 50 %",
+    "manner": "open",
+    "written": False,
+    "quorum": {"share": "none"},
+}
 ONE_PLACE = {"at_most": 1, "order": "rank", "ties": "undecided", "unused": "lost"}
-REVENUE = {"id": "1.1", "title": "Revenue", "points": 60, "rule": "core.achievement", "with": {"target": 2000}, "from": {"actual": "done"}}
+REVENUE = {
+    "id": "1.1",
+    "title": "Revenue",
+    "points": 60,
+    "rule": "core.achievement",
+    "with": {"target": 2000},
+    "from": {"actual": "done"},
+}
 PARTY = {"id": "1.2", "title": "Party", "points": 40, "graded": 1}
 OPEN_RANK = re.compile(r"(?<![\d,.])[1-4]–[1-4](?![\d,.])")
 
@@ -194,7 +208,13 @@ def test_the_years_end_still_names_a_shortfall():
 @pytest.mark.slow
 def test_a_stored_template_still_gets_its_ranking(tmp_path):
     template = docx.Document()
-    for line in ("{%p for ranking in rankings %}", "{{p ranking.table }}", "{%p endfor %}", "{{p comparison }}", "{{ notes | length }} notes"):
+    for line in (
+        "{%p for ranking in rankings %}",
+        "{{p ranking.table }}",
+        "{%p endfor %}",
+        "{{p comparison }}",
+        "{{ notes | length }} notes",
+    ):
         template.add_paragraph(line)
     template.save(tmp_path / "bao-cao.docx")
     text = paper(june(), "bao-cao-so-ket", templates=tmp_path, previous=june(edition="2025"))
@@ -216,7 +236,13 @@ def test_a_summary_ranks_only_the_blocs_that_do():
 @pytest.mark.slow
 def test_a_summary_names_targets_without_figures_in_one_sentence():
     rate = {"points": 20, "rule": "core.achievement", "with": {"target": 10}}
-    criteria = [REVENUE, *({"id": f"1.{n}", "title": name, "from": {"actual": name}, **rate} for n, name in ((2, "roads"), (3, "wells")))]
+    criteria = [
+        REVENUE,
+        *(
+            {"id": f"1.{n}", "title": name, "from": {"actual": name}, **rate}
+            for n, name in ((2, "roads"), (3, "wells"))
+        ),
+    ]
     measures = {name: {"title": name, "unit": "count", "low": 0, "high": 9999} for name in ("done", "roads", "wells")}
     text = paper([june(criteria=criteria, measures=measures)], "tong-hop")
     assert [line for line in text.splitlines() if "Roads" in line] == ["No figures yet: “Roads”; “Wells”."]
@@ -240,7 +266,9 @@ def test_a_heading_stays_with_the_criteria_that_have_figures():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("stage", "said", "unsaid"), [("half_year", "“1.2. Party”", "W571"), ("final", "W571", "Party")])
+@pytest.mark.parametrize(
+    ("stage", "said", "unsaid"), [("half_year", "“1.2. Party”", "W571"), ("final", "W571", "Party")]
+)
 def test_the_command_names_the_open_criteria_in_place_of_a_warning(tmp_path, capsys, stage, said, unsaid):
     for name, values in parts().items():
         (tmp_path / f"{name}.yaml").write_text(json.dumps(values), encoding="utf-8")
@@ -273,11 +301,17 @@ def test_ballots_follow_the_rules_with_the_most_votes_first_and_their_note():
 @pytest.mark.slow
 def test_no_more_than_four_proposals_are_kept_with_the_signatures():
     files = parts()
-    files["awards"]["awards"] = [{"id": f"a{n}", "title": f"Prize {n}", "when": [{"rank": 1}], "quota": ONE_PLACE} for n in range(6)]
+    files["awards"]["awards"] = [
+        {"id": f"a{n}", "title": f"Prize {n}", "when": [{"rank": 1}], "quota": ONE_PLACE} for n in range(6)
+    ]
     rows = [{"unit": unit.lower(), "done": DONE[unit], "1.2": GRADES[unit]} for unit in NAMES]
     standings = cr.score(cr.load(files.pop("covenant"), **files, reports=rows))
     paragraphs = docx.Document(BytesIO(cr.render(standings, "docx", language="en"))).paragraphs
-    kept = [one.text for one in paragraphs if one.style.paragraph_format.keep_with_next and re.match("- (Prize|Class)", one.text)]
+    kept = [
+        one.text
+        for one in paragraphs
+        if one.style.paragraph_format.keep_with_next and re.match("- (Prize|Class)", one.text)
+    ]
     assert kept == [f"- Prize {n}: Binh." for n in (2, 3, 4, 5)]
 
 
@@ -372,7 +406,9 @@ def test_june_does_not_advise_undoing_what_has_happened(year, is_advised):
     assert ("fell to 1,100" in june(criteria=(CEILING, PARTY), **year)["binh"].ledger.text("en")) == is_advised
 
 
-@pytest.mark.parametrize(("target", "advice"), [(FOREST, "rose to 120"), (("Late", "percent", "lower", 5, 8), "fell to 5 %")])
+@pytest.mark.parametrize(
+    ("target", "advice"), [(FOREST, "rose to 120"), (("Late", "percent", "lower", 5, 8), "fell to 5 %")]
+)
 def test_june_advises_what_the_other_months_can_bring(target, advice):
     assert advice in own_targets(target)["an"].ledger.text("en")
 
@@ -413,7 +449,10 @@ def test_the_account_of_a_movement_keeps_its_shortfall():
 @pytest.mark.parametrize(
     ("targets", "count"),
     [
-        ((ACCIDENTS, ACCIDENTS, BROKEN), "After six months, 2/3 units are still within the year's limit.1/3 units broke the limit, and so missed the target."),
+        (
+            (ACCIDENTS, ACCIDENTS, BROKEN),
+            "After six months, 2/3 units are still within the year's limit.1/3 units broke the limit, and so missed the target.",
+        ),
         ((ACCIDENTS, FOREST, ("Wells", "count", "higher", 9, 9)), "1/3 units met the target."),
         ((ACCIDENTS, FOREST, FOREST), ""),
         ((BROKEN, FOREST, FOREST), ""),
@@ -434,7 +473,11 @@ def test_a_review_counts_only_the_units_that_reported_and_lists_none_by_its_poin
     ]
     review = june(done=THREE, contents=contents)
     report = paper(review, "bao-cao-so-ket")
-    for text in (report, paper([review], "tong-hop"), english_page(review).get_element_by_id("progress").text_content()):
+    for text in (
+        report,
+        paper([review], "tong-hop"),
+        english_page(review).get_element_by_id("progress").text_content(),
+    ):
         assert set(re.findall(r"\d/\d units", text)) == {"2/3 units"}
     assert not re.search("In detail|scored \\d", report)
     assert report.count("Dong") == 2  # among the members, and as having sent nothing
@@ -444,7 +487,9 @@ def test_a_review_counts_only_the_units_that_reported_and_lists_none_by_its_poin
 @pytest.mark.slow
 def test_the_page_and_the_account_of_a_review_ask_for_nothing_and_have_no_range():
     files = parts()
-    rows = [{"unit": unit.lower(), "stage": stage, "done": DONE[unit]} for unit in THREE for stage in ("self", "half_year")]
+    rows = [
+        {"unit": unit.lower(), "stage": stage, "done": DONE[unit]} for unit in THREE for stage in ("self", "half_year")
+    ]
     review = cr.score(cr.load(files.pop("covenant"), **files, reports=rows), stage="half_year")
     page = english_page(review)
     assert "Collected: 874" in page.find_class("facts")[0].text_content()
@@ -487,10 +532,16 @@ def test_the_excel_form_of_june_says_which_months_it_covers(tmp_path, year, says
     ("year", "heading"),
     [
         ({"title": "Khối Nội chính"}, "Sơ kết 6 tháng đầu năm thực hiện\nGiao ước thi đua Khối Nội chính năm 2026"),
-        ({"title": "Các trường THPT", "stage": "final"}, "Tổng kết thực hiện\nGiao ước thi đua Các trường THPT năm 2026"),
+        (
+            {"title": "Các trường THPT", "stage": "final"},
+            "Tổng kết thực hiện\nGiao ước thi đua Các trường THPT năm 2026",
+        ),
         ({"title": "Bản giao ước của Cụm 2"}, "Sơ kết 6 tháng đầu năm thực hiện\nBản giao ước của Cụm 2 năm 2026"),
         ({"title": "Quy chế thi đua", "stage": "final"}, "Tổng kết thực hiện\nQuy chế thi đua năm 2026"),
-        ({"title": "Khối 1", "year": {"from": "2026-01-01", "to": "2030-12-31"}}, "Sơ kết thực hiện\nGiao ước thi đua Khối 1 năm 2026–2030"),
+        (
+            {"title": "Khối 1", "year": {"from": "2026-01-01", "to": "2030-12-31"}},
+            "Sơ kết thực hiện\nGiao ước thi đua Khối 1 năm 2026–2030",
+        ),
         ({"title": "Trồng cây", **DRIVE}, "Sơ kết phong trào thi đua theo chuyên đề\nTrồng cây ("),
     ],
 )
@@ -526,7 +577,9 @@ def test_a_result_says_its_unit_once_after_the_number(title, unit, said):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("title", "goal"), [("Thu so với dự toán năm", "dự toán"), ("Lập dự toán đúng hạn", "chỉ tiêu")])
+@pytest.mark.parametrize(
+    ("title", "goal"), [("Thu so với dự toán năm", "dự toán"), ("Lập dự toán đúng hạn", "chỉ tiêu")]
+)
 def test_a_report_calls_a_budgets_target_what_its_title_does(title, goal):
     plan = REVENUE | {"with": {"target": 100}}
     measures = {"done": {"title": title, "unit": "percent", "low": 0, "high": 999}}

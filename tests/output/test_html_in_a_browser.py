@@ -70,9 +70,7 @@ def test_focus_is_seen(visit):
     for _ in range(4):
         page.keyboard.press("Tab")
         width = page.evaluate("getComputedStyle(document.activeElement).outlineWidth")
-        assert float(width.removesuffix("px")) >= 2, page.evaluate(
-            "document.activeElement.outerHTML"
-        )
+        assert float(width.removesuffix("px")) >= 2, page.evaluate("document.activeElement.outerHTML")
 
 
 def test_the_first_stop_leads_to_the_content(visit):
@@ -111,8 +109,7 @@ def test_it_works_without_script(visit, name, first):
 
 
 @pytest.mark.parametrize(
-    ("name", "scheme"),
-    [("demo", "dark"), ("pending", "light"), ("hostile", "light"), ("hostile", "dark")],
+    ("name", "scheme"), [("demo", "dark"), ("pending", "light"), ("hostile", "light"), ("hostile", "dark")]
 )
 def test_it_is_accessible(visit, name, scheme):
     """Landmarks, headings, table headers, names and contrast pass axe, in both schemes, a unit with all its folds open."""

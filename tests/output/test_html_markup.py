@@ -32,11 +32,7 @@ def standings(hostile):
 
 def plain(folder, sheet=SHEET, reports=REPORTS):
     """Leave the same bloc with harmless words in *folder*, and load it."""
-    for name, text in (
-        ("covenant.yaml", sheet),
-        ("registrations.yaml", UNITS),
-        ("reports.csv", reports),
-    ):
+    for name, text in (("covenant.yaml", sheet), ("registrations.yaml", UNITS), ("reports.csv", reports)):
         (folder / name).write_text(re.sub(r"\[(\d)\]", r"lời \1", text), encoding="utf-8")
     return cr.load(folder)
 
@@ -64,18 +60,7 @@ def test_the_page_is_made_of_text_and_shapes(standings):
     """No script, no style of an element, no event, no address but places in the page: nothing to load, nothing to run."""
     found = Reader(render_page(standings, "vi").decode())
     names = {tag for tag, _ in found.tags}
-    assert not names & {
-        "script",
-        "img",
-        "iframe",
-        "object",
-        "embed",
-        "link",
-        "form",
-        "base",
-        "text",
-        "use",
-    }
+    assert not names & {"script", "img", "iframe", "object", "embed", "link", "form", "base", "text", "use"}
     for tag, attributes in found.tags:
         assert "style" not in attributes
         assert not any(name.startswith("on") for name in attributes)
@@ -85,14 +70,9 @@ def test_the_page_is_made_of_text_and_shapes(standings):
 def test_the_policy_allows_the_style_sheet_alone(standings):
     """The page forbids everything but the style sheet with the very hash of its own."""
     found = Reader(render_page(standings, "vi").decode())
-    (policy,) = [
-        a["content"] for t, a in found.tags if a.get("http-equiv") == "Content-Security-Policy"
-    ]
+    (policy,) = [a["content"] for t, a in found.tags if a.get("http-equiv") == "Content-Security-Policy"]
     digest = b64encode(sha256(found.style.encode()).digest()).decode()
-    assert (
-        policy
-        == f"default-src 'none'; style-src 'sha256-{digest}'; base-uri 'none'; form-action 'none'"
-    )
+    assert policy == f"default-src 'none'; style-src 'sha256-{digest}'; base-uri 'none'; form-action 'none'"
 
 
 @pytest.mark.bulk
@@ -148,7 +128,9 @@ def test_stages_stand_side_by_side(tmp_path):
         ("17,00", "−3,00"),
     ]
     assert speaker.delta(speaker.printed_review.inflation[0].units["d"]).en == "+3.00"
-    assert "Tự chấm cao hơn" in cr.render(cr.score(bloc), "html").decode()  # the heading says why its sign is the other one
+    assert (
+        "Tự chấm cao hơn" in cr.render(cr.score(bloc), "html").decode()
+    )  # the heading says why its sign is the other one
 
 
 def test_what_is_missing_says_where_and_why(tmp_path):
@@ -174,12 +156,7 @@ def test_a_registration_without_a_day_says_so(tmp_path):
     bloc = plain(tmp_path, sheet, "\n".join(one for one in REPORTS.split("\n") if ",m," not in one))
     card, reported = cr.score(bloc, stage="final")["d"].card, bloc.at("final")
     told = [(one.title.vi, one.why.vi) for one in missing_items(card, reported)]
-    assert told == [
-        (
-            "Số ngày đăng ký trễ",
-            "bản đăng ký chưa ghi ngày ký, hoặc bản giao ước chưa ghi hạn đăng ký",
-        )
-    ]
+    assert told == [("Số ngày đăng ký trễ", "bản đăng ký chưa ghi ngày ký, hoặc bản giao ước chưa ghi hạn đăng ký")]
 
 
 def test_one_unit_alone(standings):
@@ -200,9 +177,7 @@ def test_a_bar_is_as_long_as_its_points(tmp_path):
     assert rects == [("c0", "0", "400"), ("c1", "400", "450")]
 
 
-@pytest.mark.parametrize(
-    ("environment", "total"), [("vi_VN.UTF-8", "Tổng điểm"), ("en_GB.UTF-8", "Total")]
-)
+@pytest.mark.parametrize(("environment", "total"), [("vi_VN.UTF-8", "Tổng điểm"), ("en_GB.UTF-8", "Total")])
 def test_notebooks_show_fragments(standings, monkeypatch, environment, total):
     """Standings, cards and accounts show themselves in the language of the environment, escaped, without a template engine."""
     for name in ("LC_ALL", "LC_MESSAGES"):
@@ -225,13 +200,12 @@ def test_code_in_messages_is_set_as_code_and_stays_text():
     """What a message names in backticks is code on the page; markup in it is shown, not made."""
     assert coded(both(Text.same("sửa `scale`"))) == "sửa <code>scale</code>"
     found = coded(both(Text(vi="mã `<b>`", en="id `a`")))
-    assert (
-        found
-        == '<span lang="vi">mã <code>&lt;b&gt;</code></span><span lang="en">id <code>a</code></span>'
-    )
+    assert found == '<span lang="vi">mã <code>&lt;b&gt;</code></span><span lang="en">id <code>a</code></span>'
 
 
-@pytest.mark.parametrize(("best", "told"), [(10, "best: U0; U1; U2; U3; U4; U5; U6; U7; U8; U9"), (11, "best: 11 units")])
+@pytest.mark.parametrize(
+    ("best", "told"), [(10, "best: U0; U1; U2; U3; U4; U5; U6; U7; U8; U9"), (11, "best: 11 units")]
+)
 def test_many_best_units_are_counted(best, told):
     """Advice names ten units that have the most points; of more it says how many they are."""
     results = cr.score(cr.load(SPECS / "2017-illustration")).results

@@ -21,12 +21,22 @@ UNLIMITED = {"at_most": "none"}
 ONE_PLACE = {"at_most": 1, "order": "points", "ties": "undecided", "unused": "lost"}
 GOOD = {"id": "good", "title": "Good", "points": ">= 5"}
 POOR = {"id": "poor", "title": "Poor", "points": "< 5"}
-BALLOT = {"id": "vote", "title": "Vote", "members": 9, "passes": "> 50%", "manner": "secret", "written": False, "quorum": {"share": "none"}}
+BALLOT = {
+    "id": "vote",
+    "title": "Vote",
+    "members": 9,
+    "passes": "> 50%",
+    "manner": "secret",
+    "written": False,
+    "quorum": {"share": "none"},
+}
 
 
 def year_of(rates=RATES, **policy):
     figures = {unit: {"rate": rate} for unit, rate in rates.items()}
-    return scored(covenant_of(ITEM, measures=MEASURES), figures, awards={"covenant": "khoi", "compare": "rounded", **policy})
+    return scored(
+        covenant_of(ITEM, measures=MEASURES), figures, awards={"covenant": "khoi", "compare": "rounded", **policy}
+    )
 
 
 def flag(*conditions, quota=UNLIMITED, **more):
@@ -76,14 +86,18 @@ def test_each_total_of_a_quota_follows_its_owner(unit):
     assert totals == {who: Fraction(RATES[who], 10) for who in ("a", unit)}
 
 
-@pytest.mark.parametrize("condition", [{"weakest": {"of": "contents", "is": ">= 90"}}, {"percent": {"of": "1", "is": ">= 90"}}])
+@pytest.mark.parametrize(
+    "condition", [{"weakest": {"of": "contents", "is": ">= 90"}}, {"percent": {"of": "1", "is": ">= 90"}}]
+)
 def test_a_per_cent_names_its_content_and_its_base(condition):
     text = why(year_of(awards=flag(condition)), "flag", "b")
 
     assert re.search(rf"“1\. Nhiệm vụ”\)? at {RATES['b']} % of the standard points", text)
 
 
-@pytest.mark.parametrize(("denominator", "base", "whole"), [("members", "all members", 9), ("present", "those present", 8)])
+@pytest.mark.parametrize(
+    ("denominator", "base", "whole"), [("members", "all members", 9), ("present", "those present", 8)]
+)
 def test_votes_name_their_base(denominator, base, whole):
     facts = {"ballots": {"vote": {"present": 8, "votes": {"a": 6}}}}
     standings = year_of(awards=flag({"passed": "vote"}), ballots=[{**BALLOT, "denominator": denominator}], facts=facts)
@@ -138,7 +152,12 @@ def test_made_up_facts_mark_the_papers(paper, is_made_up):
 def test_the_minutes_explain_the_columns_between_the_contents_and_the_total():
     rounding = {"decimals": 0, "mode": "half_up", "at": "total"}
     bonus = banded("rate", {">= 100": 3, "< 100": 0}, "bonus")
-    sheet = covenant_of(criterion(10, percentage("rate"), bonus, title="Files"), measures=MEASURES, rounding=rounding, limits={"ceiling": 11})
+    sheet = covenant_of(
+        criterion(10, percentage("rate"), bonus, title="Files"),
+        measures=MEASURES,
+        rounding=rounding,
+        limits={"ceiling": 11},
+    )
 
     text = minutes(scored(sheet, {unit: {"rate": rate} for unit, rate in {"a": 100, "b": 44}.items()}))
 
@@ -151,14 +170,20 @@ def exempt_year(how):
     """Return a year in which c is exempt from the second of two criteria."""
     second = criterion(10, percentage("other"), title="Visits", not_applicable=how)
     sheet = covenant_of(ITEM, second, measures=MEASURES | {"other": SHARE})
-    figures = {"a": {"rate": 95, "other": 95}, "b": {"rate": 60, "other": 60}, "c": {"rate": 80, "not_applicable:1.2": "has no clinic"}}
+    figures = {
+        "a": {"rate": 95, "other": 95},
+        "b": {"rate": 60, "other": 60},
+        "c": {"rate": 80, "not_applicable:1.2": "has no clinic"},
+    }
     return scored(sheet, figures)
 
 
 def test_the_minutes_show_scaling_inside_a_content():
     own_points = 10 * Fraction(80, 100)
 
-    assert f"c: content 1 includes {own_points * 20 / 10 - own_points} points from scaling" in minutes(exempt_year("rescale"))
+    assert f"c: content 1 includes {own_points * 20 / 10 - own_points} points from scaling" in minutes(
+        exempt_year("rescale")
+    )
 
 
 @pytest.mark.usefixtures("as_a_large_bloc")

@@ -39,9 +39,7 @@ PAPERS = {
 
 def tied(folder, units):
     """Write a bloc-year in which so many communes have the same points."""
-    named = "".join(
-        f"- {{unit: xa-so-{n}, title: {{vi: Xã {n}, en: Commune {n}}}}}\n" for n in range(units)
-    )
+    named = "".join(f"- {{unit: xa-so-{n}, title: {{vi: Xã {n}, en: Commune {n}}}}}\n" for n in range(units))
     rows = "".join(f"xa-so-{n},final,m,0,\n" for n in range(units))
     write_bloc(folder, SHEET, "units:\n" + named, rows)
     (folder / "awards.yaml").write_text(AWARDS, encoding="utf-8")
@@ -64,8 +62,7 @@ def test_the_record_of_1200_equal_communes_is_read_back(tmp_path):
 def test_twice_as_many_equals_take_twice_the_paper(paper, tmp_path):
     """What is the same for all is not told to each."""
     few, many = (
-        len(PAPERS[paper](score(load(tied(tmp_path / str(units), units), registry=CORE))))
-        for units in (200, 400)
+        len(PAPERS[paper](score(load(tied(tmp_path / str(units), units), registry=CORE)))) for units in (200, 400)
     )
     assert many < 2.1 * few
 

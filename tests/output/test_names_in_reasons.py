@@ -18,7 +18,12 @@ COVENANT = {
     "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
     "when_missing": "pending",
     "contents": [
-        {"id": "1", "title": "Nhiệm vụ", "points": 100, "criteria": [{"id": "1.1", "title": "Kết quả", "points": 100, "graded": 1}]}
+        {
+            "id": "1",
+            "title": "Nhiệm vụ",
+            "points": 100,
+            "criteria": [{"id": "1.1", "title": "Kết quả", "points": 100, "graded": 1}],
+        }
     ],
 }
 AWARDS = {
@@ -48,7 +53,11 @@ def test_a_rival_with_a_comma_in_its_name_stays_one_unit(standings):
 
     (blocker,) = conclusions.verdict("co", last).blockers
 
-    assert Grounds(conclusions).obstacle(blocker).vi.startswith(f"Đã đủ số lượng (02 đơn vị): đứng trước là {CULTURE}; Sở Y tế. ")
+    assert (
+        Grounds(conclusions)
+        .obstacle(blocker)
+        .vi.startswith(f"Đã đủ số lượng (02 đơn vị): đứng trước là {CULTURE}; Sở Y tế. ")
+    )
 
 
 def test_page_and_workbook_name_it_whole(standings):
@@ -61,7 +70,9 @@ def test_page_and_workbook_name_it_whole(standings):
 
 def graded(points, **awards):
     rows = [{"unit": unit, "1.1": given} for unit, given in points.items()]
-    return cr.conclude(cr.score(cr.load(COVENANT, reports=rows, awards={"covenant": "khoi", "compare": "rounded", **awards})))
+    return cr.conclude(
+        cr.score(cr.load(COVENANT, reports=rows, awards={"covenant": "khoi", "compare": "rounded", **awards}))
+    )
 
 
 def workbook_reasons(conclusions):
@@ -86,13 +97,18 @@ def test_no_class_below_the_units_own_is_crossed_out():
     assert reasons["Khá", "c"] == "✗ Yêu cầu: có tổng điểm từ 65 đến dưới 80 điểm. Thực tế: tổng điểm 60"
     assert "đứng trước là a. Căn cứ xếp thứ tự: a – tổng điểm 95; b – tổng điểm 90" in reasons["Tốt", "b"]
     assert "65" not in reasons["Khá", "b"]
-    assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons) - len(unmarked)
+    assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons) - len(
+        unmarked
+    )
 
 
 def test_a_reason_names_only_those_who_are_tied_or_have_the_places():
     award = AWARDS["awards"][0]
     conclusions = graded({"a": 95, "b": 90, "c": 90}, awards=[award])
-    assert conclusions.verdict("co", "b").reasons[-1].says.en == "a quota of 2, and tied for the last place with c: another vote decides, and its result goes under “Decisions of a meeting or an authority” (facts.decided)"
+    assert (
+        conclusions.verdict("co", "b").reasons[-1].says.en
+        == "a quota of 2, and tied for the last place with c: another vote decides, and its result goes under “Decisions of a meeting or an authority” (facts.decided)"
+    )
 
     conclusions = graded({"a": 95, "b": 90, "c": 85, "d": 80}, awards=[award])
     assert conclusions.verdict("co", "d").reasons[-1].says.en == "the quota of 2 is used up: ahead are a, b"
@@ -101,8 +117,15 @@ def test_a_reason_names_only_those_who_are_tied_or_have_the_places():
 def test_a_share_that_misses_a_floor_is_not_rounded_up_to_it():
     criteria = [{"id": "1.1", "title": "Kết quả", "points": 30000, "graded": 1}]
     covenant = COVENANT | {"contents": [{"id": "1", "title": "Nhiệm vụ", "points": 30000, "criteria": criteria}]}
-    award = {"id": "co", "title": "Cờ", "when": [{"weakest": {"of": "criteria", "is": ">= 90"}}], "quota": {"at_most": "none"}}
-    conclusions = cr.conclude(cr.score(cr.load(covenant, reports=[{"unit": "a", "1.1": 26999}], awards=AWARDS | {"awards": [award]})))
+    award = {
+        "id": "co",
+        "title": "Cờ",
+        "when": [{"weakest": {"of": "criteria", "is": ">= 90"}}],
+        "quota": {"at_most": "none"},
+    }
+    conclusions = cr.conclude(
+        cr.score(cr.load(covenant, reports=[{"unit": "a", "1.1": 26999}], awards=AWARDS | {"awards": [award]}))
+    )
 
     (blocker,) = conclusions.verdict("co", "a").blockers
 

@@ -18,10 +18,7 @@ from covenant_rules.output.wording.standings import standings_notes
 
 FULL = {"award": "core.full"}
 RAW = re.compile(r"n_done|n_due|n_late|n_lost|xa-an|xa-binh|cong-viec|muc-1|core\.|@|≈|\d \d+/\d")
-HALVES = [
-    {"id": "k1", "title": "Spring", "weight": 1},
-    {"id": "k2", "title": "Autumn", "weight": 1},
-]
+HALVES = [{"id": "k1", "title": "Spring", "weight": 1}, {"id": "k2", "title": "Autumn", "weight": 1}]
 
 
 def paper(bloc, name="bao-cao-tong-ket.docx", **options):
@@ -55,16 +52,9 @@ def test_a_sentence_is_true_as_it_is_read(lines, row, expected):
 def test_a_year_with_periods_has_the_sums_of_each():
     def year(*figures):
         columns = ("n_done@k1", "n_due@k1", "n_done@k2", "n_due@k2")
-        return small_year(
-            [AGAINST_PLAN],
-            [dict(zip(columns, row, strict=True)) for row in figures],
-            periods=HALVES,
-        )
+        return small_year([AGAINST_PLAN], [dict(zip(columns, row, strict=True)) for row in figures], periods=HALVES)
 
-    text = paper(
-        year((30, 20, 10, 20), (30, 30, 35, 30)),
-        previous=cr.score(year((20, 20, 9, 9), (20, 20, 9, 9))),
-    )
+    text = paper(year((30, 20, 10, 20), (30, 30, 35, 30)), previous=cr.score(year((20, 20, 9, 9), (20, 20, 9, 9))))
     assert "done (Spring) came to 60, reaching 120 % of the plan (50)" in text
     assert "; up 20 (50 %) on last year (40)." in text
     assert "done (Autumn) came to 45, reaching 90 % of the plan (50)" in text
@@ -81,49 +71,32 @@ def test_units_are_counted_by_their_exact_points():
 
 
 def test_a_proposal_without_a_policy_has_the_first_unit_and_names_no_award():
-    text = paper(
-        small_year([AGAINST_PLAN], [{"n_done": 5, "n_due": 8}, {"n_done": 9, "n_due": 8}]),
-        "to-trinh.docx",
-    )
+    text = paper(small_year([AGAINST_PLAN], [{"n_done": 5, "n_due": 8}, {"n_done": 9, "n_due": 8}]), "to-trinh.docx")
     assert re.search("Award: …+\nBình: 100.00 points, first of 2", text)
     assert "112.5 % of the plan" in text
 
 
 def test_the_covenant_says_where_a_bonus_starts():
     settings = {"target": 700, "per": 1, "each": 1, "better": "higher", "steps_of": "part"}
-    bonus = {
-        "bonus": "core.exceed_relative",
-        "with": settings,
-        "from": {"actual": "n_done"},
-        "at_most": 5,
-    }
+    bonus = {"bonus": "core.exceed_relative", "with": settings, "from": {"actual": "n_done"}, "at_most": 5}
     files = cr.papers(cr.score(small_year([FULL, bonus], [{"n_done": 1}])))
     method = word_tables(files["giao-uoc.docx"])[-1][-1][-1]
     assert "vượt 700 thì cứ thêm 1% của mức đó cộng 1 điểm, phần lẻ tính theo tỷ lệ, tối đa 5 điểm" in method
 
 
 def test_why_a_unit_is_not_classified_is_shown_by_title():
-    bloc = small_year(
-        [AGAINST_PLAN], [{"n_done": 1}, {"n_done": 1, "n_due": 3}], when_missing="not_classified"
-    )
+    bloc = small_year([AGAINST_PLAN], [{"n_done": 1}, {"n_done": 1, "n_due": 3}], when_missing="not_classified")
     standings = cr.score(bloc)
     assert standings["xa-an"].card.status_reason.vi == "thiếu số liệu bắt buộc của “Work”"
     assert "cong-viec" in standings["xa-an"].card.because.en
-    for text in (
-        paper(bloc),
-        standings["xa-an"].ledger.text("en"),
-        cr.render(standings, "html").decode(),
-    ):
+    for text in (paper(bloc), standings["xa-an"].ledger.text("en"), cr.render(standings, "html").decode()):
         assert "required evidence of “Work” is missing" in text
     assert "units that are not classified: An." in paper(bloc)
     assert not RAW.search(standings._repr_html_())
 
 
 def test_an_awaited_figure_is_shown_by_title():
-    line = {
-        "award": "districts.jobs",
-        "from": {"found": "n_done", "plan": {"bloc": "maximum", "of": "n_due"}},
-    }
+    line = {"award": "districts.jobs", "from": {"found": "n_done", "plan": {"bloc": "maximum", "of": "n_due"}}}
     standings = cr.score(small_year([line], [{"n_done": 1, "n_due": 2}, {"n_done": 1}]))
     assert "wait for “Due” of: Bình" in [*standings_notes(standings, with_advice=True)][-1].en
 
@@ -146,10 +119,7 @@ def test_a_reason_does_not_round_a_miss_into_a_hit():
 
 
 def test_a_review_has_titles_and_shows_what_a_cap_took():
-    rows = [
-        {"unit": "xa-an", "stage": stage, "n_late": late}
-        for stage, late in (("self", 1), ("final", 9))
-    ]
+    rows = [{"unit": "xa-an", "stage": stage, "n_late": late} for stage, late in (("self", 1), ("final", 9))]
     bloc = small_year([FULL, per_case("n_late", 2)], rows, criterion={"limits": {"penalty": 10}})
     text = printed(print_review, review_stages(bloc), "en", "xa-an")
     assert re.search(r"line 2, penalty +−2.00 +−18.00", text)
@@ -160,17 +130,9 @@ def test_a_review_has_titles_and_shows_what_a_cap_took():
 def test_a_review_shows_agreed_points():
     rows = [
         {"unit": "xa-an", "stage": "self", "measure": "n_late", "value": 1, "note": ""},
-        {
-            "unit": "xa-an",
-            "stage": "final",
-            "measure": "agreed:cong-viec",
-            "value": 90,
-            "note": "the meeting",
-        },
+        {"unit": "xa-an", "stage": "final", "measure": "agreed:cong-viec", "value": 90, "note": "the meeting"},
     ]
-    text = printed(
-        print_review, review_stages(small_year([FULL, per_case("n_late", 2)], rows)), "en", None
-    )
+    text = printed(print_review, review_stages(small_year([FULL, per_case("n_late", 2)], rows)), "en", None)
     assert "points agreed for “Work”" in text
     assert "(−8.00)" in text
 
@@ -180,10 +142,7 @@ def test_a_difference_of_editions_has_titles():
     any_case = {"penalty": "core.if_any", "with": {"lose": 1}, "from": {"count": "n_late"}}
     old = small_year([FULL, per_case("n_late", 1), per_case("n_lost", 1)], rows)
     new = small_year(
-        [FULL, per_case("n_lost", 2), any_case],
-        rows,
-        when_missing="zero",
-        criterion={"not_applicable": "full"},
+        [FULL, per_case("n_lost", 2), any_case], rows, when_missing="zero", criterion={"not_applicable": "full"}
     )
     text = printed(print_impact, impact(old, new), "en")
     for change in (
@@ -213,11 +172,7 @@ def beyond_target(effect, better, rule="core.exceed_points"):
 
 
 def test_a_target_of_bonus_and_penalty_alone_is_still_a_target():
-    lines = [
-        FULL,
-        beyond_target("bonus", "higher", "core.exceed_relative"),
-        beyond_target("penalty", "lower"),
-    ]
+    lines = [FULL, beyond_target("bonus", "higher", "core.exceed_relative"), beyond_target("penalty", "lower")]
     bloc = small_year(lines, [{"n_done": done} for done in (210, 200, 199)])
     assert "2/3 units met the target, and 1 of them exceeded it." in paper(bloc)
     assert "Work: done: 210" in paper(bloc, "to-trinh.docx")
@@ -235,27 +190,16 @@ def test_the_threshold_of_a_bonus_is_no_missed_target():
 
 
 def test_a_report_does_not_recite_the_rules_of_an_imported_table():
-    measures = {
-        "n_late": {"title": "Mỗi báo cáo chậm trừ 2 điểm.", "unit": "count", "low": 0, "high": 9}
-    }
-    text = paper(
-        small_year([FULL, per_case("n_late", 2)], [{"n_late": 0}, {"n_late": 3}], measures=measures)
-    )
+    measures = {"n_late": {"title": "Mỗi báo cáo chậm trừ 2 điểm.", "unit": "count", "low": 0, "high": 9}}
+    text = paper(small_year([FULL, per_case("n_late", 2)], [{"n_late": 0}, {"n_late": 3}], measures=measures))
     assert "mỗi báo cáo" not in text.lower()
     assert text.count("An scored 100; Bình scored 94") == 1
     assert "Unit\nPoints\nAn\n100\nBình\n94\n" in text
 
 
 def test_the_loser_of_a_tie_learns_to_whom_and_why():
-    ranking = {
-        "method": "competition",
-        "precision": "rounded",
-        "ties": "shared",
-        "tie_breakers": ["penalty"],
-    }
-    rows = [
-        {"n_done": done, "n_due": 100, "n_late": late} for done, late in ((93, 3), (91, 1), (80, 0))
-    ]
+    ranking = {"method": "competition", "precision": "rounded", "ties": "shared", "tie_breakers": ["penalty"]}
+    rows = [{"n_done": done, "n_due": 100, "n_late": late} for done, late in ((93, 3), (91, 1), (80, 0))]
     bloc = small_year([AGAINST_PLAN, per_case("n_late", 1)], rows, ranking=ranking)
     assert re.findall(".*same total.*", paper(bloc, "bien-ban.docx")) == [
         "An has the same total as Bình, and follows it by the penalty (3 against 1)"
@@ -264,12 +208,8 @@ def test_the_loser_of_a_tie_learns_to_whom_and_why():
 
 
 def test_papers_name_a_shared_rank_and_a_missing_figure():
-    assert "first of 2 (shared)" in paper(
-        small_year([AGAINST_PLAN], [{"n_done": 1, "n_due": 1}] * 2), "to-trinh.docx"
-    )
-    assert "An, Bình: the total is a range, for lack of “Due”" in paper(
-        small_year([AGAINST_PLAN], [{"n_done": 1}] * 2)
-    )
+    assert "first of 2 (shared)" in paper(small_year([AGAINST_PLAN], [{"n_done": 1, "n_due": 1}] * 2), "to-trinh.docx")
+    assert "An, Bình: the total is a range, for lack of “Due”" in paper(small_year([AGAINST_PLAN], [{"n_done": 1}] * 2))
 
 
 @pytest.mark.parametrize("arithmetic", [False, True])

@@ -21,9 +21,7 @@ from covenant_rules.plugin import (
     when,
 )
 
-peers = Sector(
-    "peers", vi="Bảng điểm đã công bố của nơi khác", en="Published scores of others", api=1
-)
+peers = Sector("peers", vi="Bảng điểm đã công bố của nơi khác", en="Published scores of others", api=1)
 
 Whatever = Annotated[Number, Quantity("any", decimals=None)]
 LikePerformance = Annotated[Number, Like("performance")]
@@ -36,9 +34,7 @@ DECIMALS = 12  # of the logarithm and the root; the index is published with 3
 
 
 @peers.rule(vi="Điểm đạt mức", en="Achievement points")
-def achievement(
-    performance: Whatever, /, *, threshold: LikePerformance, benchmark: LikePerformance
-) -> Amount:
+def achievement(performance: Whatever, /, *, threshold: LikePerformance, benchmark: LikePerformance) -> Amount:
     """Give 10 at or beyond the benchmark, nothing short of the threshold, 1 to 9 between.
 
     The way from threshold to benchmark says which direction is better; where the two are one
@@ -51,12 +47,7 @@ def achievement(
 
 @peers.rule(vi="Điểm tiến bộ", en="Improvement points")
 def improvement(
-    performance: Whatever,
-    baseline: Whatever,
-    /,
-    *,
-    threshold: LikePerformance,
-    benchmark: LikePerformance,
+    performance: Whatever, baseline: Whatever, /, *, threshold: LikePerformance, benchmark: LikePerformance
 ) -> Amount:
     """Give nothing where the performance is not better than the baseline, 9 at the benchmark, 0 to 9 between.
 
@@ -69,17 +60,9 @@ def improvement(
     return when(better * (performance - baseline) <= 0, 0, when(reached, 9, between))
 
 
-@peers.rule(
-    vi="Thang từ thấp nhất đến cao nhất của khối", en="Scaled between the extremes of the bloc"
-)
+@peers.rule(vi="Thang từ thấp nhất đến cao nhất của khối", en="Scaled between the extremes of the bloc")
 def min_max(
-    value: Whatever,
-    lowest: Whatever,
-    highest: Whatever,
-    /,
-    *,
-    better: Literal["higher", "lower"],
-    points: Points,
+    value: Whatever, lowest: Whatever, highest: Whatever, /, *, better: Literal["higher", "lower"], points: Points
 ) -> Points:
     """Give nothing at the worst value of the bloc, the standard at the best, in proportion between."""
     ahead = value - lowest if better == "higher" else highest - value
@@ -87,9 +70,7 @@ def min_max(
 
 
 @peers.rule(vi="Chỉ số phát triển con người", en="Human Development Index", better="higher")
-def development(
-    life: Years, expected: Years, schooling: Years, income: Income, /, *, points: Points
-) -> Points:
+def development(life: Years, expected: Years, schooling: Years, income: Income, /, *, points: Points) -> Points:
     """Give the geometric mean of health, education and income, each between its goalposts."""
     health = clamp((life - 20) / (85 - 20), 0, 1)
     education = mean(clamp(expected / 18, 0, 1), clamp(schooling / 15, 0, 1))

@@ -90,10 +90,7 @@ def test_all_51_ranks_of_every_aggregate_are_those_published(tmp_path: Path, gro
 def test_the_precision_of_ranks_belongs_to_the_sheet(tmp_path: Path) -> None:
     """On unrounded values two ranks of 561 would differ: 6.6189 and 6.6160, 77.5750 and 77.5655 would be no ties."""
     found = {group: differing(standings(tmp_path, group, "exact"), group) for group in GROUPS}
-    assert {group: units for group, units in found.items() if units} == {
-        "ConEcFin": {"RUS"},
-        "Instit": {"PRT"},
-    }
+    assert {group: units for group, units in found.items() if units} == {"ConEcFin": {"RUS"}, "Instit": {"PRT"}}
 
 
 @pytest.mark.slow

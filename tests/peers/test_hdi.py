@@ -30,17 +30,11 @@ def indices() -> list[tuple[Fraction, Fraction]]:
 def test_all_published_values_are_reproduced(indices: list[tuple[Fraction, Fraction]]) -> None:
     """Each of the 5,808 values, half up to three decimals, is the published one."""
     assert len(indices) == 5_808
-    wrong = [
-        (ours, theirs)
-        for ours, theirs in indices
-        if round_exact(ours, 3, RoundingMode.HALF_UP) != theirs
-    ]
+    wrong = [(ours, theirs) for ours, theirs in indices if round_exact(ours, 3, RoundingMode.HALF_UP) != theirs]
     assert wrong == []
 
 
-def test_the_declared_precision_decides_no_published_value(
-    indices: list[tuple[Fraction, Fraction]],
-) -> None:
+def test_the_declared_precision_decides_no_published_value(indices: list[tuple[Fraction, Fraction]]) -> None:
     """No value lies within 10^-9 of a tie, a hundred times further than 12 decimals can err."""
     away = min(abs(ours * 1000 % 1 - Fraction(1, 2)) / 1000 for ours, _ in indices)
     assert away > Fraction(1, 10**9)
@@ -72,9 +66,7 @@ def test_all_193_ranks_are_those_published(tmp_path: Path) -> None:
     """On three decimals, with shared places, the rank and the value of each country are as published."""
     found = standings(tmp_path, "3")
     ours = {r.card.unit: (r.position.rank, r.card.total.exact) for r in found}
-    theirs = {
-        row["iso3"]: (int(row["rank"]), Fraction(row["hdi"])) for row in published("hdi_rank_2022")
-    }
+    theirs = {row["iso3"]: (int(row["rank"]), Fraction(row["hdi"])) for row in published("hdi_rank_2022")}
     assert len(theirs) == 193
     assert ours == theirs
 

@@ -21,9 +21,7 @@ DECIMALS = 12  # of the published scores
 def measure_bloc(folder: Path) -> Bloc:
     rows = published("hvbp2024_mspb_sample")
     cells = [
-        report(row["facility_id"], measure, row[measure])
-        for row in rows
-        for measure in ("baseline", "performance")
+        report(row["facility_id"], measure, row[measure]) for row in rows for measure in ("baseline", "performance")
     ]
     units = [row["facility_id"] for row in rows]
     return bloc_of(folder, sheet_named("hvbp_measure"), units, cells)
@@ -91,9 +89,7 @@ def test_achievement_by_hand_in_both_directions(performance: str | int, points: 
         (86, 85, 9),  # better than it, so beyond the benchmark too
     ],
 )
-def test_improvement_by_hand_in_both_directions(
-    performance: str | int, baseline: int, points: int
-) -> None:
+def test_improvement_by_hand_in_both_directions(performance: str | int, baseline: int, points: int) -> None:
     """Improvement needs a better performance than the baseline, in whichever direction is better."""
     rule = REGISTRY["peers.improvement"]
     assert rule.points(performance, baseline, threshold=60, benchmark=80) == points
@@ -116,18 +112,14 @@ def domain_bloc(folder: Path, sheet: str) -> Bloc:
                 cells.append(
                     report(row["facility_id"], f"{domain}_score", shown, stage=stage)
                     if given
-                    else report(
-                        row["facility_id"], f"not_applicable:{domain}", "yes", "not reported", stage
-                    )
+                    else report(row["facility_id"], f"not_applicable:{domain}", "yes", "not reported", stage)
                 )
     units = [row["facility_id"] for row in rows]
     return bloc_of(folder, sheet_named(sheet), units, cells)
 
 
 @pytest.mark.parametrize("sheet", ["hvbp_total_mean", "hvbp_total_sum"])
-def test_total_and_weighted_scores_of_all_53_hospitals_are_those_published(
-    tmp_path: Path, sheet: str
-) -> None:
+def test_total_and_weighted_scores_of_all_53_hospitals_are_those_published(tmp_path: Path, sheet: str) -> None:
     """Weights are re-proportioned over the domains that apply, as a mean or as a rescaled sum."""
     rows = published("hvbp2024_domains_sample")
     bloc = domain_bloc(tmp_path, sheet)
@@ -162,7 +154,4 @@ def test_the_published_totals_are_rounded_to_nearest(tmp_path: Path) -> None:
             for unit, value in exact.items()
         )
 
-    assert {mode for mode in RoundingMode if agrees(mode)} == {
-        RoundingMode.HALF_UP,
-        RoundingMode.HALF_EVEN,
-    }
+    assert {mode for mode in RoundingMode if agrees(mode)} == {RoundingMode.HALF_UP, RoundingMode.HALF_EVEN}

@@ -65,8 +65,12 @@ def scored(rows, treatment):
         "contents": [{"id": "1", "title": "Các lĩnh vực", "points": 100, "criteria": criteria}],
     }
     unranked = {"ranked": False, "because": "Không xếp hạng"}
-    registered = [{"unit": unit, "title": row["unit"], **({} if row["rank"] else unranked)} for unit, row in rows.items()]
-    classes = [{"id": f"c{place}", "title": title, "points": band} for place, (title, band) in enumerate(CLASSES.items())]
+    registered = [
+        {"unit": unit, "title": row["unit"], **({} if row["rank"] else unranked)} for unit, row in rows.items()
+    ]
+    classes = [
+        {"id": f"c{place}", "title": title, "points": band} for place, (title, band) in enumerate(CLASSES.items())
+    ]
     bloc = cr.load(
         covenant,
         registry=cr.Registry.of(),

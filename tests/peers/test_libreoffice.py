@@ -56,7 +56,9 @@ def folder(tmp_path_factory):
     profile = f"-env:UserInstallation={(place / 'profile').as_uri()}"
     for target in (AS_DISPLAYED, "ods", "xls"):
         command = [program, profile, "--headless", "--convert-to", target, "table.xlsx"]
-        subprocess.run(command, cwd=place, check=True, capture_output=True, timeout=120, env=os.environ | {"LC_ALL": "C.UTF-8"})
+        subprocess.run(
+            command, cwd=place, check=True, capture_output=True, timeout=120, env=os.environ | {"LC_ALL": "C.UTF-8"}
+        )
     return place
 
 

@@ -34,26 +34,16 @@ def test_all_stored_scores():
         "rounding": {"decimals": 2, "mode": "half_up", "at": "criterion"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "measures": {
-            f"{name}_{part}": {"title": part, **FIGURE}
-            for name in points
-            for part in ("target", "result")
-        },
+        "measures": {f"{name}_{part}": {"title": part, **FIGURE} for name in points for part in ("target", "result")},
         "contents": [{"id": "1", "title": "Chỉ tiêu", "points": 105, "criteria": criteria}],
     }
     reports = [
-        report(row["unit"], f"{row['criterion']}_{part}", row[part])
-        for row in rows
-        for part in ("target", "result")
+        report(row["unit"], f"{row['criterion']}_{part}", row[part]) for row in rows for part in ("target", "result")
     ]
-    reports.append(
-        report("u5", "not_applicable:c4", "yes", "Không được giao")
-    )  # the one pair without a row
+    reports.append(report("u5", "not_applicable:c4", "yes", "Không được giao"))  # the one pair without a row
 
     standings = cr.score(cr.load(covenant, reports=reports))
 
     stored = {(row["unit"], row["criterion"]): Fraction(row["stored_score"]) for row in rows}
     assert len(stored) == 71
-    assert {
-        (unit, name): standings[unit].card.criteria[name].points.exact for unit, name in stored
-    } == stored
+    assert {(unit, name): standings[unit].card.criteria[name].points.exact for unit, name in stored} == stored

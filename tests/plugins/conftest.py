@@ -39,9 +39,7 @@ contents:
       - {id: "1.2", title: {vi: Nửa, en: Half}, points: 10, rule: parks.half}
       - {id: "1.3", title: {vi: Trễ, en: Late}, points: 10, rule: core.declining, with: {each: 0.5}, from: {count: late}}
 """
-UNITS = (
-    "covenant: thu\nunits: [{unit: a, title: {vi: A, en: A}}, {unit: b, title: {vi: B, en: B}}]\n"
-)
+UNITS = "covenant: thu\nunits: [{unit: a, title: {vi: A, en: A}}, {unit: b, title: {vi: B, en: B}}]\n"
 REPORTS = "unit,stage,measure,value,note\na,,trees,100,\na,,late,3,\nb,,trees,450,\nb,,late,0,\n"
 
 
@@ -53,11 +51,7 @@ class Environment:
         self._put_package = put_package
         self.install("parks", HERE / "healthy_neighbour.py")
         self.bloc.mkdir()
-        for name, text in (
-            ("covenant.yaml", SHEET),
-            ("registrations.yaml", UNITS),
-            ("reports.csv", REPORTS),
-        ):
+        for name, text in (("covenant.yaml", SHEET), ("registrations.yaml", UNITS), ("reports.csv", REPORTS)):
             (self.bloc / name).write_text(text, encoding="utf-8")
 
     def install(self, sector, source, *, claimant="", change=()):

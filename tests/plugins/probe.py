@@ -29,8 +29,7 @@ def neighbour(registry, folder):
         "rules": plugin.rules,
         "fingerprints": fingerprints(sector),
         "points": {
-            unit: {c: str(card.criteria[c].points.exact) for c in card.criteria}
-            | {"total": str(card.total.exact)}
+            unit: {c: str(card.criteria[c].points.exact) for c in card.criteria} | {"total": str(card.total.exact)}
             for unit, card in cards.items()
         },
     }

@@ -49,14 +49,7 @@ def run_tests(environment, **modules):
     for name, call in modules.items():
         source = f"from covenant_rules.testing import conformance\n\ntest_it = {call}\n"
         (folder / f"test_{name}.py").write_text(textwrap.dedent(source), encoding="utf-8")
-    options = (
-        "-q",
-        "-rA",
-        "--tb=short",
-        "--continue-on-collection-errors",
-        "-p",
-        "no:cacheprovider",
-    )
+    options = ("-q", "-rA", "--tb=short", "--continue-on-collection-errors", "-p", "no:cacheprovider")
     allowed = {ALLOWED_PLUGINS_VARIABLE: "parks,wrong_way,no_rules"}
     return environment.run("-m", "pytest", *options, folder, cwd=folder, **allowed)
 
@@ -259,9 +252,7 @@ def answered(said: Answer, /, *, wanted: Answer, points: Points) -> Points:
 
 
 @times.rule(vi="Bảng quyết định", en="A decision over days, levels and answers")
-def mixed(
-    done: Day, got: Free, said: Answer, /, *, rows: Annotated[Table, TableOver(Shape.DECISION)]
-) -> Signed:
+def mixed(done: Day, got: Free, said: Answer, /, *, rows: Annotated[Table, TableOver(Shape.DECISION)]) -> Signed:
     """Points of the first row that holds."""
     return decide(rows, done, got, said)
 

@@ -76,9 +76,7 @@ def expected(indicator, way, target, reports):
     if way.get("against") == "leader":
         counted = {unit: max(achieved[unit], min(results[unit], target)) for unit in reports}
         return {unit: against_leader(value, target, best) for unit, value in counted.items()}
-    target = {"best": best, "mean": sum(results.values()) / len(results), None: target}[
-        way.get("against")
-    ]
+    target = {"best": best, "mean": sum(results.values()) / len(results), None: target}[way.get("against")]
     found = {unit: award(value, target, sign, way.get("below")) for unit, value in results.items()}
     if "each" in way:
         full = [unit for unit, earned in found.items() if earned == TEN]
@@ -129,10 +127,7 @@ def prepared(ready, chance):
     reports = {unit: draw_report(covenant.measures, chance) for unit in UNITS}
     target = Fraction(max(1, min(int(figure(indicator.figure, reports["a"])), 100)))
     typed = {
-        unit: {
-            name: as_typed(value, covenant.measures[name].quantity)
-            for name, value in report.items()
-        }
+        unit: {name: as_typed(value, covenant.measures[name].quantity) for name, value in report.items()}
         for unit, report in reports.items()
     }
     return quantity, target, reports, typed
@@ -166,9 +161,7 @@ def test_each_way_gives_what_the_manual_says(ready):
         for position, way in enumerate(ways, start=1):
             right = expected(indicator, way, target, reports)
             if len(ready.definition["lines"]) > 1:
-                awards = expected(
-                    indicator, {key: way[key] for key in way.keys() - {"each"}}, target, reports
-                )
+                awards = expected(indicator, {key: way[key] for key in way.keys() - {"each"}}, target, reports)
                 right = {unit: right[unit] + (TEN - awards[unit]) / 2 for unit in right}
             assert points(standings, f"1.{position}") == right, way
         for language in ("vi", "en"):
@@ -186,10 +179,7 @@ def edge_reports(measures):
     if len(choices) > 4:  # too many to try them all
         chance = random.Random(0)
         mixtures = [[*map(chance.choice, choices)] for _ in range(100)]
-    return {
-        f"u{number}": dict(zip(measures, values, strict=True))
-        for number, values in enumerate(mixtures)
-    }
+    return {f"u{number}": dict(zip(measures, values, strict=True)) for number, values in enumerate(mixtures)}
 
 
 def own_settings(ready, target):

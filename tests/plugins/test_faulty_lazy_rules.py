@@ -76,7 +76,9 @@ def test_commands_that_do_not_name_the_sector_succeed_and_plugins_finds_it(put_p
 
     def run(*arguments):
         command = [sys.executable, "-m", "covenant_rules", *arguments]
-        return subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, encoding="utf-8", check=False)
+        return subprocess.run(
+            command, cwd=tmp_path, env=environment, capture_output=True, encoding="utf-8", check=False
+        )
 
     assert run("import", "table.csv", "--out", "bloc").returncode == 0
     assert (tmp_path / "bloc/covenant.xlsx").exists()

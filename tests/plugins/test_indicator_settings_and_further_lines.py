@@ -33,15 +33,9 @@ def tourism(**written):
 
 def test_an_author_gives_only_the_indicator():
     covenant = covenant_of({"use": "tourism.pleased", "with": {"target": 80, "each": 1}})
-    figures = {
-        "a": {"tourism.guests": 50, "tourism.pleased": 45},
-        "b": {"tourism.guests": 50, "tourism.pleased": 20},
-    }
+    figures = {"a": {"tourism.guests": 50, "tourism.pleased": 45}, "b": {"tourism.guests": 50, "tourism.pleased": 20}}
 
-    assert points(scored(covenant, figures, registry=tourism(below="proportion"))) == {
-        "a": 20,
-        "b": 5,
-    }
+    assert points(scored(covenant, figures, registry=tourism(below="proportion"))) == {"a": 20, "b": 5}
     assert tourism().ready("tourism.pleased").required == ("target",)
 
 
@@ -52,9 +46,7 @@ def test_a_criterion_written_for_an_earlier_release_gets_the_settings_too():
     assert points(scored(covenant, figures, registry=tourism())) == {"a": 13, "b": 5}
 
 
-@pytest.mark.parametrize(
-    "written", [{"better": "more"}, {"bellow": "nothing"}, {"below": "half"}, {"line": 1}]
-)
+@pytest.mark.parametrize("written", [{"better": "more"}, {"bellow": "nothing"}, {"below": "half"}, {"line": 1}])
 def test_a_faulty_indicator_is_named(written):
     with pytest.raises(cr.CovenantError, match="P202"):
         tourism(**written).ready("tourism.pleased")
@@ -71,9 +63,7 @@ def test_a_ceiling_keeps_its_name_beside_the_shared_settings():
     settings = {"ceiling": 2, "above": "proportion", "each": 1, "per": 0.5}
     covenant = covenant_of({"use": "courts.quashed_or_amended", "with": settings})
     given = {"courts.judgments_given": 100, "courts.amended_subjective": 0}
-    figures = {
-        unit: {**given, "courts.quashed_subjective": count} for unit, count in (("a", 1), ("b", 3))
-    }
+    figures = {unit: {**given, "courts.quashed_subjective": count} for unit, count in (("a", 1), ("b", 3))}
 
     assert points(scored(covenant, figures)) == {"a": 12, "b": 5}
 
@@ -81,13 +71,9 @@ def test_a_ceiling_keeps_its_name_beside_the_shared_settings():
 def test_an_indicator_of_a_decree_can_have_other_points():
     poverty = {"use": "communes.commune_poverty", "points": 20}
     one_stop = {"use": "oversight.one_stop_1", "points": 20}
-    files = {
-        f"oversight.one_stop_1_{name}": count
-        for name, count in (("two", 1), ("one", 1), ("zero", 0))
-    }
+    files = {f"oversight.one_stop_1_{name}": count for name, count in (("two", 1), ("one", 1), ("zero", 0))}
     standings = scored(
-        covenant_of({**poverty, "with": {"target": 3}}, one_stop),
-        {"a": {"communes.poverty_rate": 2, **files}},
+        covenant_of({**poverty, "with": {"target": 3}}, one_stop), {"a": {"communes.poverty_rate": 2, **files}}
     )
 
     assert (points(standings, "1.1"), points(standings, "1.2")) == ({"a": 20}, {"a": 15})
@@ -125,15 +111,10 @@ def test_a_setting_that_cannot_count_is_refused_where_it_stands(name, settings, 
 def test_a_unit_registers_one_target_for_award_and_bonus():
     covenant = covenant_of({"use": COURT, "with": {"target": "registered", "each": 1}})
     units = [
-        {"unit": unit, "title": unit, "targets": {"1.1": {"target": target}}}
-        for unit, target in (("a", 80), ("b", 95))
+        {"unit": unit, "title": unit, "targets": {"1.1": {"target": target}}} for unit, target in (("a", 80), ("b", 95))
     ]
 
-    standings = scored(
-        covenant,
-        {"a": cases(90), "b": cases(90)},
-        registrations={"covenant": "khoi", "units": units},
-    )
+    standings = scored(covenant, {"a": cases(90), "b": cases(90)}, registrations={"covenant": "khoi", "units": units})
 
     assert points(standings) == {"a": 20, "b": 0}
 
@@ -143,18 +124,13 @@ def test_a_slot_is_not_compared_with_the_bloc(settings):
     covenant = covenant_of({"title": "Chỉ tiêu", "registered": {"unfilled": "pending"}})
     unit = {"unit": "a", "title": "A", "slots": {"1.1": {"use": COURT, "with": settings}}}
 
-    assert [
-        code for code, _ in errors(covenant, registrations={"covenant": "khoi", "units": [unit]})
-    ] == ["E382"]
+    assert [code for code, _ in errors(covenant, registrations={"covenant": "khoi", "units": [unit]})] == ["E382"]
 
 
 def test_further_lines_stand_beside_use():
     covenant = covenant_of({"use": COURT, "with": {"target": 88, "each": 1}, "lines": [LATE]})
 
-    figures = {
-        "late": cases(91, **{"courts.overdue": 2}),
-        "in-time": cases(91, **{"courts.overdue": 0}),
-    }
+    figures = {"late": cases(91, **{"courts.overdue": 2}), "in-time": cases(91, **{"courts.overdue": 0})}
 
     # A bonus is only for a unit that keeps the standard points.
     assert points(scored(covenant, figures)) == {"late": 10 - 4, "in-time": 10 + 3}
@@ -162,9 +138,7 @@ def test_further_lines_stand_beside_use():
 
 def test_a_further_award_takes_its_points_from_the_ready_one():
     none_late = {"award": "core.none_allowed", "points": 4, "from": {"count": "courts.overdue"}}
-    covenant = covenant_of(
-        {"use": COURT, "with": {"target": 88}, "combine": "sum", "lines": [none_late]}
-    )
+    covenant = covenant_of({"use": COURT, "with": {"target": 88}, "combine": "sum", "lines": [none_late]})
     figures = {"a": cases(91, **{"courts.overdue": 1}), "b": cases(80, **{"courts.overdue": 0})}
 
     assert points(scored(covenant, figures)) == {"a": 6, "b": 4}
@@ -172,21 +146,15 @@ def test_a_further_award_takes_its_points_from_the_ready_one():
 
 def test_a_fault_of_a_further_line_is_shown_at_that_line():
     faulty = {**LATE, "from": {"count": "nothing"}}
-    covenant = covenant_of(
-        {"use": COURT, "with": {"target": 88, "each": 1}, "lines": [LATE, faulty]}
-    )
+    covenant = covenant_of({"use": COURT, "with": {"target": 88, "each": 1}, "lines": [LATE, faulty]})
 
     assert errors(covenant) == [("E230", f"{HERE}.lines[1].from.count")]
 
 
 def test_a_criterion_like_a_ready_one_is_compared_on_its_own_figures():
-    others = {
-        "courts.criminal_settled": "courts.civil_settled",
-        "courts.criminal_accepted": "courts.civil_accepted",
-    }
+    others = {"courts.criminal_settled": "courts.civil_settled", "courts.criminal_accepted": "courts.civil_accepted"}
     covenant = covenant_of(
-        {"use": COURT, "with": {"against": "best"}},
-        {"title": "Dân sự", "like": "1.1", "from": others},
+        {"use": COURT, "with": {"against": "best"}}, {"title": "Dân sự", "like": "1.1", "from": others}
     )
     civil = {"courts.civil_accepted": 100}
     figures = {
@@ -202,8 +170,7 @@ def test_a_criterion_like_a_ready_one_is_compared_on_its_own_figures():
 
 def test_no_work_earns_no_bonus_and_does_not_lead():
     covenant = covenant_of(
-        {"use": COURT, "with": {"target": 88, "each": 1}},
-        {"use": COURT, "with": {"against": "best"}},
+        {"use": COURT, "with": {"target": 88, "each": 1}}, {"use": COURT, "with": {"against": "best"}}
     )
 
     standings = scored(covenant, {"idle": cases(0, 0), "busy": cases(90)})
@@ -214,19 +181,10 @@ def test_no_work_earns_no_bonus_and_does_not_lead():
 
 def test_a_quota_may_be_passed_without_a_word():
     covenant = covenant_of({"use": "military.enlistment", "with": {"target": 70}})
-    rows = [
-        {
-            "unit": "a",
-            "military.enlisted": 1510,
-            "military.quota": 1500,
-            "military.volunteers": 1100,
-        }
-    ]
+    rows = [{"unit": "a", "military.enlisted": 1510, "military.quota": 1500, "military.volunteers": 1100}]
 
     assert [one.code for one in cr.check(covenant, reports=rows)] == []
-    assert "1,510/1,500, counted as 100 %" in cr.score(cr.load(covenant, reports=rows))[
-        "a"
-    ].ledger.text("en")
+    assert "1,510/1,500, counted as 100 %" in cr.score(cr.load(covenant, reports=rows))["a"].ledger.text("en")
 
 
 def test_a_part_above_its_whole_is_capped_and_named():

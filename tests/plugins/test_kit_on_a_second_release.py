@@ -1,16 +1,7 @@
 """Each change to a published plugin is refused by the kit, warned of on loading, or leaves a signed year alone."""
 
-
 import pytest
-from tests.plugins.releases import (
-    NO_CHANGE,
-    PINNED,
-    REFUSED,
-    RENAMED,
-    SECOND_EDITION,
-    commit_as_0_7_did,
-    signed_bloc,
-)
+from tests.plugins.releases import NO_CHANGE, PINNED, REFUSED, RENAMED, SECOND_EDITION, commit_as_0_7_did, signed_bloc
 
 import covenant_rules as cr
 from covenant_rules.testing import ConformanceFailure, kit

@@ -10,9 +10,7 @@ import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.plugin import Citation
 
-EVERY_READY = [
-    ready for sector in cr.Registry.discover().sectors.values() for ready in sector.ready.values()
-]
+EVERY_READY = [ready for sector in cr.Registry.discover().sectors.values() for ready in sector.ready.values()]
 
 
 def listing(capsys, *words, language="en"):
@@ -38,15 +36,13 @@ def test_a_later_text_counts_from_its_first_day():
 def test_a_text_holds_to_its_last_day_whatever_followed_it():
     later = Citation("Thông tư 2", read="press")
 
-    assert not Citation(
-        "Thông tư 1", read="text", until=date(2023, 12, 31), successor=later
-    ).is_succeeded_on(date(2023, 12, 31))
+    assert not Citation("Thông tư 1", read="text", until=date(2023, 12, 31), successor=later).is_succeeded_on(
+        date(2023, 12, 31)
+    )
 
 
 def test_every_legal_text_says_whom_it_binds():
-    assert [
-        ready.id for ready in EVERY_READY if ready.source.read != "press" and not ready.source.binds
-    ] == []
+    assert [ready.id for ready in EVERY_READY if ready.source.read != "press" and not ready.source.binds] == []
 
 
 def test_every_criterion_says_whose_the_points_are():
@@ -60,9 +56,7 @@ def test_the_list_keeps_everything_and_puts_last_what_has_ended(capsys):
 
     assert [ready.id for ready in EVERY_READY if f"{ready.id}  " not in current + dated] == []
     assert "use: police.clearance  " in current
-    assert "applies until" not in "".join(
-        line for line in current.splitlines() if line.startswith("use:")
-    )
+    assert "applies until" not in "".join(line for line in current.splitlines() if line.startswith("use:"))
     for name in ("police.fighters", "districts.jobs", "communes.legal_access"):
         (line,) = (line for line in dated.splitlines() if f"{name}  " in line)
         assert "applies until" in line or "later text" in line
@@ -77,9 +71,7 @@ def test_words_lead_to_the_criterion_with_its_form(capsys, words):
     assert "police.wanted_caught  Wanted persons caught or persuaded (cases)" in text
 
 
-@pytest.mark.parametrize(
-    ("words", "name"), [("toa an", "courts.civil_settlement"), ("124/2021", "police.safe_office")]
-)
+@pytest.mark.parametrize(("words", "name"), [("toa an", "courts.civil_settlement"), ("124/2021", "police.safe_office")])
 def test_a_body_or_a_text_leads_to_its_criteria(capsys, words, name):
     assert f"use: {name}  " in listing(capsys, words, language="vi")
 

@@ -27,22 +27,14 @@ visits = tourism.criterion(
     vi="Lượt khách",
     en="Visits",
     source=LAW,
-    lines=[
-        {"award": "core.achievement", "with": {"target": "$target"}, "from": {"actual": guests}}
-    ],
+    lines=[{"award": "core.achievement", "with": {"target": "$target"}, "from": {"actual": guests}}],
     defaults={"per": 10},
     optional={
-        "each": {
-            "bonus": "core.exceed_points",
-            "with": {**EXCESS, "steps_of": "whole"},
-            "from": {"actual": guests},
-        }
+        "each": {"bonus": "core.exceed_points", "with": {**EXCESS, "steps_of": "whole"}, "from": {"actual": guests}}
     },
     reading={"vi": "Tính cả khách trong ngày.", "en": "Day visitors count."},
 )
-tourism.criterion(
-    "fixed", vi="Cố định", en="Fixed", source=LAW, lines=[{"award": "core.full"}], points=4
-)
+tourism.criterion("fixed", vi="Cố định", en="Fixed", source=LAW, lines=[{"award": "core.full"}], points=4)
 QUIET = [{"measure": {"of": complaints, "is": "<= 0"}}]
 tourism.condition("quiet", vi="Không khiếu nại", en="No complaint", source=LAW, when=QUIET)
 THIRD = {"share": "1/3", "rounding": "floor"}
@@ -148,9 +140,7 @@ def test_the_account_cites_the_article_and_the_reading() -> None:
         ({"rule": "core.full"}, "E256", "rule"),
     ],
 )
-def test_a_fault_is_told_where_the_covenant_has_it(
-    keys: dict[str, Any], code: str, path: str
-) -> None:
+def test_a_fault_is_told_where_the_covenant_has_it(keys: dict[str, Any], code: str, path: str) -> None:
     found = cr.check(covenant(used(**keys)), registry=REGISTRY)
     errors = [(one.code, one.span.path) for one in found if one.span and one.code[0] == "E"]
 
@@ -158,8 +148,7 @@ def test_a_fault_is_told_where_the_covenant_has_it(
 
 
 @pytest.mark.parametrize(
-    ("year", "codes"),
-    [(2019, ["W375"]), (2020, []), (2024, []), (2025, ["W375"]), (None, ["W376"])],
+    ("year", "codes"), [(2019, ["W375"]), (2020, []), (2024, []), (2025, ["W375"]), (None, ["W376"])]
 )
 def test_a_source_must_apply_when_the_year_ends(year: int | None, codes: list[str]) -> None:
     days = {} if year is None else {"from": f"{year}-01-01", "to": f"{year}-12-31"}
@@ -177,10 +166,7 @@ def awards(**quota: Any) -> dict[str, Any]:
 
 def with_awards(policy: dict[str, Any]) -> cr.Bloc:
     """Return seven units, of which the best had a complaint."""
-    rows = [
-        {"unit": f"u{n}", "tourism.guests": 200 - n, "tourism.complaints": int(n == 0)}
-        for n in range(7)
-    ]
+    rows = [{"unit": f"u{n}", "tourism.guests": 200 - n, "tourism.complaints": int(n == 0)} for n in range(7)]
     return cr.load(covenant(used()), registry=REGISTRY, reports=rows, awards=policy)
 
 
@@ -217,10 +203,7 @@ def test_a_record_verifies_without_the_plugin() -> None:
 
 
 def in_a_workbook(written: dict[str, Any], **more: Any) -> bytes:
-    parts = {
-        "covenant.yaml": model.to_dict(written),
-        "registrations.yaml": model.to_dict(units(**more)),
-    }
+    parts = {"covenant.yaml": model.to_dict(written), "registrations.yaml": model.to_dict(units(**more))}
     return bloc_workbook(parts, REGISTRY, "vi")
 
 
@@ -247,21 +230,14 @@ def test_the_best_of_a_sum_and_a_line(count: int, points: int) -> None:
 
     five = {"award": "core.full", "points": 5}
     alternatives = [{"sum": [five, each(1)], "at_most": 9}, {**each(2), "at_most": 7}]
-    criterion = {
-        "id": "3.đ",
-        "title": "Ưu tiên",
-        "points": 10,
-        "lines": [{"best_of": alternatives}],
-    }
+    criterion = {"id": "3.đ", "title": "Ưu tiên", "points": 10, "lines": [{"best_of": alternatives}]}
 
     assert total(covenant(criterion), {"tourism.guests": count}) == points
     assert total(in_a_workbook(covenant(criterion)), {"tourism.guests": count}) == points
 
 
 def test_points_d_and_đ_are_two_criteria() -> None:  # noqa: PLC2401
-    criteria = [
-        {"id": f"3.{letter}", "title": letter * 3, "points": 5, "graded": 1} for letter in "dđ"
-    ]
+    criteria = [{"id": f"3.{letter}", "title": letter * 3, "points": 5, "graded": 1} for letter in "dđ"]
     rows = [{"unit": "a", "3.d": 1, "3.đ": 4}]
     card = cr.score(cr.load(covenant(*criteria), registry=REGISTRY, reports=rows))["a"].card
 
@@ -271,12 +247,7 @@ def test_points_d_and_đ_are_two_criteria() -> None:  # noqa: PLC2401
 @pytest.mark.parametrize(("limit", "given"), [(">= 10", ("co",)), ("> 10", ())])
 def test_a_condition_on_the_total_without_bonus(limit: str, given: tuple[str, ...]) -> None:
     written = covenant(used(**{"with": {"target": 200, "each": 2}}))
-    flag = {
-        "id": "co",
-        "title": "Cờ",
-        "when": [{"without_bonus": limit}],
-        "quota": {"at_most": "none"},
-    }
+    flag = {"id": "co", "title": "Cờ", "when": [{"without_bonus": limit}], "quota": {"at_most": "none"}}
     policy = {"covenant": "khoi", "compare": "rounded", "awards": [flag]}
     rows = [{"unit": "a", "tourism.guests": 235}]
     standings = cr.score(cr.load(written, registry=REGISTRY, reports=rows, awards=policy))
@@ -286,9 +257,7 @@ def test_a_condition_on_the_total_without_bonus(limit: str, given: tuple[str, ..
 
 
 def test_a_ready_criterion_is_scored_alone() -> None:
-    result = cr.evaluate(
-        visits, {"guests": 50}, points=8, settings={"target": 200}, registry=REGISTRY
-    )
+    result = cr.evaluate(visits, {"guests": 50}, points=8, settings={"target": 200}, registry=REGISTRY)
 
     assert result.points == 2
     with pytest.raises(TypeError, match="points=10"):
@@ -314,19 +283,13 @@ def test_a_default_that_no_line_uses_is_refused() -> None:
     ("cases", "said"),
     [
         ((), "no worked case"),
-        (
-            (
-                {
-                    "figures": {"solved_cases": 74, "offences": 100},
-                    "with": {"target": 75},
-                    "gives": 10,
-                },
-            ),
-            "gives 0",
-        ),
+        (({"figures": {"solved_cases": 74, "offences": 100}, "with": {"target": 75}, "gives": 10},), "gives 0"),
         (({"figures": {"offences": 100}, "with": {"target": 75}, "gives": 10},), "lacks a figure"),
         (({"figure": {}, "gives": 10},), "no keys but"),
-        (({"figures": {"solved_cases": 74, "offences": 100}, "with": {"target": 75}, "gives": 0.1},), "gives 0, and says 0.1"),
+        (
+            ({"figures": {"solved_cases": 74, "offences": 100}, "with": {"target": 75}, "gives": 0.1},),
+            "gives 0, and says 0.1",
+        ),
     ],
 )
 def test_the_kit_finds_a_wrong_case(cases: tuple[dict[str, Any], ...], said: str) -> None:

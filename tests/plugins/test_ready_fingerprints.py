@@ -64,9 +64,7 @@ def test_titles_and_the_order_of_keys_may_change():
     found = subject("police")
     (line,) = found.sector.ready["police.clearance"].definition["lines"]
     reworded = {"title": "Khám phá", **dict(reversed(line.items()))}
-    changed = with_ready(
-        found, "police.clearance", title=Text.same("Án"), definition={"lines": [reworded]}
-    )
+    changed = with_ready(found, "police.clearance", title=Text.same("Án"), definition={"lines": [reworded]})
 
     assert message(changed, "police.clearance") == ""
 
@@ -110,6 +108,8 @@ def test_a_sector_without_rules_counts_the_checks_of_its_indicators():
     police = subject("police")
     indicators_alone = evolve(police, sector=evolve(police.sector, rules={}))
     ready = next(iter(police.sector.ready.values()))
-    outcomes = tuple(kit.Outcome(kit.READY_IS_STABLE, ready, message, expected=False) for message in ("", "", "changed"))
+    outcomes = tuple(
+        kit.Outcome(kit.READY_IS_STABLE, ready, message, expected=False) for message in ("", "", "changed")
+    )
 
     assert kit.Conformance(indicators_alone, outcomes).closing().endswith("3 checks run, 2 passed")

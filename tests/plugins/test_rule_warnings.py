@@ -51,7 +51,14 @@ def printed(tmp_path):
     environment = {**os.environ, "PYTHONPATH": str(tmp_path)}
 
     def run(*arguments):
-        return subprocess.run([sys.executable, *arguments], cwd=tmp_path, env=environment, capture_output=True, encoding="utf-8", check=True).stdout
+        return subprocess.run(
+            [sys.executable, *arguments],
+            cwd=tmp_path,
+            env=environment,
+            capture_output=True,
+            encoding="utf-8",
+            check=True,
+        ).stdout
 
     return run
 
@@ -67,7 +74,10 @@ def test_the_check_gives_the_warnings_as_data(printed):
     document = json.loads(printed(*CHECK, "--json"))
 
     assert document["passed"]
-    assert sorted((one["rule"], one["code"]) for one in document["warnings"]) == [("parks.planting", "W350"), ("parks.planting", "W351")]
+    assert sorted((one["rule"], one["code"]) for one in document["warnings"]) == [
+        ("parks.planting", "W350"),
+        ("parks.planting", "W351"),
+    ]
 
 
 def test_only_a_programs_own_rule_warns_a_bloc_of_a_test_for_none(printed):

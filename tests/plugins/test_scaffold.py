@@ -41,9 +41,7 @@ def run(*command, cwd, **variables):
 def written(tmp_path_factory):
     """Return the folder that `covenant-rules plugins new tourism` writes, and what it says."""
     here = tmp_path_factory.mktemp("new")
-    done = run(
-        sys.executable, "-m", "covenant_rules", "plugins", "new", "tourism", "--json", cwd=here
-    )
+    done = run(sys.executable, "-m", "covenant_rules", "plugins", "new", "tourism", "--json", cwd=here)
     assert done.returncode == 0, done.stdout + done.stderr
     return here / "covenant-rules-tourism", json.loads(done.stdout)
 
@@ -52,9 +50,7 @@ def test_the_new_package_passes_its_kit(written):
     """The command ends by running the kit on what it wrote, and says how many checks passed."""
     folder, said = written
     assert said["passed"] is True
-    assert said["kit"].endswith(
-        "2 rules × 15 checks = 30 run, 30 passed, 0 expected failures, 0 failed, 0 skipped"
-    )
+    assert said["kit"].endswith("2 rules × 15 checks = 30 run, 30 passed, 0 expected failures, 0 failed, 0 skipped")
     files = [path.relative_to(folder) for path in folder.rglob("*") if path.is_file()]
     hidden = {".hypothesis", "__pycache__"}  # what tools leave behind
     assert sorted(str(path) for path in files if not hidden & {*path.parts}) == [
@@ -116,10 +112,7 @@ def elsewhere(written, tmp_path_factory):
     venv.create(folder / "venv", symlinks=True)
     python = folder / "venv" / "bin" / "python"
     wheels = sorted((folder / "wheels").glob("*.whl"))
-    assert [w.name.partition("-")[0] for w in wheels] == [
-        "covenant_rules",
-        "covenant_rules_tourism",
-    ]
+    assert [w.name.partition("-")[0] for w in wheels] == ["covenant_rules", "covenant_rules_tourism"]
     done = run(*pip, "--python", python, "install", "--no-deps", "--no-index", *wheels, cwd=folder)
     assert done.returncode == 0, done.stderr
     (site,) = (folder / "venv" / "lib").glob("python*/site-packages")
@@ -137,9 +130,7 @@ def test_from_wheels_in_a_fresh_environment(written, elsewhere, tmp_path):
     where = "import covenant_rules, covenant_rules_tourism as t; print(covenant_rules.__file__, t.__file__)"
     done = run(python, "-c", where, cwd=tmp_path)
     assert [Path(p).parents[1] for p in done.stdout.split()] == [site, site], done.stderr
-    listed = json.loads(
-        run(python, "-m", "covenant_rules", "plugins", "--json", cwd=tmp_path).stdout
-    )
+    listed = json.loads(run(python, "-m", "covenant_rules", "plugins", "--json", cwd=tmp_path).stdout)
     found = {p["sector"]: (p["status"], p["package"], p["rules"]) for p in listed}
     assert found["tourism"] == ("loaded", "covenant-rules-tourism", 2)
     done = run(python, "-m", "pytest", *QUIET, cwd=tmp_path)

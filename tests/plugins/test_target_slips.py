@@ -34,7 +34,14 @@ police.clearance 75 480 800; police.wanted 30 40 150; police.identity_cards 95 9
 police.unit_drill 95 180 200; police.serious_clearance 90 100 120; police.crime_reports 90 1700 2000
 """
 # The target and the result of each per cent that is reported as it is, by the end of its id.
-RATES = {"economy": (45, 42), "labour": (60, 55), "poverty": (3, 2.5), "water": (80, 75), "online": (70, 65), "signing": (100, 95)}
+RATES = {
+    "economy": (45, 42),
+    "labour": (60, 55),
+    "poverty": (3, 2.5),
+    "water": (80, 75),
+    "online": (70, 65),
+    "signing": (100, 95),
+}
 # The target, the figures, and the amount that the target stands for.
 OTHERS = {
     "communes.budget_revenue": (4000, {"budget_collected": 3600}, None),
@@ -72,7 +79,9 @@ def sound_year(ready):
     figure = indicator_of(ready).figure
     (description,) = cr.describe_targets(ready)
     sector = ready.id.partition(".")[0]
-    of_case = {f"{sector}.{name.rpartition('.')[2]}": value for name, value in ready.cases[0].get("figures", {}).items()}
+    of_case = {
+        f"{sector}.{name.rpartition('.')[2]}": value for name, value in ready.cases[0].get("figures", {}).items()
+    }
     if ready.id in shares:
         target, part, whole = shares[ready.id]
         measures = one_slot({"use": ready.id, "with": {"target": target}}).covenant.measures

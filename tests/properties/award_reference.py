@@ -40,7 +40,9 @@ def rank_of(name, units, method, gone=()):
     own = units[name]
     if own.key is None:
         return None
-    rivals = {other: unit.key for other, unit in units.items() if unit.bloc == own.bloc and unit.key and other not in gone}
+    rivals = {
+        other: unit.key for other, unit in units.items() if unit.bloc == own.bloc and unit.key and other not in gone
+    }
     ahead = [key for key in rivals.values() if key > own.key]
     if method == "dense":
         return 1 + len(set(ahead))
@@ -133,7 +135,11 @@ class Meeting:
                 return who in sent and sent[who] <= self.named("reports", value)["due"]
             case "earlier":
                 first = self.year - (value.get("running") or value["within"])
-                had = [e for e in self.facts["earlier"] if (e["unit"], e["award"]) == (who, value["award"]) and e["year"] >= first]
+                had = [
+                    e
+                    for e in self.facts["earlier"]
+                    if (e["unit"], e["award"]) == (who, value["award"]) and e["year"] >= first
+                ]
                 return len(had) >= (value.get("running") or value.get("times", 1))
             case "rank":
                 rank = rank_of(unit, self.units, self.method, self.gone(award, ["move_up"]))
@@ -147,7 +153,12 @@ class Meeting:
         return next(rule for rule in self.policy[section] if rule["id"] == name)
 
     def members(self, kind, name, holders):
-        lists = {"class": holders, "award": holders, "group": self.facts["groups"], "registered": self.facts["registered"]}
+        lists = {
+            "class": holders,
+            "award": holders,
+            "group": self.facts["groups"],
+            "registered": self.facts["registered"],
+        }
         return lists[kind][name]
 
     def is_vetoed(self, who):
@@ -166,14 +177,21 @@ class Meeting:
         if "stated" in count:
             return who in count["stated"]
         papers = count["present"] + count.get("written", 0)
-        wholes = {"members": ballot["members"], "present": count["present"], "present_and_written": papers, "valid": papers - count.get("spoilt", 0)}
+        wholes = {
+            "members": ballot["members"],
+            "present": count["present"],
+            "present_and_written": papers,
+            "valid": papers - count.get("spoilt", 0),
+        }
         quorum = ballot["quorum"]
         if quorum["share"] != "none" and not reaches(quorum["share"], wholes[quorum["counts"]], ballot["members"]):
             return False
         return reaches(ballot["passes"], count["votes"].get(who, 0), wholes[ballot["denominator"]])
 
     def decided(self, *names):
-        return {entry["unit"] for entry in self.facts.get("decided", ()) if entry.get("class", entry.get("award")) in names}
+        return {
+            entry["unit"] for entry in self.facts.get("decided", ()) if entry.get("class", entry.get("award")) in names
+        }
 
     # Sort, take N, hand on the rest: the quotas.
 
@@ -189,11 +207,17 @@ class Meeting:
                 return LAST if rank is None else -rank
             case "votes":
                 return self.facts["ballots"][quota["ballot"]].get("votes", {}).get(who, 0)
-        listed = self.facts.get("proposed", {}).get(rule["id"]) or self.facts["registered"].get(rule["id"]) or self.standings()
+        listed = (
+            self.facts.get("proposed", {}).get(rule["id"])
+            or self.facts["registered"].get(rule["id"])
+            or self.standings()
+        )
         return -listed.index(who) if who in listed else LAST
 
     def standings(self):
-        return sorted(self.units, key=lambda name: (self.units[name].bloc, rank_of(name, self.units, self.method) or -LAST))
+        return sorted(
+            self.units, key=lambda name: (self.units[name].bloc, rank_of(name, self.units, self.method) or -LAST)
+        )
 
     def pool_of(self, who, quota):
         """Return the bloc, and the group or unit, whose places *who* competes for."""
@@ -202,7 +226,11 @@ class Meeting:
         if quota.get("within") == "unit" or "by_class" in quota:
             return bloc, unit
         if quota.get("within") == "group":
-            groups = (name for name, members in self.facts["groups"].items() if unit in members and name not in quota["except_groups"])
+            groups = (
+                name
+                for name, members in self.facts["groups"].items()
+                if unit in members and name not in quota["except_groups"]
+            )
             return bloc, next(groups, None)
         if quota.get("within") == "all" or quota["order"] == "votes":
             return None, None
@@ -225,7 +253,9 @@ class Meeting:
         if quota.get("counted") == "before":
             return allowed(self.classes_without_quotas())
         if quota.get("counted") == "after" and rule["id"] in self.class_ids:
-            return max(n for n in range(len(candidates) + 1) if n <= allowed(self.classes_after_cut(rule, candidates, n)))
+            return max(
+                n for n in range(len(candidates) + 1) if n <= allowed(self.classes_after_cut(rule, candidates, n))
+            )
         return allowed(outcome.holders)
 
     def base(self, of, pool, candidates, holders):
@@ -284,7 +314,9 @@ class Meeting:
             (award,) = share["of"]
             leaders = [who for who, person in self.people.items() if who in holders[award] and person["leader"]]
             others = holders[award] - set(leaders)
-            while share["missed"] == "cut" and not reaches(share["non_leaders"], len(others), len(others) + len(leaders)):
+            while share["missed"] == "cut" and not reaches(
+                share["non_leaders"], len(others), len(others) + len(leaders)
+            ):
                 leaders.pop()
             holders = holders | {award: others | set(leaders)}
         return holders
@@ -317,7 +349,9 @@ class Meeting:
         floors = [{"weakest": {"of": level, "is": f">= {floor}"}} for level, floor in rule.get("floors", {}).items()]
         demands = [*floors, *rule.get("when", ())]
         reached = [unit for unit, name in outcome.classes.items() if name == rule["id"]]
-        candidates = [unit for unit in reached if unit in self.decided(*self.class_ids) or self.meets(unit, demands, {})]
+        candidates = [
+            unit for unit in reached if unit in self.decided(*self.class_ids) or self.meets(unit, demands, {})
+        ]
         for winners, unused in self.select(rule, candidates, outcome):
             lowered = {unit: self.class_below(rule) for unit in reached if unit not in winners}
             yield Outcome(outcome.holders | {rule["id"]: winners}, outcome.classes | lowered, unused)
@@ -334,5 +368,11 @@ class Meeting:
 
 def as_award(election):
     """Return an election as an award for those who passed its ballot, in the order of their votes."""
-    quota = {"at_most": election["seats"], "order": "votes", "ballot": election["ballot"], "ties": election["ties"], "unused": "lost"}
+    quota = {
+        "at_most": election["seats"],
+        "order": "votes",
+        "ballot": election["ballot"],
+        "ties": election["ties"],
+        "unused": "lost",
+    }
     return {"id": election["id"], "when": [{"passed": election["ballot"]}, *election.get("when", ())], "quota": quota}

@@ -25,4 +25,6 @@ def never_few(count: int) -> int:
 
 def seeded(count: int) -> settings:
     """Return the settings of a property with *count* examples, which the profile or `--hypothesis-seed` seeds."""
-    return settings(max_examples=count, deadline=None, report_multiple_bugs=False, suppress_health_check=list(HealthCheck))
+    return settings(
+        max_examples=count, deadline=None, report_multiple_bugs=False, suppress_health_check=list(HealthCheck)
+    )

@@ -23,7 +23,10 @@ def with_even_results(year, tape):
     covenant["contents"] = [even_content(content, covenant["combine"], tape) for content in covenant["contents"]]
     nodes = list(nodes_of(covenant))
     covenant["ranking"]["tie_breakers"].insert(0, {"points": tape.of(nodes)["id"]})
-    units = [{key: value for key, value in unit.items() if key not in ("slots", "targets", "profile", "post")} for unit in year.registrations["units"]]
+    units = [
+        {key: value for key, value in unit.items() if key not in ("slots", "targets", "profile", "post")}
+        for unit in year.registrations["units"]
+    ]
     rows = [row for row in year.rows if is_still_known(row["measure"], covenant)]
     for unit in units:
         rate = tape.of(RATES)
@@ -44,8 +47,15 @@ def even_content(content, around, tape):
     for drawn in nodes_of(content):
         # In a mean or a choice, one percentage means the same points.
         points = int(drawn["points"]) if combine == "sum" else 4
-        criteria.append(even_node(drawn, [around, combine], tape) | {"points": points, "rule": "core.percentage", "from": {"value": "rate"}})
-    return even_node(content, [around], tape) | {"points": standard_points(criteria, combine), "combine": combine, "criteria": criteria}
+        criteria.append(
+            even_node(drawn, [around, combine], tape)
+            | {"points": points, "rule": "core.percentage", "from": {"value": "rate"}}
+        )
+    return even_node(content, [around], tape) | {
+        "points": standard_points(criteria, combine),
+        "combine": combine,
+        "criteria": criteria,
+    }
 
 
 def even_node(drawn, around, tape):
@@ -55,7 +65,9 @@ def even_node(drawn, around, tape):
         treatments.append("rescale")
     if set(around) == {"sum"}:
         treatments.append("rescale_sheet")
-    return {key: drawn[key] for key in ("id", "title", "weight") if key in drawn} | {"not_applicable": tape.of(treatments)}
+    return {key: drawn[key] for key in ("id", "title", "weight") if key in drawn} | {
+        "not_applicable": tape.of(treatments)
+    }
 
 
 def with_probes(year, nodes):
@@ -67,8 +79,12 @@ def with_probes(year, nodes):
         conditions.append({"percent": {"of": node["id"], "is": ">= 75"}})
         conditions.append({"points": {"of": node["id"], "is": f"< {exact_text(Fraction(3, 4) * node['points'])}"}})
         failings.append({"percent": {"of": node["id"], "is": "< 50"}})
-        failings.append({"not": {"points": {"of": node["id"], "is": f">= {exact_text(Fraction(1, 2) * node['points'])}"}}})
+        failings.append(
+            {"not": {"points": {"of": node["id"], "is": f">= {exact_text(Fraction(1, 2) * node['points'])}"}}}
+        )
     for number, condition in enumerate(conditions):
-        policy["awards"].append({"id": f"{PROBE}-{number}", "title": f"Probe {number}", "when": [condition], "quota": {"at_most": "none"}})
+        policy["awards"].append(
+            {"id": f"{PROBE}-{number}", "title": f"Probe {number}", "when": [condition], "quota": {"at_most": "none"}}
+        )
     policy.setdefault("vetoes", []).append({"id": "weak", "title": "Weak", "when": [{"any": failings}]})
     return policy

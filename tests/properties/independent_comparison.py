@@ -40,9 +40,7 @@ def differences(writer: Writer, standings: cr.Standings) -> list[str]:
     """Return where the library and the independent scorer disagree."""
     units, ranks = score(writer.texts)
     stated = any(row[1].startswith("points:") for row in writer.rows)
-    found = [
-        f"{unit.name} {what}" for unit in units for what in _apart(unit, standings[unit.name].card)
-    ]
+    found = [f"{unit.name} {what}" for unit in units for what in _apart(unit, standings[unit.name].card)]
     if any(unit.pending for unit in units):
         if writer.treatments == ("pending",) and not stated:
             found += _beyond(writer, standings)

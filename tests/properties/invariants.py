@@ -145,8 +145,12 @@ def values_are_validated(run, tape):
     One impossible value is put in: reported, merged, computed, agreed, or a part above its whole.
     """
     possible = possible_total_range(run.bloc)
-    overruled = {row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))}
-    if not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year):  # `possible_total_range` assumes no decision and no forfeit
+    overruled = {
+        row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))
+    }
+    if (
+        not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year)
+    ):  # `possible_total_range` assumes no decision and no forfeit
         for result in run.standings:
             if result.card.is_classified:
                 assert result.card.total.within(possible), f"total outside the covenant: {result} {possible}"
@@ -203,13 +207,17 @@ def with_part_over_whole(year, unit):
 
 def with_award(year, condition, **keys):
     awards = deepcopy(year.awards)
-    awards["awards"].append({"id": "extra", "title": "Extra", "when": [condition], "quota": {"at_most": "none"}, **keys})
+    awards["awards"].append(
+        {"id": "extra", "title": "Extra", "when": [condition], "quota": {"at_most": "none"}, **keys}
+    )
     return evolve(year, awards=awards)
 
 
 def with_bystander(run, tape):
     year = run.year
-    signed = {key: value for key, value in run.units[0].items() if key in ("slots", "targets", "profile", "bloc", "post")}
+    signed = {
+        key: value for key, value in run.units[0].items() if key in ("slots", "targets", "profile", "bloc", "post")
+    }
     bystander = {"unit": "bystander", "title": "Ngoài cuộc", **signed}
     periods = year.covenant.get("periods", ())
     criteria = [node for node in nodes_of(year.covenant) if "criteria" not in node]
@@ -258,7 +266,9 @@ def in_another_order(year, dice):
     registrations = year.registrations | {"units": units if is_listed else shuffled(units)}
     sources = {name: in_another_order(source, dice) for name, source in year.sources.items()}
     year = evolve(year, links=linked_years.reversed_links(year.links), sources=sources)
-    return evolve(year, registrations=registrations, awards=awards, rows=shuffled(year.rows), tasks=shuffled(year.tasks))
+    return evolve(
+        year, registrations=registrations, awards=awards, rows=shuffled(year.rows), tasks=shuffled(year.tasks)
+    )
 
 
 def order_changes_nothing(run, tape):
@@ -324,7 +334,10 @@ def corrections_equal_one_stage(run, tape):
     """A correction that changes and withdraws rows gives what the same year gives when it is written as one stage."""
     year = evolve(run.year, covenant=run.year.covenant | {"corrects": {"council": "final"}})
     if year.links:  # a link that names its stages must name the correction too
-        figures = {name: link | {"stages": ["final", "council"]} if "stages" in link else link for name, link in year.links["figures"].items()}
+        figures = {
+            name: link | {"stages": ["final", "council"]} if "stages" in link else link
+            for name, link in year.links["figures"].items()
+        }
         year = evolve(year, links=year.links | {"figures": figures})
     decisions = [row for row in year.rows if ":" in row["measure"] and not row["measure"].startswith("self_score:")]
     withdrawn = [row for row in decisions if tape.one_in(2)]
@@ -341,7 +354,11 @@ def corrections_equal_one_stage(run, tape):
     correction += [row | {"value": tape.of(("no", "Không")), "note": ""} for row in (*withdrawn, *mistaken)]
     if not correction:
         return
-    both = evolve(first, rows=[*(row | {"stage": "final"} for row in first.rows), *(row | {"stage": "council"} for row in correction)], tasks=[row | {"stage": "final"} for row in year.tasks])
+    both = evolve(
+        first,
+        rows=[*(row | {"stage": "final"} for row in first.rows), *(row | {"stage": "council"} for row in correction)],
+        tasks=[row | {"stage": "final"} for row in year.tasks],
+    )
     corrected = Run(both, stage="council")
     assert_same(expected.outcome, corrected.outcome, "correction differs")
 
@@ -362,9 +379,17 @@ def run_if_valid(year):
 def other_figures(run, tape):
     """Return some rows with the figure of another unit. Rejected figures stay, since a new one ends the rejection."""
     figures = [row for row in run.year.rows if ":" not in row["measure"] and row["value"] != ""]
-    rejected = {(row["unit"], row["measure"].removeprefix("invalid:")) for row in run.year.rows if row["measure"].startswith("invalid:")}
+    rejected = {
+        (row["unit"], row["measure"].removeprefix("invalid:"))
+        for row in run.year.rows
+        if row["measure"].startswith("invalid:")
+    }
     last = {row["measure"]: row["value"] for row in figures}
-    return [row | {"value": last[row["measure"]]} for row in figures if (row["unit"], row["measure"]) not in rejected and tape.one_in(4)]
+    return [
+        row | {"value": last[row["measure"]]}
+        for row in figures
+        if (row["unit"], row["measure"]) not in rejected and tape.one_in(4)
+    ]
 
 
 def agreed_by_mistake(run, tape):
@@ -447,7 +472,14 @@ def scores_of(table):
     return scores
 
 
-ROUTES = {"folder": by_folder, "names": by_names, "form": by_form, "frame": by_frame, "batch": by_batch, "workbook": by_workbook}
+ROUTES = {
+    "folder": by_folder,
+    "names": by_names,
+    "form": by_form,
+    "frame": by_frame,
+    "batch": by_batch,
+    "workbook": by_workbook,
+}
 
 
 def input_is_never_ignored(run, tape):
@@ -464,12 +496,19 @@ def stray_input(run):
     if year.links:
         yield from linked_years.stray_links(run)
     yield "unknown measure", with_rows(year, report_row(first, "nowhere", "1"))
-    numeric = [(name, measure["low"]) for name, measure in year.covenant["measures"].items() if "low" in measure and "rule" not in measure]
+    numeric = [
+        (name, measure["low"])
+        for name, measure in year.covenant["measures"].items()
+        if "low" in measure and "rule" not in measure
+    ]
     for unit in run.units:
         for period in year.covenant.get("periods", ()):
             if numeric and not existed(unit, period):
                 name, value = numeric[0]
-                yield "figure of an idle period", with_rows(year, report_row(unit["unit"], f"{name}@{period['id']}", value))
+                yield (
+                    "figure of an idle period",
+                    with_rows(year, report_row(unit["unit"], f"{name}@{period['id']}", value)),
+                )
     if not year.awards:
         return
     awards = deepcopy(year.awards)
@@ -529,10 +568,14 @@ def exemptions_are_neutral(run, tape):
     unit = tape.of(assessed_units(plain))["unit"]
     periods = ["", *(f"@{period['id']}" for period in year.covenant.get("periods", ()))]
     marks = {tape.of(nodes)["id"] + tape.of(periods) for _ in range(1 + tape.below(2))}
-    exempt = Run(with_rows(year, *(report_row(unit, f"not_applicable:{mark}", "yes", "miễn") for mark in sorted(marks))))
+    exempt = Run(
+        with_rows(year, *(report_row(unit, f"not_applicable:{mark}", "yes", "miễn") for mark in sorted(marks)))
+    )
     before = plain.standings[unit].card
     after = exempt.standings[unit].card
-    if not after.is_classified or any((total is None) != (after.periods[name] is None) for name, total in before.periods.items()):
+    if not after.is_classified or any(
+        (total is None) != (after.periods[name] is None) for name, total in before.periods.items()
+    ):
         return  # nothing is left of the year or of a period, which is a leave
     if after.unrounded == before.unrounded:
         assert_same(plain.outcome, exempt.outcome, f"exemption decided, {marks}")
@@ -550,7 +593,12 @@ def filled_forms_decide_all(run, tape):
     if not year.reports:
         return
     blank = load_without_lints(evolve(year, rows=[], tasks=[]))
-    asked = {(unit, row.key) for unit in Vocabulary.of(blank).reporters for page in cr.questions(blank, unit) for row in page.rows}
+    asked = {
+        (unit, row.key)
+        for unit in Vocabulary.of(blank).reporters
+        for page in cr.questions(blank, unit)
+        for row in page.rows
+    }
     rows = [row for row in year.rows if ":" in row["measure"] or (row["unit"], row["measure"]) in asked]
     filled = Run(evolve(year, rows=rows))
     assert_same(run.outcome, filled.outcome, "the form lacks a figure")

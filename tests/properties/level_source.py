@@ -81,7 +81,12 @@ POINTS = (
     "(8 if set(ALL) <= SOME else 2)", "(3 if SOME.issuperset(ALL) else 0)", "{PAIR: 9}.get((a, b), 0)",
     "len(list(itertools.groupby(ALL)))", "(4 if a == b else 0)", "list(ALL).count(ONE)",
 )  # fmt: skip
-OPENINGS = ("", "", "if a == FIRST:\n        return 0\n    ", "if share > 97.5 and b != SECOND:\n        return 1\n    ")
+OPENINGS = (
+    "",
+    "",
+    "if a == FIRST:\n        return 0\n    ",
+    "if share > 97.5 and b != SECOND:\n        return 1\n    ",
+)
 ENDINGS = ("", "", " * (share > 40)", " + pick(OTHERS, other)", " + (mode == 'strict')")
 TABLE = Table(("value",), (Row((Band.parse(">= 3", Fraction),), Fraction(2)),), Fraction(1))
 

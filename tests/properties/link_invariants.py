@@ -3,13 +3,7 @@
 from copy import deepcopy
 
 from attrs import evolve
-from tests.properties.invariants import (
-    INVARIANTS,
-    Run,
-    assert_same,
-    is_diagnosed,
-    stages_stay_apart,
-)
+from tests.properties.invariants import INVARIANTS, Run, assert_same, is_diagnosed, stages_stay_apart
 from tests.properties.linked_years import with_source
 
 from covenant_rules.testing.years.links import SOURCE_NAME
@@ -39,7 +33,9 @@ def renumbering_changes_nothing(run, tape):
     units = [unit["unit"] for unit in source.registrations["units"]]
     step = 1 + tape.below(len(units) - 1)
     ids = dict(zip(units, units[step:] + units[:step], strict=True))
-    parts = {name: with_ids(getattr(source, name), ids) for name in ("covenant", "registrations", "awards", "rows", "tasks")}
+    parts = {
+        name: with_ids(getattr(source, name), ids) for name in ("covenant", "registrations", "awards", "rows", "tasks")
+    }
     links = deepcopy(run.year.links)
     linked = links["sources"][SOURCE_NAME]
     linked["match"] = with_ids(linked.get("match", {}), ids)

@@ -20,7 +20,10 @@ def with_link(year, measure, **keys):
 
 def units_with_results(run):
     """Return who has each result at the source; a report that is still out may take a unit off that list."""
-    return [{key: set(column.values) for key, column in extract.columns.items()} for extract in run.bloc.links.extracts.values()]
+    return [
+        {key: set(column.values) for key, column in extract.columns.items()}
+        for extract in run.bloc.links.extracts.values()
+    ]
 
 
 def with_impossible_link(year):

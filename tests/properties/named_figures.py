@@ -22,10 +22,7 @@ def without_shortcuts():
 
 @contextmanager
 def as_a_table():
-    with (
-        without_shortcuts(),
-        patch.object(evaluation, "cells_of_figures", lambda *_: None),
-    ):
+    with without_shortcuts(), patch.object(evaluation, "cells_of_figures", lambda *_: None):
         yield
 
 
@@ -49,9 +46,7 @@ def compare_ways(bloc, unit, series):
     with as_a_table():
         expected = [outcome(bloc, figures, unit) for figures in series]
     with without_shortcuts():
-        assert [outcome(bloc, figures, unit) for figures in series] == expected, (
-            "direct cells differ"
-        )
+        assert [outcome(bloc, figures, unit) for figures in series] == expected, "direct cells differ"
     deferring = patch.object(repeated_figures, "computed_card", wraps=repeated_figures.computed_card)
     with patch.object(repeated_figures, "MANY_CALLS", 1), deferring as shortcut:
         assert [outcome(bloc, figures, unit) for figures in series] == expected, "shortcut differs"
@@ -71,17 +66,8 @@ def varied(figures, bloc, random):
     ends = [end for end in (quantity.range.low, quantity.range.high) if end is not None]
     choices = [as_a_program_has(end, quantity) for end in ends]
     if quantity.unit not in UNITS_IN_WORDS:
-        near = [
-            Fraction(str(figures[key])) + step
-            for step in (-1, 1, Fraction(1, 10), Fraction(1, 1000))
-        ]
-        choices += [
-            *map(float, near),
-            *(float(end + step) for end in ends for step in (-1, 1)),
-            0,
-            0.9,
-            True,
-        ]
+        near = [Fraction(str(figures[key])) + step for step in (-1, 1, Fraction(1, 10), Fraction(1, 1000))]
+        choices += [*map(float, near), *(float(end + step) for end in ends for step in (-1, 1)), 0, 0.9, True]
     return figures | {key: random.choice(choices)}
 
 
@@ -94,17 +80,11 @@ def by_names(run, _folder):
         report = run.bloc.at(run.standings.stage).get(result.unit)
         if report is None or not report.values:
             continue
-        quantities = {
-            key: run.bloc.covenant.measures[key.partition("@")[0]].quantity for key in report.values
-        }
+        quantities = {key: run.bloc.covenant.measures[key.partition("@")[0]].quantity for key in report.values}
         if report == cr.Report(report.unit, report.stage, report.values, notes=report.notes):
             exact = {key: report_value_text(value, quantities[key]) for key, value in report.values.items()}
-            assert cr.evaluate(run.bloc, exact, unit=result.unit).range == result.card.total, (
-                "evaluate differs"
-            )
-        figures = {
-            key: as_a_program_has(value, quantities[key]) for key, value in report.values.items()
-        }
+            assert cr.evaluate(run.bloc, exact, unit=result.unit).range == result.card.total, "evaluate differs"
+        figures = {key: as_a_program_has(value, quantities[key]) for key, value in report.values.items()}
         series = [figures, figures, *(varied(figures, alone, random) for _ in range(VARIATIONS))]
         answered += compare_ways(alone, result.unit, series)
     return answered

@@ -31,7 +31,18 @@ def scored(bloc):
 def numbers_of(card):
     """Return everything that a scorecard says in numbers, whatever the order of its parts."""
     nodes = {k: (s.points, s.bonus, s.penalty) for k, s in {**card.contents, **card.criteria}.items()}
-    return card.unit, card.status, card.total, card.unrounded, card.bonus, card.penalty, nodes, dict(card.lines), set(card.vetoes), set(card.missing)
+    return (
+        card.unit,
+        card.status,
+        card.total,
+        card.unrounded,
+        card.bonus,
+        card.penalty,
+        nodes,
+        dict(card.lines),
+        set(card.vetoes),
+        set(card.missing),
+    )
 
 
 def by_unit(bloc):
@@ -137,9 +148,17 @@ def capped_levels(card, covenant):
         if key in card.stated or key in unscored or node.not_applicable is not None:
             continue
         stage = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
-        floor, ceiling = (None if cap is None else rounded_at(covenant, stage, cap) for cap in (node.limits.floor, node.limits.ceiling))
+        floor, ceiling = (
+            None if cap is None else rounded_at(covenant, stage, cap)
+            for cap in (node.limits.floor, node.limits.ceiling)
+        )
         score = card.score(key)
-        yield evolve(node.limits, floor=floor, ceiling=ceiling), score.points.exact, score.bonus.exact, score.penalty.exact
+        yield (
+            evolve(node.limits, floor=floor, ceiling=ceiling),
+            score.points.exact,
+            score.bonus.exact,
+            score.penalty.exact,
+        )
 
 
 def bounds_of(line, rounding):
@@ -179,10 +198,14 @@ def covenant_around(criterion, measures):
 
 def year_of_rounded_parts(tape):
     """Return a year whose award, bonus and penalty are rounded to whole points below a cap of the covenant."""
-    lines = [{effect: "core.full", "points": Fraction(1 + tape.below(16), 4)} for effect in ("award", "bonus", "penalty")]
+    lines = [
+        {effect: "core.full", "points": Fraction(1 + tape.below(16), 4)} for effect in ("award", "bonus", "penalty")
+    ]
     covenant = covenant_around({"id": "1.1", "title": "Parts", "points": lines[0]["points"], "lines": lines}, {})
     covenant["rounding"] = {"decimals": 0, "mode": tape.of(ROUNDING_MODES), "at": tape.of(("criterion", "content"))}
     cap = tape.number(0, 2)
-    covenant["limits"] = tape.of(({"bonus": cap}, {"penalty": cap}, {"bonus": cap, "penalty": cap}, {"net": {"low": -cap, "high": cap}}))
+    covenant["limits"] = tape.of(
+        ({"bonus": cap}, {"penalty": cap}, {"bonus": cap, "penalty": cap}, {"net": {"low": -cap, "high": cap}})
+    )
     registrations = {"covenant": covenant["covenant"], "units": [{"unit": "a", "title": "A"}]}
     return BlocYear(covenant, registrations, None, [], [], core())

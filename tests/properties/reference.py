@@ -143,9 +143,7 @@ class Year:
             gone = [c for c in content.criteria if c.id in self.absent]
             removed = sum(c.points for c in gone if c.not_applicable is NotApplicable.RESCALE)
             dropped = sum(
-                c.points
-                for c in gone
-                if c.not_applicable in (NotApplicable.DROP, NotApplicable.RESCALE_SHEET)
+                c.points for c in gone if c.not_applicable in (NotApplicable.DROP, NotApplicable.RESCALE_SHEET)
             )
             total = self.scale(total, sum(c.points for c in content.criteria) - dropped, removed)
         total = self.rounded(limited(total, content.limits), Stage.CONTENT)

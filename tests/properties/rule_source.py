@@ -74,9 +74,7 @@ def rule(share: Share, done: Count, due: Count, change: Change, hard: Answer, le
          *, target: Target, points: Points) -> RESULT:
 """
 THRESHOLDS = (0, 1, 2, 10, 50, 90)
-_NEAR = sorted(
-    {limit + step for limit in THRESHOLDS for step in (0, Fraction(1, 10), Fraction(-1, 10))}
-)
+_NEAR = sorted({limit + step for limit in THRESHOLDS for step in (0, Fraction(1, 10), Fraction(-1, 10))})
 EVIDENCE = {
     "share": [*(value for value in _NEAR if value >= 0), 100],
     "done": [0, 1, 2, 3, 9, 10, 11, 50],
@@ -180,12 +178,8 @@ class Writer:
         return function_of(ast.unparse(_Exact().visit(ast.parse(text))))
 
     def _text(self):
-        statements = [
-            self.form(STATEMENTS, DOUBTFUL_STATEMENTS, 2) for _ in range(self.dice.randrange(3))
-        ]
-        lines = "\n".join(
-            ["total = Fraction(0)", *statements, self.expand("return R", 3)]
-        ).splitlines()
+        statements = [self.form(STATEMENTS, DOUBTFUL_STATEMENTS, 2) for _ in range(self.dice.randrange(3))]
+        lines = "\n".join(["total = Fraction(0)", *statements, self.expand("return R", 3)]).splitlines()
         return HEADER.replace("RESULT", self.result) + "".join(f"    {line}\n" for line in lines)
 
     def form(self, sound, doubtful, depth):
@@ -198,9 +192,7 @@ class Writer:
         parts = []
         for before, letter, after in zip(padded, form, padded[2:], strict=False):
             stands_alone = not before.isalpha() and not after.isalpha()
-            parts.append(
-                self.part(letter, depth - 1) if stands_alone and letter in "NCFKDR" else letter
-            )
+            parts.append(self.part(letter, depth - 1) if stands_alone and letter in "NCFKDR" else letter)
         return "".join(parts)
 
     def part(self, letter, depth):
@@ -215,11 +207,7 @@ class Writer:
         if letter == "R":
             return self.expand(self.dice.choice(RESULTS[self.result]), depth + 1)
         if letter == "C":
-            return (
-                self.form(CONDITIONS, DOUBTFUL_CONDITIONS, depth)
-                if depth >= 0
-                else self.expand("(F >= K)", 0)
-            )
+            return self.form(CONDITIONS, DOUBTFUL_CONDITIONS, depth) if depth >= 0 else self.expand("(F >= K)", 0)
         if depth <= 0 or self.dice.random() < 0.25:
             return self.expand(self.dice.choice(["F", "F", "K", "total", "target"]), 0)
         return self.form(NUMBERS, DOUBTFUL_NUMBERS, depth)
@@ -267,16 +255,8 @@ def judge(seed):
     meant = writer.meant()
     for _ in range(2):
         settings = draw(writer.dice, SETTINGS)
-        formula = substitute(
-            rule.reading.formula({}), {name: Constant(v) for name, v in settings.items()}
-        )
-        _compare(
-            meant,
-            formula,
-            settings,
-            writer,
-            f"seed {seed}\n{source[source.index('def rule') :]}",
-        )
+        formula = substitute(rule.reading.formula({}), {name: Constant(v) for name, v in settings.items()})
+        _compare(meant, formula, settings, writer, f"seed {seed}\n{source[source.index('def rule') :]}")
         figures = draw(writer.dice, EVIDENCE).values()
         assert as_meant(function)(*map(float, figures), **settings) == meant(*figures, **settings), source
     return "equal"
@@ -301,11 +281,7 @@ def _compare(function, formula, settings, writer, shown):
         if name == "share" or writer.dice.random() < 0.1:
             assert all(map(tight_range(formula, known).contains, results)), (name, figures, shown)
             sign = direction(formula, name, known).value
-            assert sign is None or results == sorted(results, reverse=sign < 0), (
-                name,
-                figures,
-                shown,
-            )
+            assert sign is None or results == sorted(results, reverse=sign < 0), (name, figures, shown)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,13 @@ def mixed(drawing, names):
 
 def one_quota(drawing, names):
     """Return a flag with a number of places, for which all units compete by their points."""
-    quota = {"at_most": drawing.tape.of((1, 2, 3)), "within": "all", "order": "points", "ties": drawing.tape.of(TIES), "unused": "lost"}
+    quota = {
+        "at_most": drawing.tape.of((1, 2, 3)),
+        "within": "all",
+        "order": "points",
+        "ties": drawing.tape.of(TIES),
+        "unused": "lost",
+    }
     flag = {"id": "flag", "title": "Flag", "when": [], "quota": quota}
     return {"covenant": COVENANT["covenant"], "compare": "rounded", "awards": [flag]}
 
@@ -31,21 +37,36 @@ def lower_limits(drawing, names):
         "compare": "rounded",
         "vetoed": "poor",
         "classes": [
-            {"id": "good", "title": "Good", "points": ">= 7", "floors": {"criteria": 25}, "quota": share, "otherwise": "next"},
+            {
+                "id": "good",
+                "title": "Good",
+                "points": ">= 7",
+                "floors": {"criteria": 25},
+                "quota": share,
+                "otherwise": "next",
+            },
             {"id": "fair", "title": "Fair", "points": "4 ..< 7"},
             {"id": "poor", "title": "Poor", "points": "< 4"},
         ],
         "awards": [
             {"id": "flag", "title": "Flag", "when": [{"rank": 1}, {"class": "good"}], "quota": first},
             {"id": "letter", "title": "Letter", "when": [{"points": ">= 5"}], "quota": two_best},
-            {"id": "praise", "title": "Praise", "when": [{"any": [{"class": ["good", "fair"]}, {"rank": "<= 2"}]}], "quota": NO_LIMIT},
+            {
+                "id": "praise",
+                "title": "Praise",
+                "when": [{"any": [{"class": ["good", "fair"]}, {"rank": "<= 2"}]}],
+                "quota": NO_LIMIT,
+            },
         ],
     }
 
 
 def steps_without_bonus(drawing, names):
     """Return an award for each whole point of the exact total without bonus."""
-    awards = [{"id": f"from-{n}", "title": f"From {n}", "when": [{"without_bonus": f">= {n}"}], "quota": NO_LIMIT} for n in range(10)]
+    awards = [
+        {"id": f"from-{n}", "title": f"From {n}", "when": [{"without_bonus": f">= {n}"}], "quota": NO_LIMIT}
+        for n in range(10)
+    ]
     return {"covenant": COVENANT["covenant"], "compare": "exact", "awards": awards}
 
 

@@ -32,7 +32,15 @@ LINES = [
     {"veto": "core.if_any", "with": {"lose": 1}, "from": {"count": "scandals"}},
 ]
 TARGET = {"id": "1.1", "title": "Own target", "points": 4, "registered": SLOT, "limits": {"bonus": BONUS_CAP}}
-MEETINGS = {"id": "1.2", "title": "Meetings", "points": 2, "not_applicable": "drop", "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "meetings"}}
+MEETINGS = {
+    "id": "1.2",
+    "title": "Meetings",
+    "points": 2,
+    "not_applicable": "drop",
+    "rule": "core.per_case",
+    "with": {"each": 1},
+    "from": {"count": "meetings"},
+}
 FILES = {"id": "2.1", "title": "Files", "points": 4, "lines": LINES, "limits": {"floor": 0}}
 COVENANT = {
     "covenant": COVENANT_ID,
@@ -41,7 +49,9 @@ COVENANT = {
     "year": {"from": "2026-01-01", "to": "2026-12-31"},
     "when_missing": "pending",
     "combine": "sum",
-    "measures": {name: {"title": f"Count of {name}", "unit": "count", "low": 0, "high": high} for name, high in HIGHEST.items()},
+    "measures": {
+        name: {"title": f"Count of {name}", "unit": "count", "low": 0, "high": high} for name, high in HIGHEST.items()
+    },
     "contents": [
         {"id": "1", "title": "Tasks", "points": 6, "criteria": [TARGET, MEETINGS]},
         {"id": "2", "title": "Service", "points": 4, "criteria": [FILES]},
@@ -100,7 +110,9 @@ class SmallYear:
 
     def completions(self):
         """Yield the year with every combination of values of its missing figures."""
-        missing = [(name, measure) for name, body in self.bodies.items() for measure in HIGHEST if measure not in body.figures]
+        missing = [
+            (name, measure) for name, body in self.bodies.items() for measure in HIGHEST if measure not in body.figures
+        ]
         for values in product(*(range(HIGHEST[measure] + 1) for _, measure in missing)):
             year = self
             for (name, measure), value in zip(missing, values, strict=True):
@@ -117,8 +129,18 @@ def states_of(conclusions):
 
 
 def registration_of(name, body):
-    filling = {"title": "Result", "indicator": {"figure": "result", "better": body.better}, "with": {"target": body.target}}
-    unit = {"unit": name, "title": f"Unit {name}", "bloc": body.bloc, "active": {"from": body.since}, "slots": {"1.1": filling}}
+    filling = {
+        "title": "Result",
+        "indicator": {"figure": "result", "better": body.better},
+        "with": {"target": body.target},
+    }
+    unit = {
+        "unit": name,
+        "title": f"Unit {name}",
+        "bloc": body.bloc,
+        "active": {"from": body.since},
+        "slots": {"1.1": filling},
+    }
     if not body.is_ranked:
         unit |= {"ranked": False, "because": "A special unit"}
     return unit

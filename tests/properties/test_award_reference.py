@@ -43,7 +43,9 @@ def test_a_veto_on_a_named_condition_spares_the_exempt(year, is_negated):
     if is_negated:
         band = ">= 100"
         veto = {"not": veto}
-    year.policy["conditions"] = [{"id": "meetings", "title": "Meetings", "when": [{"percent": {"of": "1.2", "is": band}}]}]
+    year.policy["conditions"] = [
+        {"id": "meetings", "title": "Meetings", "when": [{"percent": {"of": "1.2", "is": band}}]}
+    ]
     year.policy["vetoes"] = [{"id": "absent", "title": "Absent", "when": [veto]}]
     year.policy["awards"][0]["quota"] = NO_LIMIT
     conclusions = year.conclude()
@@ -123,7 +125,9 @@ def assert_within_the_completions(year):
             assert compared_total(result, year).contains(meeting.units[result.unit].numbers["points", ""])
             rank = rank_of(result.unit, meeting.units, meeting.method)
             assert rank is None or result.position.best <= rank <= result.position.worst
-    assert_nothing_is_guessed(states_of(conclusions), [outcome for meeting in meetings for outcome in meeting.outcomes()])
+    assert_nothing_is_guessed(
+        states_of(conclusions), [outcome for meeting in meetings for outcome in meeting.outcomes()]
+    )
 
 
 def assert_nothing_is_guessed(states, outcomes):

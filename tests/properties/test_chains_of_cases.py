@@ -28,7 +28,9 @@ def drawn_chain(seed, words=("and",)):
     cases = []
     for share in SHARES[: chance.choice([2, 2, 3])]:
         figures = chance.sample(FIGURES, chance.choice([2, 3]))
-        first, *others = (f"{figure} {chance.choice(['>=', '>=', '>', '<'])} {chance.choice([50, 70, 90])}" for figure in figures)
+        first, *others = (
+            f"{figure} {chance.choice(['>=', '>=', '>', '<'])} {chance.choice([50, 70, 90])}" for figure in figures
+        )
         cases.append((first + "".join(f" {chance.choice(words)} {test}" for test in others), share))
     if chance.random() < 0.5:
         body = "    return points * (" + "".join(f"{share} if {test} else " for test, share in cases) + "0)\n"

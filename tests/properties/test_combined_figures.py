@@ -14,11 +14,7 @@ pytestmark = pytest.mark.bulk
 
 WAYS = ("sum", "mean", "minimum", "maximum")
 MEASURE = {"title": "Files", "unit": "number", "low": 0, "high": 1000, "decimals": 4}
-POINT_FOR_EACH = {
-    "rule": "core.proportional",
-    "with": {"target": 1000, "exceed": "stop"},
-    "from": {"actual": "files"},
-}
+POINT_FOR_EACH = {"rule": "core.proportional", "with": {"target": 1000, "exceed": "stop"}, "from": {"actual": "files"}}
 
 
 def covenant(measure, criterion=POINT_FOR_EACH, **keys):

@@ -53,7 +53,9 @@ def with_target(target, better="higher", decimals=None):
 @example((2, 3), 100)
 def test_a_quotient_earns_its_points_on_every_route(quotient, scale):
     part, whole = quotient
-    covenant = cr.covenant_of("Covenant", [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})])
+    covenant = cr.covenant_of(
+        "Covenant", [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})]
+    )
     hundredths = (20000 * part + whole) // (2 * whole)
 
     assert_earns(covenant, forms(part, whole, scale), Fraction(hundredths, 100))
@@ -85,17 +87,10 @@ def test_declared_decimals_hold(figure):
 
 @pytest.mark.parametrize(
     ("digits", "points"),
-    [
-        ("57.9999999999999", 10),
-        ("57.999999999999990", 10),
-        ("57.99999999999", 0),
-        ("57.999999999", 0),
-    ],
+    [("57.9999999999999", 10), ("57.999999999999990", 10), ("57.99999999999", 0), ("57.999999999", 0)],
 )
 def test_the_value_decides_and_not_its_spelling(digits, points):
-    assert_earns(
-        with_target(58), [digits, float(digits), Decimal(digits), Fraction(digits)], points
-    )
+    assert_earns(with_target(58), [digits, float(digits), Decimal(digits), Fraction(digits)], points)
 
 
 @pytest.mark.parametrize("decimals", [None, 2])
@@ -104,9 +99,7 @@ def test_a_difference_on_its_target_meets_it(decimals):
 
 
 QUANTITIES = st.builds(
-    cr.Quantity,
-    st.sampled_from(["percent", "number"]),
-    decimals=st.sampled_from([None, 0, 2, 10, 15, 18]),
+    cr.Quantity, st.sampled_from(["percent", "number"]), decimals=st.sampled_from([None, 0, 2, 10, 15, 18])
 )
 FRACTIONS = st.fractions(-100, 100, max_denominator=100_000)
 NOISE = st.integers(-3000, 3000).map(lambda count: Fraction(count, 10**15))
@@ -121,9 +114,7 @@ def test_a_typed_number_is_never_moved(quantity, digits, decimals):
 
 @given(QUANTITIES, FRACTIONS, st.lists(NOISE, min_size=2, max_size=6))
 # This fraction lies within the noise of a number that a person could type.
-@example(
-    cr.Quantity("number", decimals=15), Fraction(10, 99_999), [Fraction(-5, 10**14), Fraction(0)]
-)
+@example(cr.Quantity("number", decimals=15), Fraction(10, 99_999), [Fraction(-5, 10**14), Fraction(0)])
 def test_reading_keeps_the_order_and_is_final(quantity, fraction, noises):
     numbers = sorted([round(fraction, 9), *(round(fraction, 16) + noise for noise in noises)])
     values = [fit_to_quantity(number, quantity) for number in numbers]
@@ -139,9 +130,7 @@ def test_a_difference_of_two_rates_is_exact(before, after, decimals):
     fall = before / 100 - after / 100
     quantity = cr.Quantity("percent", decimals=decimals)
 
-    assert {quantity.accept(form) for form in (fall, repr(fall), Decimal(fall))} == {
-        Fraction(before - after, 100)
-    }
+    assert {quantity.accept(form) for form in (fall, repr(fall), Decimal(fall))} == {Fraction(before - after, 100)}
 
 
 def test_a_scale_does_not_enlarge_the_noise():
@@ -150,9 +139,7 @@ def test_a_scale_does_not_enlarge_the_noise():
         "x", "Revenue", 10, rule="core.target_met", with_={"target": 8 * 10**8, "better": "higher"}
     )
 
-    assert_earns(
-        cr.covenant_of("Covenant", [criterion], measures={"x": money}), [f"{99.35 - 98.55} tỷ"], 10
-    )
+    assert_earns(cr.covenant_of("Covenant", [criterion], measures={"x": money}), [f"{99.35 - 98.55} tỷ"], 10)
 
 
 @pytest.mark.parametrize(("part", "whole"), [(2, 3), (11, 12), (123_457, 999_983)])
@@ -172,9 +159,7 @@ def test_two_counts_meet_their_computed_rate_on_every_route(part, whole, fewer, 
     row = {"unit": "a", "done": part - fewer, "due": whole}
     for target in forms(part, whole):
         units = [{"unit": "a", "title": "A", "targets": {"1": {"target": target}}}]
-        bloc = cr.load(
-            covenant, registrations={"covenant": "covenant", "units": units}, reports=[row]
-        )
+        bloc = cr.load(covenant, registrations={"covenant": "covenant", "units": units}, reports=[row])
         assert cr.verify(cr.record(bloc)).standings["a"].total == points, repr(target)
         if not isinstance(target, Fraction):
             frame = pl.DataFrame([{**row, "target:1.target": target}])
@@ -183,19 +168,36 @@ def test_two_counts_meet_their_computed_rate_on_every_route(part, whole, fewer, 
 
 def test_a_large_sum_of_floats_is_forgiven_on_every_route():
     money = cr.Measure("Revenue", "money", low=0, high=10**12)
-    criterion = cr.Criterion("x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"})
+    criterion = cr.Criterion(
+        "x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"}
+    )
     digits = "11999999999.999998"
 
-    assert_earns(cr.covenant_of("Covenant", [criterion], measures={"x": money}), [float(digits), Decimal(digits), digits], 10)
+    assert_earns(
+        cr.covenant_of("Covenant", [criterion], measures={"x": money}), [float(digits), Decimal(digits), digits], 10
+    )
 
 
 @pytest.mark.parametrize("better", ["higher", "lower"])
 def test_units_meet_the_computed_targets_of_their_slots(better):
     rate = cr.Measure("Rate", "percent", low=0, high=100, decimals=15)
-    covenant = cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))], measures={"x": rate})
+    covenant = cr.covenant_of(
+        "Covenant", [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))], measures={"x": rate}
+    )
     figures = [*forms(1, 3), *forms(1, 7)]
     units = [
-        m.Registration(unit, f"Unit {unit}", slots={"1": m.Filling(title="Rate", rule="core.target_met", with_={"target": figure, "better": better}, from_={"actual": "x"})})
+        m.Registration(
+            unit,
+            f"Unit {unit}",
+            slots={
+                "1": m.Filling(
+                    title="Rate",
+                    rule="core.target_met",
+                    with_={"target": figure, "better": better},
+                    from_={"actual": "x"},
+                )
+            },
+        )
         for unit, figure in enumerate(figures)
     ]
     rows = [{"unit": unit, "x": figure} for unit, figure in enumerate(figures)]

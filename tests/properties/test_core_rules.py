@@ -46,7 +46,11 @@ SETTINGS = {
     "grid": {"table": [{"< 1": {"< 2": 1, ">= 2": 2}, ">= 1": {"> 0": 3}, "otherwise": 4}]},
     "yes_no": {"yes": [5], "no": [-1, 2]},
     "levels": {"levels": [{"none": 1, "some": 2, "full": 5}]},
-    "decision": {"rows": [[{"when": {"a": ">= 1", "b": "< 2"}, "points": 5}, {"when": {"a": "> 0"}, "points": 2}, {"otherwise": 1}]]},
+    "decision": {
+        "rows": [
+            [{"when": {"a": ">= 1", "b": "< 2"}, "points": 5}, {"when": {"a": "> 0"}, "points": 2}, {"otherwise": 1}]
+        ]
+    },
     "graded": {"step": [JUST]},
     "percent_deduction": {"each": [0, 25, 30, 100]},
     "percentage": {},
@@ -66,7 +70,9 @@ MEASURES = {
 }
 
 
-@pytest.mark.parametrize("name", sorted({rule.removeprefix("core.") for rule in core().rules} | RULES.keys() | {"exceed_relative@2"}))
+@pytest.mark.parametrize(
+    "name", sorted({rule.removeprefix("core.") for rule in core().rules} | RULES.keys() | {"exceed_relative@2"})
+)
 def test_a_core_rule_follows_its_formula_at_every_edge(name):
     assert name.partition("@")[0] in RULES, "write the rule's formula in tests/differential/independent.py"
     rule = core()[f"core.{name}"]
@@ -106,5 +112,14 @@ def values_around(edges, measure):
 
 def covenant_with(rule, settings, measures):
     sources = {key: f"own_{key}" for key in measures}
-    criterion = {"id": "1.1", "title": "Rule", "points": POINTS, "rule": f"{rule.id}@{rule.edition}", "with": settings, "from": sources}
-    return covenant_around(criterion, {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()})
+    criterion = {
+        "id": "1.1",
+        "title": "Rule",
+        "points": POINTS,
+        "rule": f"{rule.id}@{rule.edition}",
+        "with": settings,
+        "from": sources,
+    }
+    return covenant_around(
+        criterion, {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()}
+    )

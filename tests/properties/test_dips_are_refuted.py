@@ -28,9 +28,7 @@ WAYS = ("lines", "table", "grid", "decision", "function")
 
 
 def declared(function, **more):
-    return Sector("office", vi="Văn phòng", en="Office").rule(vi="Quy tắc", en="Rule", **more)(
-        function
-    )
+    return Sector("office", vi="Văn phòng", en="Office").rule(vi="Quy tắc", en="Rule", **more)(function)
 
 
 class Draw:
@@ -54,25 +52,16 @@ class Draw:
             worst_first[place : place + 2] = worst_first[place + 1], worst_first[place]
         self.points = worst_first[:: self.sign]
         self.is_best_in_middle = worst_first[-1] != 10
-        self.value = chance.choice(
-            ["x", "x", {"ratio": {"of": "x", "to": "due", "if_zero": 0}, "low": 0, "high": 100}]
-        )
+        self.value = chance.choice(["x", "x", {"ratio": {"of": "x", "to": "due", "if_zero": 0}, "low": 0, "high": 100}])
         self.is_declared |= self.value != "x"  # a ratio takes only declared figures
         self.target = None
         self.written = getattr(self, WAYS[seed % len(WAYS)])()
 
     def bloc(self):
         names = str([line.from_ for line in self.written])
-        measures = {
-            name: measure
-            for name, measure in MEASURES.items()
-            if f"'{name}'" in names and self.is_declared
-        }
+        measures = {name: measure for name, measure in MEASURES.items() if f"'{name}'" in names and self.is_declared}
         covenant = cr.covenant_of(
-            "Covenant",
-            [m.Criterion("1", "Task", 10, lines=self.written)],
-            source="made up",
-            measures=measures,
+            "Covenant", [m.Criterion("1", "Task", 10, lines=self.written)], source="made up", measures=measures
         )
         if self.target is None:
             return cr.load(covenant)
@@ -91,10 +80,7 @@ class Draw:
         if self.chance.random() < 0.5:
             return [
                 self.banded("award", self.fair),
-                self.banded(
-                    "penalty",
-                    [2 * max(a - b, 0) for a, b in zip(self.fair, self.points, strict=True)],
-                ),
+                self.banded("penalty", [2 * max(a - b, 0) for a, b in zip(self.fair, self.points, strict=True)]),
             ]
         self.target = self.chance.choice([None, 40, 85])
         settings = {"target": "registered", "better": "higher" if self.sign > 0 else "lower"}
@@ -124,45 +110,25 @@ class Draw:
             "< 3": dict(zip(self.bands, self.fair, strict=True)),
             ">= 3": {band: share * p for band, p in zip(self.bands, self.points, strict=True)},
         }
-        return [
-            m.Line(
-                award="core.grid",
-                with_={"table": table},
-                from_={"row": "faults", "column": self.value},
-            )
-        ]
+        return [m.Line(award="core.grid", with_={"table": table}, from_={"row": "faults", "column": self.value})]
 
     def decision(self):
         forgets_a_case = self.chance.random() < 0.5
         self.is_best_in_middle &= not forgets_a_case
-        best_first = list(
-            zip(self.bands, self.fair if forgets_a_case else self.points, strict=True)
-        )[:: -self.sign]
+        best_first = list(zip(self.bands, self.fair if forgets_a_case else self.points, strict=True))[:: -self.sign]
         rows = [{"when": {"x": band}, "points": points} for band, points in best_first]
         rows[0]["when"]["faults"] = "<= 1"
         rows.append(
-            {
-                "otherwise": 0
-                if forgets_a_case and self.is_flawed
-                else min(rows[0]["points"], rows[1]["points"])
-            }
+            {"otherwise": 0 if forgets_a_case and self.is_flawed else min(rows[0]["points"], rows[1]["points"])}
         )
-        return [
-            m.Line(
-                award="core.decision",
-                with_={"rows": rows},
-                from_={"x": self.value, "faults": "faults"},
-            )
-        ]
+        return [m.Line(award="core.decision", with_={"rows": rows}, from_={"x": self.value, "faults": "faults"})]
 
     def function(self):
         steps = tuple(zip(self.limits, self.points, strict=False))
         last = self.points[-1]
 
         def share(value, whole=100):
-            return (
-                next((points for limit, points in steps if 100 * value < limit * whole), last) / 10
-            )
+            return next((points for limit, points in steps if 100 * value < limit * whole), last) / 10
 
         def fined(x: Figure, faults: Count, /, *, points: Points) -> Points:
             return max(points * share(x) - faults / 4, 0)
@@ -240,9 +206,7 @@ def proof_of(function, *lines):
     figures = {name: name for name in function.__annotations__ if name in MEASURES}
     settings = {"target": "registered"} if "target" in function.__annotations__ else {}
     award = m.Line(award=declared(function), with_=settings, from_=figures)
-    return cr.prove(
-        cr.covenant_of("Covenant", [m.Criterion("1", "Task", 10, lines=[award, *lines])])
-    )
+    return cr.prove(cr.covenant_of("Covenant", [m.Criterion("1", "Task", 10, lines=[award, *lines])]))
 
 
 @pytest.mark.parametrize("function", [near_the_target, a_narrow_share, not_overspent, balanced])
@@ -319,7 +283,10 @@ def test_a_figure_that_moves_the_bar_is_no_result_but_hides_no_dip(name):
     fair = proof_of(with_context(has_dip=False)[name])
 
     assert fair
-    assert "(due): a better value can lose points in 1/1, where it decides what another figure must reach" in opening_of(fair)
+    assert (
+        "(due): a better value can lose points in 1/1, where it decides what another figure must reach"
+        in opening_of(fair)
+    )
     assert proof_of(with_context(has_dip=True)[name]).refuted
 
 
@@ -367,7 +334,10 @@ def test_a_refutation_on_a_guess_says_so_and_its_way_out_works(has_solver, monke
     proof = cr.prove(function)
     assert proof
     assert proof.undirected == ("due",)
-    assert "(due): a better value can lose points in 1, whose rule states a direction only for its first figure" in opening_of(proof)
+    assert (
+        "(due): a better value can lose points in 1, whose rule states a direction only for its first figure"
+        in opening_of(proof)
+    )
 
     if not has_solver:
         monkeypatch.setitem(sys.modules, "z3", None)
@@ -399,20 +369,16 @@ def test_a_second_result_beside_the_stated_one_is_still_proved():
 
 
 def test_any_rule_may_divide_by_its_result():
-    fine = m.Line(
-        penalty="core.per_case", with_={"each": 1}, from_={"count": "faults"}, only_if="full"
-    )
+    fine = m.Line(penalty="core.per_case", with_={"each": 1}, from_={"count": "faults"}, only_if="full")
 
     assert opening_of(proof_of(ceiling_over_result)) == "Proved: “Covenant” keeps the claims below."
-    assert {
-        (answer.figure, answer.better) for answer in proof_of(ceiling_over_result, fine).refuted
-    } == {("x", "lower")}
+    assert {(answer.figure, answer.better) for answer in proof_of(ceiling_over_result, fine).refuted} == {
+        ("x", "lower")
+    }
 
 
 def test_a_bonus_for_an_ambitious_plan_is_no_flaw():
-    bonus = m.Line(
-        bonus="core.banded", with_={"table": {">= 500": 1, "otherwise": 0}}, from_={"value": "due"}
-    )
+    bonus = m.Line(bonus="core.banded", with_={"table": {">= 500": 1, "otherwise": 0}}, from_={"value": "due"})
 
     proof = proof_of(short_of_the_plan, bonus)
 

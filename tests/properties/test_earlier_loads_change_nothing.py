@@ -57,24 +57,11 @@ def test_a_drawn_year_is_the_same_after_its_neighbours(seed):
 
 
 def load(registry, unit="a", *, points=60, title="Share", slot=None, signed=None, awards=None):
-    criteria = [
-        {
-            "id": "1.1",
-            "title": "Share",
-            "points": points,
-            "rule": "desk.part",
-            "from": {"value": "desk.rate"},
-        }
-    ]
+    criteria = [{"id": "1.1", "title": "Share", "points": points, "rule": "desk.part", "from": {"value": "desk.rate"}}]
     units = [{"unit": unit, "title": unit}]
     if slot is not None:
         criteria.append(
-            {
-                "id": "1.2",
-                "title": "Own",
-                "points": 40,
-                "registered": {"unfilled": "pending", "with": slot},
-            }
+            {"id": "1.2", "title": "Own", "points": 40, "registered": {"unfilled": "pending", "with": slot}}
         )
         units[0]["slots"] = {"1.2": {"use": "desk.by_rate", "with": {"target": 80}}}
     covenant = {
@@ -88,15 +75,11 @@ def load(registry, unit="a", *, points=60, title="Share", slot=None, signed=None
     }
     registrations = {"covenant": "own", "units": units} | (signed or {})
     reports = [{"unit": unit, "desk.rate": 50}]
-    return cr.load(
-        covenant, registry=registry, registrations=registrations, reports=reports, awards=awards
-    )
+    return cr.load(covenant, registry=registry, registrations=registrations, reports=reports, awards=awards)
 
 
 def own_measures(**more):
-    return {
-        "measures": {"done": {"title": "Done", **COUNT, **more}, "due": {"title": "Due", **COUNT}}
-    }
+    return {"measures": {"done": {"title": "Done", **COUNT, **more}, "due": {"title": "Due", **COUNT}}}
 
 
 ASKING_FOR_FILES = {
@@ -166,9 +149,7 @@ def built():
 def test_a_criterion_is_built_once_for_all_choices_and_signers(built):
     registry = desk()
     for unit, use in {"a": "desk.by_rate", "b": "desk.by_other"}.items():
-        units = [
-            {"unit": unit, "title": unit, "slots": {"1.2": {"use": use, "with": {"target": 80}}}}
-        ]
+        units = [{"unit": unit, "title": unit, "slots": {"1.2": {"use": use, "with": {"target": 80}}}}]
         cr.score(load(registry, unit, slot=PROPORTION, signed={"units": units}))
 
     assert built().count("1.1") == 1

@@ -55,11 +55,7 @@ SEQUENCES = {
         steps.change_points,
         steps.insert_criterion,
     ],
-    ("vi", "forms"): [
-        steps.exchange_headings,
-        steps.replace_heading,
-        steps.send_form_of_before_an_edit,
-    ],
+    ("vi", "forms"): [steps.exchange_headings, steps.replace_heading, steps.send_form_of_before_an_edit],
     ("en", "table"): [
         steps.exchange_numbers_and_targets,
         steps.make_exceptions,

@@ -30,9 +30,7 @@ def targets_held_against_figures(rule):
 
 def finest_measure(quantity):
     if quantity.unit in (*UNITS_IN_WORDS, Unit.COUNT):
-        return cr.Measure(
-            "Figure", quantity.unit, low=quantity.low, high=quantity.high, names=quantity.names
-        )
+        return cr.Measure("Figure", quantity.unit, low=quantity.low, high=quantity.high, names=quantity.names)
     unit = Unit.NUMBER if quantity.unit is Unit.ANY else quantity.unit
     return cr.Measure("Figure", unit, low=quantity.low or 0, high=quantity.high or 100, decimals=15)
 
@@ -47,9 +45,7 @@ def year_of(rule, choices, target, figure, numbers):
         from_={one.name: f"x_{one.name}" for one in rule.evidence},
         id="line",
     )
-    measures = {
-        f"x_{one.name}": finest_measure(rule.quantity_of(one.name)) for one in rule.evidence
-    }
+    measures = {f"x_{one.name}": finest_measure(rule.quantity_of(one.name)) for one in rule.evidence}
     criterion = cr.Criterion("1", "Task", 10, lines=[m.Line(award="core.full"), line])
     covenant = cr.covenant_of("Covenant", [criterion], measures=measures)
     units = []
@@ -104,13 +100,10 @@ def test_a_sectors_target_is_met_on_every_route(rate):
 
 @pytest.mark.bulk
 @pytest.mark.parametrize(
-    ("rule", "choices"),
-    [("courts.resolution", {"below": "nothing"}), ("core.target_met", {"better": "higher"})],
+    ("rule", "choices"), [("courts.resolution", {"below": "nothing"}), ("core.target_met", {"better": "higher"})]
 )
 @pytest.mark.parametrize("order", [1, -1])
-def test_one_column_holds_the_targets_of_a_rate_and_of_two_counts(
-    rule, choices, order, monkeypatch
-):
+def test_one_column_holds_the_targets_of_a_rate_and_of_two_counts(rule, choices, order, monkeypatch):
     # A small table may be scored once more, unit by unit.
     monkeypatch.setattr("covenant_rules.columns.batch.SMALL_CELLS", 0)
     measures = {name: cr.Measure(name, "count", low=0, high=100) for name in ("done", "due")}

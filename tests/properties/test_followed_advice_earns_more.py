@@ -6,6 +6,7 @@ from random import Random
 import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
+from tests.properties.rule_covenants import SOUND_SEEDS, covenant_of, row_of
 from tests.support import one_criterion, strategies
 
 import covenant_rules as cr
@@ -19,16 +20,13 @@ from covenant_rules.scoring.evidence import evidence_of
 
 from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw
-from .test_rule_source import SOUND_SEEDS, covenant_of, row_of
 
 pytestmark = pytest.mark.bulk
 
 
 def with_values(bloc, unit, stage, values):
     reports = tuple(
-        evolve(report, values={**report.values, **values})
-        if (report.unit, report.stage) == (unit, stage)
-        else report
+        evolve(report, values={**report.values, **values}) if (report.unit, report.stage) == (unit, stage) else report
         for report in bloc.reports
     )
     return evolve(bloc, reports=reports)
@@ -109,9 +107,7 @@ def test_advice_that_stops_one_step_short_is_found_out(monkeypatch):
         value = first(figure_search, holds, **limits)
         if value is None:
             return None
-        return value - (figure_search.figure.grain or Fraction(0)) * (
-            1 if value > figure_search.value else -1
-        )
+        return value - (figure_search.figure.grain or Fraction(0)) * (1 if value > figure_search.value else -1)
 
     monkeypatch.setattr(search.FigureSearch, "nearest_value_where", one_step_short)
 

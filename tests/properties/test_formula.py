@@ -37,17 +37,7 @@ from covenant_rules.formula.direction import Direction, direction, tight_range
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.table import Band, Row, Table, coverage
-from covenant_rules.formula.tree import (
-    Apply,
-    Constant,
-    Op,
-    Symbol,
-    arrange,
-    evaluate,
-    rewrite,
-    substitute,
-    symbols,
-)
+from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, arrange, evaluate, rewrite, substitute, symbols
 from covenant_rules.formula.words import canonical_text, fingerprint
 from covenant_rules.plugin import Number, Points, Quantity, Shape, Signed, TableOver
 from covenant_rules.rules.registry import Registry
@@ -263,7 +253,9 @@ def test_fingerprints_do_not_depend_on_the_hash_seed():
         "print(sorted((k, r.fingerprint) for k, r in Registry.of().rules.items()))"
     )
     found = {
-        subprocess.run([sys.executable, "-c", program], env={"PYTHONHASHSEED": seed}, capture_output=True, text=True, check=True).stdout
+        subprocess.run(
+            [sys.executable, "-c", program], env={"PYTHONHASHSEED": seed}, capture_output=True, text=True, check=True
+        ).stdout
         for seed in ("0", "1", "2")
     }
     assert found == {f"{sorted((k, r.fingerprint) for k, r in RULES.items())}\n"}

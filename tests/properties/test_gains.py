@@ -21,17 +21,14 @@ from covenant_rules.scoring.score import score
 pytestmark = pytest.mark.slow
 
 many = settings(
-    max_examples=examples(300),
-    deadline=None,
-    suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
+    max_examples=examples(300), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large]
 )
 
 
 def with_values(bloc, unit, values):
     """Return the bloc with other values in the report of one unit."""
     reports = tuple(
-        evolve(report, values={**report.values, **values}) if report.unit == unit else report
-        for report in bloc.reports
+        evolve(report, values={**report.values, **values}) if report.unit == unit else report for report in bloc.reports
     )
     return evolve(bloc, reports=reports)
 
@@ -55,9 +52,7 @@ def smaller(bloc, unit, measure, before, after):
     number = int(abs(after - before) / grain)
     tried = [before + sign * k * grain for k in range(1, number) for sign in (1, -1)]
     allowed = [
-        value
-        for value in tried
-        if quantity.range.contains(value) and all((value / s).denominator == 1 for s in steps)
+        value for value in tried if quantity.range.contains(value) and all((value / s).denominator == 1 for s in steps)
     ]
     return sorted(allowed, key=lambda value: abs(value - after))
 

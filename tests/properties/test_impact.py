@@ -16,7 +16,9 @@ from covenant_rules.compiled.covenant import Line
 
 pytestmark = pytest.mark.slow
 
-MANY = settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large])
+MANY = settings(
+    max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large]
+)
 NUMBERS = st.fractions(0, 20, max_denominator=4)
 
 
@@ -40,9 +42,7 @@ def editions(draw):
     def criterion(part):
         return node(evolve(part, made_of=(), items=tuple(map(item, part.items))))
 
-    contents = tuple(
-        node(evolve(c, criteria=tuple(map(criterion, c.criteria)))) for c in old.covenant.contents
-    )
+    contents = tuple(node(evolve(c, criteria=tuple(map(criterion, c.criteria)))) for c in old.covenant.contents)
     rounding = evolve(old.covenant.rounding, decimals=draw(st.integers(0, 3)))
     return old, evolve(old, covenant=evolve(old.covenant, contents=contents, rounding=rounding))
 

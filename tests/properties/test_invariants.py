@@ -14,7 +14,9 @@ from covenant_rules.testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
 # Shrinking a whole year takes minutes, and the years are small already.
-SEEDED = settings(phases=[Phase.generate], max_examples=examples(400), deadline=None, suppress_health_check=list(HealthCheck))
+SEEDED = settings(
+    phases=[Phase.generate], max_examples=examples(400), deadline=None, suppress_health_check=list(HealthCheck)
+)
 TAPES = st.integers(0, 10_000).map(seeded_tape)
 
 

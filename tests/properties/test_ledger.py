@@ -23,9 +23,7 @@ many = settings(
 
 def added(entries: list[Mapping[str, Any]], *of: str) -> Fraction:
     """Add up the entries of a content or criterion, from the JSON document alone."""
-    return sum(
-        (Fraction(e["points"]) for e in entries if tuple(e["of"][: len(of)]) == of), Fraction(0)
-    )
+    return sum((Fraction(e["points"]) for e in entries if tuple(e["of"][: len(of)]) == of), Fraction(0))
 
 
 @many

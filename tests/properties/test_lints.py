@@ -108,7 +108,9 @@ def checked(sheet: Sheet, reports: str | None = None) -> list[Diagnostic]:
         dated = re.sub(r"'(\d{4}-\d{2}-\d{2})'", r"\1", text)
         (folder / "covenant.yaml").write_text(dated, encoding="utf-8")
         units = [{"unit": unit, "title": both(unit)} for unit in ("x", "y")]
-        (folder / "registrations.yaml").write_text(yaml.safe_dump({"covenant": "thu", "units": units}), encoding="utf-8")
+        (folder / "registrations.yaml").write_text(
+            yaml.safe_dump({"covenant": "thu", "units": units}), encoding="utf-8"
+        )
         if reports is not None:
             (folder / "reports.csv").write_text(reports, encoding="utf-8")
         return list(check(folder, registry=CORE))
@@ -166,7 +168,9 @@ FALLS = {"with": {"each": 1}, "from": {"count": "c"}}
 def standard_out_of_reach(sheet: Sheet, data: st.DataObject) -> str:
     points = sheet["contents"][1]["points"]
     best = data.draw(st.integers(1, points - 1))
-    rewritten(sheet, 1, 0, rule="core.banded", **{"with": {"table": {">= 50": best, "< 50": 0}}, "from": {"value": "a"}})
+    rewritten(
+        sheet, 1, 0, rule="core.banded", **{"with": {"table": {">= 50": best, "< 50": 0}}, "from": {"value": "a"}}
+    )
     return f"only {best} of"
 
 
@@ -235,7 +239,9 @@ def standard_passed_in_silence(sheet: Sheet, data: st.DataObject) -> str:
 
 @plants("W310")
 def less_taken_for_more_cases(sheet: Sheet, data: st.DataObject) -> str:
-    name, with_ = data.draw(st.sampled_from([("declining", {"each": 1}), ("none_allowed", {}), ("percent_deduction", {"each": 100})]))
+    name, with_ = data.draw(
+        st.sampled_from([("declining", {"each": 1}), ("none_allowed", {}), ("percent_deduction", {"each": 100})])
+    )
     penalty = {"penalty": f"core.{name}", "points": 1, "with": with_, "from": {"count": "c"}}
     rewritten(sheet, 0, 1, lines=[{"award": "core.declining", **FALLS}, penalty])
     return "1 points at 0 and 0 at 1"  # no case costs 1, one case nothing
@@ -282,7 +288,12 @@ def year_backwards(sheet: Sheet, data: st.DataObject) -> str:
 @plants("W314")
 def line_of_another_year(sheet: Sheet, data: st.DataObject) -> str:
     spans = [{"to": "2025-12-31"}, {"from": "2027-01-01"}, {"from": "2026-07-01", "to": "2026-06-30"}]
-    bonus = {"bonus": "core.if_any", "with": {"lose": 1}, "from": {"count": "b"}, "valid": data.draw(st.sampled_from(spans))}
+    bonus = {
+        "bonus": "core.if_any",
+        "with": {"lose": 1},
+        "from": {"count": "b"},
+        "valid": data.draw(st.sampled_from(spans)),
+    }
     rewritten(sheet, 0, 1, lines=[{"award": "core.declining", **FALLS}, bonus])
     return "`1.2/2`"
 

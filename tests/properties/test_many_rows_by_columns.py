@@ -31,7 +31,10 @@ CRITERIA = {
     "culture": ({"graded": 0.5}, lambda dice: dice.randint(10, 20) / 2),
     "output": ({"rule": "core.achievement", "with_": {"target": 5000}}, lambda dice: dice.randint(3000, 7000)),
     "revenue": ({"rule": "core.achievement", "with_": {"target": "registered"}}, lambda dice: dice.randint(300, 700)),
-    "ideas": ({"lines": [m.Line(bonus="core.per_case", with_={"each": 1.5}, at_most=4)]}, lambda dice: dice.randint(0, 4)),
+    "ideas": (
+        {"lines": [m.Line(bonus="core.per_case", with_={"each": 1.5}, at_most=4)]},
+        lambda dice: dice.randint(0, 4),
+    ),
 }
 SPELLINGS = [
     lambda number: number,
@@ -42,12 +45,38 @@ SPELLINGS = [
     float,
 ]
 SLIPS = [
-    ("files", 0.95), ("files", "0,5%"), ("files", 1), ("files", 200 / 3), ("files", " 90 "), ("files", ""),
-    ("output", 4.5), ("output", "4.500"), ("output", 5_000_000), ("revenue", 2), ("late", Decimal("0E-8")), ("late", 1.0),
-    ("plan", 1), ("plan", "có"), ("plan", 1.0),
+    ("files", 0.95),
+    ("files", "0,5%"),
+    ("files", 1),
+    ("files", 200 / 3),
+    ("files", " 90 "),
+    ("files", ""),
+    ("output", 4.5),
+    ("output", "4.500"),
+    ("output", 5_000_000),
+    ("revenue", 2),
+    ("late", Decimal("0E-8")),
+    ("late", 1.0),
+    ("plan", 1),
+    ("plan", "có"),
+    ("plan", 1.0),
 ]
 ERRORS = [101, -1, "many", True, 7.3, float("nan"), Decimal("sNaN"), Decimal("1E+300"), date(2026, 3, 5), [1]]
-ODD_NAMES = ["Tổng cộng", "Tổng hợp", "Trung bình", "nt", "Người lập biểu", "I. Cụm 1", "1", 7, "", None, " Xã  số 3", "XÃ SỐ 2", "Xa so 4"]
+ODD_NAMES = [
+    "Tổng cộng",
+    "Tổng hợp",
+    "Trung bình",
+    "nt",
+    "Người lập biểu",
+    "I. Cụm 1",
+    "1",
+    7,
+    "",
+    None,
+    " Xã  số 3",
+    "XÃ SỐ 2",
+    "Xa so 4",
+]
 
 
 def year_of(ids, units, dice, when_missing="pending"):
@@ -63,7 +92,9 @@ def year_of(ids, units, dice, when_missing="pending"):
 def rows_of(ids, units, dice, spellings):
     spelling = {id_: SPELLINGS[0] if id_ == "plan" else dice.choice(spellings) for id_ in ids}
     name = "xa-{}" if "revenue" in ids and dice.random() < 0.7 else "Xã số {}"
-    return [{"unit": name.format(n)} | {id_: spelling[id_](CRITERIA[id_][1](dice)) for id_ in ids} for n in range(units)]
+    return [
+        {"unit": name.format(n)} | {id_: spelling[id_](CRITERIA[id_][1](dice)) for id_ in ids} for n in range(units)
+    ]
 
 
 def drawn(seed):
@@ -89,10 +120,21 @@ def drawn(seed):
             rows.insert(dice.randint(0, len(rows)), figures | {"unit": name})
     else:
         number = dice.randrange(units)
-        change = dice.choice([{}, {"targets": None}, {"ranked": False, "because": "Cụm trưởng"}, {"active": m.Dates(last=date(2025, 6, 30))}])
+        change = dice.choice(
+            [
+                {},
+                {"targets": None},
+                {"ranked": False, "because": "Cụm trưởng"},
+                {"active": m.Dates(last=date(2025, 6, 30))},
+            ]
+        )
         registrations[number] = evolve(registrations[number], **change)
     if dice.random() < 0.15:  # the last figure comes in a list of its own
-        return covenant, registrations, [[without(row, ids[-1:]) for row in rows], [without(row, ids[:-1]) for row in rows]]
+        return (
+            covenant,
+            registrations,
+            [[without(row, ids[-1:]) for row in rows], [without(row, ids[:-1]) for row in rows]],
+        )
     return covenant, registrations, rows
 
 
@@ -130,7 +172,9 @@ def counted(load):
     ):
         result = load()
     quick_cards = all_cards.call_count - ordinary_cards.call_count
-    return result, Counter(quick_reports=quick_reports.call_count, quick_cards=quick_cards, ordinary_cards=ordinary_cards.call_count)
+    return result, Counter(
+        quick_reports=quick_reports.call_count, quick_cards=quick_cards, ordinary_cards=ordinary_cards.call_count
+    )
 
 
 @pytest.mark.slow

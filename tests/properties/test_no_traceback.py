@@ -227,9 +227,7 @@ def looked_into(files: Mapping[str, str], **changed: str | bytes) -> Loaded:
     return loaded
 
 
-many = partial(
-    settings, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large]
-)
+many = partial(settings, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large])
 
 
 def test_the_files_that_are_changed_are_right() -> None:
@@ -258,9 +256,7 @@ WORDS = sorted(set(re.findall(r"[\w.-]+", SHEET + REGISTRATIONS)))
 scalars = st.one_of(st.sampled_from(WORDS), st.sampled_from(NASTY), st.integers().map(str))
 trees = st.recursive(
     scalars,
-    lambda inner: st.one_of(
-        st.lists(inner, max_size=4), st.dictionaries(st.sampled_from(WORDS), inner, max_size=5)
-    ),
+    lambda inner: st.one_of(st.lists(inner, max_size=4), st.dictionaries(st.sampled_from(WORDS), inner, max_size=5)),
     max_leaves=25,
 )
 

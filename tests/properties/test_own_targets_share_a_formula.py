@@ -8,16 +8,7 @@ import polars as pl
 import pytest
 from attrs import evolve
 from tests.properties.effort import examples
-from tests.properties.own_targets import (
-    CLEARANCE,
-    MET,
-    RATE,
-    REVENUE,
-    SCALED,
-    covenant,
-    drawn,
-    registrations,
-)
+from tests.properties.own_targets import CLEARANCE, MET, RATE, REVENUE, SCALED, covenant, drawn, registrations
 
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import shared_covenant

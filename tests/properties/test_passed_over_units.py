@@ -97,9 +97,7 @@ def hurdles(drawing, names):
             award("praise", [{"not": {"award": "flag"}}, *some(HURDLES)]),
         ],
         "facts": {
-            "violations": [
-                {"unit": name, "kind": f"Fault of {name}"} for name in names if tape.one_in(3)
-            ],
+            "violations": [{"unit": name, "kind": f"Fault of {name}"} for name in names if tape.one_in(3)],
             "withdrawn": [
                 {"unit": name, "from": tape.of(("all", "flag")), "because": "Modesty"}
                 for name in names
@@ -242,8 +240,7 @@ class Refusal(NamedTuple):
 def refusals_in(sentences):
     matches = filter(None, (REFUSAL.fullmatch(sentence.strip()) for sentence in sentences))
     return [
-        Refusal(units_in(match["names"]), re.findall("“(.*?)”", match["titles"]), match["cause"])
-        for match in matches
+        Refusal(units_in(match["names"]), re.findall("“(.*?)”", match["titles"]), match["cause"]) for match in matches
     ]
 
 
@@ -326,11 +323,7 @@ def test_the_minutes_name_just_those_who_miss_the_class_of_their_points(subject,
     title = papers.conclusions.policy.title
     remarks = list(filter(None, map(MISSED_CLASS.match, papers.decisions("class"))))
     by_rules = set(meeting.units) - meeting.decided(*meeting.class_ids)
-    told = [
-        (name, remark["title"])
-        for remark in remarks
-        for name in by_rules.intersection(units_in(remark["names"]))
-    ]
+    told = [(name, remark["title"]) for remark in remarks for name in by_rules.intersection(units_in(remark["names"]))]
     needed = [
         (name, title(missed).en)
         for name in by_rules

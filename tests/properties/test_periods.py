@@ -30,7 +30,10 @@ class Quarter(NamedTuple):
 
 
 def draw_quarters(tape):
-    return {name: Quarter(1 + tape.below(3), 1 + tape.below(10), tape.of(("scored", "agreed", "exempt", "leave"))) for name in DAYS}
+    return {
+        name: Quarter(1 + tape.below(3), 1 + tape.below(10), tape.of(("scored", "agreed", "exempt", "leave")))
+        for name in DAYS
+    }
 
 
 @seeded(never_few(200))
@@ -46,10 +49,14 @@ def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
         if not worked:
             continue
         weights = sum(quarter.weight for quarter in worked)
-        total = sum(quarter.weight * {"agreed": AGREED, "exempt": 10}.get(quarter.kind, quarter.cases) for quarter in worked)
+        total = sum(
+            quarter.weight * {"agreed": AGREED, "exempt": 10}.get(quarter.kind, quarter.cases) for quarter in worked
+        )
         shown = [quarter for quarter in worked if quarter.kind == "scored"] or worked
         assert card.unrounded.exact == Fraction(total, weights) + 1
-        assert card.criteria["1.1"].points.exact == Fraction(sum(quarter.weight * quarter.cases for quarter in shown), weights)
+        assert card.criteria["1.1"].points.exact == Fraction(
+            sum(quarter.weight * quarter.cases for quarter in shown), weights
+        )
         if shown[0].kind == "scored":  # Otherwise one entry may stand for the whole content.
             entries = [entry for entry in result.ledger.to_dict()["entries"] if entry["of"][:2] == ["1", "1.1"]]
             assert sum(Fraction(entry["points"]) for entry in entries) == card.criteria["1.1"].points.exact
@@ -61,8 +68,18 @@ def test_a_criterion_is_judged_by_the_periods_in_which_it_was_scored(quarters):
     """Its share of the standard leaves out the quarters in which its content was agreed or exempt."""
     scored = [quarter for quarter in quarters.values() if quarter.kind == "scored"]
     assume(scored)
-    mean = Fraction(sum(quarter.weight * quarter.cases for quarter in scored), sum(quarter.weight for quarter in scored))
-    steps = [{"id": f"from-{n}", "title": f"From {n}", "when": [{"percent": {"of": "1.1", "is": f">= {10 * n}"}}], "quota": NO_LIMIT} for n in range(1, 11)]
+    mean = Fraction(
+        sum(quarter.weight * quarter.cases for quarter in scored), sum(quarter.weight for quarter in scored)
+    )
+    steps = [
+        {
+            "id": f"from-{n}",
+            "title": f"From {n}",
+            "when": [{"percent": {"of": "1.1", "is": f">= {10 * n}"}}],
+            "quota": NO_LIMIT,
+        }
+        for n in range(1, 11)
+    ]
 
     bloc = load(quarters, awards={"covenant": "single", "compare": "exact", "awards": steps})
 
@@ -70,12 +87,26 @@ def test_a_criterion_is_judged_by_the_periods_in_which_it_was_scored(quarters):
 
 
 def load(quarters, awards=None):
-    criterion = {"id": "1.1", "title": "Cases", "points": 10, "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
+    criterion = {
+        "id": "1.1",
+        "title": "Cases",
+        "points": 10,
+        "rule": "core.per_case",
+        "with": {"each": 1},
+        "from": {"count": "cases"},
+    }
     criterion["limits"] = {"floor": 1}  # It must not lift a quarter that does not count.
     covenant = covenant_around(criterion, {"cases": {"title": "Cases", "unit": "count", "low": 0, "high": 10}})
     covenant["contents"][0]["not_applicable"] = "full"
     # With a second content, an exempt quarter still counts as worked.
-    covenant["contents"].append({"id": "2", "title": "Given", "points": 1, "criteria": [{"id": "2.1", "title": "Given", "points": 1, "rule": "core.full"}]})
+    covenant["contents"].append(
+        {
+            "id": "2",
+            "title": "Given",
+            "points": 1,
+            "criteria": [{"id": "2.1", "title": "Given", "points": 1, "rule": "core.full"}],
+        }
+    )
     covenant["periods"] = []
     rows = []
     for name, quarter in quarters.items():

@@ -18,7 +18,9 @@ TEXTS = st.one_of(
     st.sampled_from(["null", "~", "---", "...", "<<", "yes", "1.10", ">= 90", "60 ..< 90", "a " * 90 + "a", "đ" * 70]),
 )
 SINGLE = st.one_of(TEXTS, st.integers(), st.floats(), st.booleans(), st.none(), st.fractions(), st.dates())
-VALUES = st.recursive(SINGLE, lambda inner: st.lists(inner, max_size=2) | st.dictionaries(TEXTS, inner, max_size=2), max_leaves=3)
+VALUES = st.recursive(
+    SINGLE, lambda inner: st.lists(inner, max_size=2) | st.dictionaries(TEXTS, inner, max_size=2), max_leaves=3
+)
 
 
 def through_yaml(values):
@@ -34,13 +36,21 @@ def test_any_values_are_read_as_their_yaml_or_left_to_it(values):
 
 def test_registrations_of_the_model_are_not_left_to_yaml():
     targets = {"1.10": {"target": 82.5}, "thu": {"target": "4,5 tỷ"}}
-    units = [m.Registration("a", "Xã A: mới", targets=targets), m.Registration("b", "B", merged_from=["c", "d"], ranked=False)]
+    units = [
+        m.Registration("a", "Xã A: mới", targets=targets),
+        m.Registration("b", "B", merged_from=["c", "d"], ranked=False),
+    ]
     values = {"covenant": "khoi", "units": units}
     assert plain_document(values, "covenant", default=unstructure) == through_yaml(values)
 
 
 def test_an_ordinary_covenant_is_not_left_to_yaml():
     table = {">= 90": 5, "60 ..< 90": 2.5, "< 60": 0}
-    criterion = {"id": "1.10", "title": "Tỷ lệ: hồ sơ, đúng hạn (%)", "with": {"table": table}, "from": {"mean": ["a", "b"]}}
+    criterion = {
+        "id": "1.10",
+        "title": "Tỷ lệ: hồ sơ, đúng hạn (%)",
+        "with": {"table": table},
+        "from": {"mean": ["a", "b"]},
+    }
     values = {"covenant": "khoi", "themed": False, "contents": [{"id": "1", "criteria": [criterion, criterion]}]}
     assert plain_document(values, "covenant") == through_yaml(values)

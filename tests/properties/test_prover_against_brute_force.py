@@ -30,11 +30,7 @@ from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
 pytestmark = pytest.mark.bulk
 
-MANY = settings(
-    max_examples=examples(1000),
-    deadline=None,
-    suppress_health_check=list(HealthCheck),
-)
+MANY = settings(max_examples=examples(1000), deadline=None, suppress_health_check=list(HealthCheck))
 # Each of these examples loads and proves a covenant, so shrinking one would take minutes.
 FEW = settings(MANY, max_examples=examples(200) // 2, phases=[Phase.generate])
 FREE_VALUES = (Op.ROOT, Op.LOGARITHM)
@@ -72,14 +68,10 @@ def applied(op, first, second, third, mode=RoundingMode.HALF_UP):
     return Apply(op, arguments.get(op, (first, second)), data.get(op))
 
 
-LEAVES = st.sampled_from(
-    [*SYMBOLS, *SYMBOLS, *(Constant(Fraction(n, 2)) for n in (-3, 0, 1, 2, 5))]
-)
+LEAVES = st.sampled_from([*SYMBOLS, *SYMBOLS, *(Constant(Fraction(n, 2)) for n in (-3, 0, 1, 2, 5))])
 SMALL_FORMULAS = st.recursive(
     LEAVES,
-    lambda inner: st.builds(
-        applied, st.sampled_from(Op), inner, inner, inner, st.sampled_from(RoundingMode)
-    ),
+    lambda inner: st.builds(applied, st.sampled_from(Op), inner, inner, inner, st.sampled_from(RoundingMode)),
     max_leaves=12,
 ).filter(lambda formula: isinstance(formula, Apply))
 
@@ -160,9 +152,7 @@ def test_losses_agree_with_brute_force(formula, condition, sign):
     assume(not space.seems_empty)
     scored = [(figures, evaluate([formula], figures)[0]) for figures in grid]
     falls = any(
-        lower["a"] < higher["a"]
-        and lower | {"a": higher["a"]} == higher
-        and sign * after < sign * before
+        lower["a"] < higher["a"] and lower | {"a": higher["a"]} == higher and sign * after < sign * before
         for (lower, before), (higher, after) in product(scored, repeat=2)
     )
 
@@ -191,9 +181,7 @@ OTHERS = st.builds(
     AMOUNTS,
     st.sampled_from(({}, {"only_if": "full"}, {"at_most": 1})),
 )
-LIMITS = st.sampled_from(
-    ({"floor": 0}, {"bonus": 1}, {"penalty": 1}, {"ceiling": 3}, {"net": {"high": 1}})
-)
+LIMITS = st.sampled_from(({"floor": 0}, {"bonus": 1}, {"penalty": 1}, {"ceiling": 3}, {"net": {"high": 1}}))
 CRITERIA = st.builds(
     lambda award, others, limits: small.criterion(3, award, *others, limits=limits),
     AWARDS,
@@ -204,11 +192,7 @@ CRITERIA = st.builds(
 
 @pytest.mark.slow
 @FEW
-@given(
-    st.lists(CRITERIA, min_size=1, max_size=3),
-    LIMITS,
-    st.sampled_from(("line", "criterion", "total")),
-)
+@given(st.lists(CRITERIA, min_size=1, max_size=3), LIMITS, st.sampled_from(("line", "criterion", "total")))
 def test_verdicts_on_a_covenant_agree_with_scoring_every_report(criteria, limits, stage):
     rounding = {"decimals": 1, "mode": "half_even", "at": stage}
     measures = dict.fromkeys("xyz", FEW_CASES)
@@ -289,9 +273,7 @@ def planted_criteria(kind, at):
 
 @pytest.mark.slow
 @FEW
-@given(
-    st.integers(0, 10**6), st.sampled_from(("at_most", "better", "full_points")), st.integers(1, 99)
-)
+@given(st.integers(0, 10**6), st.sampled_from(("at_most", "better", "full_points")), st.integers(1, 99))
 def test_a_fault_planted_in_a_drawn_covenant_is_found(seed, kind, at):
     year = drawn_year(seed)
     answers = []

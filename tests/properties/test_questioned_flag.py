@@ -21,9 +21,7 @@ def with_flag(year, conditions):
 
 
 def blocs_with(conclusions, *states):
-    verdicts = [
-        one for one in conclusions.verdicts if one.name == "last-flag" and one.state in states
-    ]
+    verdicts = [one for one in conclusions.verdicts if one.name == "last-flag" and one.state in states]
     return {conclusions.standings[verdict.who].card.bloc for verdict in verdicts}
 
 

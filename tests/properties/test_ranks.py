@@ -27,11 +27,7 @@ pytestmark = pytest.mark.slow
 MANY = settings(max_examples=never_few(1000), deadline=None)
 TIES = st.integers(0, 3).map(lambda n: Fraction(n, 2))
 FINE = st.integers(0, 12).map(lambda n: Fraction(n, 3))
-BREAKERS = (
-    TieBreaker("bonus"),
-    TieBreaker("penalty"),
-    TieBreaker("points", "1"),
-)
+BREAKERS = (TieBreaker("bonus"), TieBreaker("penalty"), TieBreaker("points", "1"))
 
 
 def sheet(ranking, decimals=0, mode=RoundingMode.HALF_UP):
@@ -49,7 +45,20 @@ def card(unit, exact, total=None, bonus=0, penalty=0, points=0, status=Status.FI
 
     inner = Earned(interval(points), interval(0), interval(0))
     shown = interval(exact if total is None else total)
-    return Scorecard(unit, Text.same(unit), "final", status, shown, interval(exact), interval(bonus), interval(penalty), {"1": inner}, {}, {}, filled=None)
+    return Scorecard(
+        unit,
+        Text.same(unit),
+        "final",
+        status,
+        shown,
+        interval(exact),
+        interval(bonus),
+        interval(penalty),
+        {"1": inner},
+        {},
+        {},
+        filled=None,
+    )
 
 
 @st.composite
@@ -57,8 +66,7 @@ def cards(draw, values=TIES, smallest=1):
     count = draw(st.integers(smallest, 5))
     small = st.integers(0, 1)
     return [
-        card(f"u{n}", draw(values), bonus=draw(small), penalty=draw(small), points=draw(small))
-        for n in range(count)
+        card(f"u{n}", draw(values), bonus=draw(small), penalty=draw(small), points=draw(small)) for n in range(count)
     ]
 
 
@@ -94,7 +102,8 @@ def test_ranks_follow_their_definition(units, method, breakers):
         level = [o for o in units if not ahead(o, unit, breakers) and not ahead(unit, o, breakers)]
         if method is Method.DENSE:
             distinct = [
-                o for n, o in enumerate(better)
+                o
+                for n, o in enumerate(better)
                 if not any(not ahead(o, p, breakers) and not ahead(p, o, breakers) for p in better[:n])
             ]
             expected = 1 + len(distinct)
@@ -171,7 +180,9 @@ def test_precision_decides_what_is_equal(units, decimals):
     assert tied(ranking(Method.DENSE, rounded=True)) == equal(lambda u: u.total.exact)
     assert tied(ranking(Method.DENSE)) == equal(lambda u: u.unrounded.exact)
     cut = 10**decimals
-    assert tied(ranking(Method.DENSE, decimals=decimals)) == equal(lambda u: int(u.unrounded.exact * cut + Fraction(1, 2)))
+    assert tied(ranking(Method.DENSE, decimals=decimals)) == equal(
+        lambda u: int(u.unrounded.exact * cut + Fraction(1, 2))
+    )
 
 
 @MANY

@@ -20,7 +20,12 @@ pytestmark = pytest.mark.slow
 
 ROWS = 7
 UNITS = "abcdef"
-CHOICES = {"below": ["nothing", "proportion", "ratio"], "counted": ["points", "relative"], "steps_of": ["part", "whole"], "per": [1, 5]}
+CHOICES = {
+    "below": ["nothing", "proportion", "ratio"],
+    "counted": ["points", "relative"],
+    "steps_of": ["part", "whole"],
+    "per": [1, 5],
+}
 
 
 def drawn_year(dice):
@@ -60,7 +65,9 @@ def drawn_year(dice):
                 targets[unit][number] = {"target": own}
     covenant = cr.covenant_of("Covenant", criteria, measures=measures)
     units = [model.Registration(unit, unit, targets=targets[unit]) for unit in UNITS]
-    bloc = cr.load(covenant, registrations=model.Registrations(covenant.covenant, units), reports=list(reports.values()))
+    bloc = cr.load(
+        covenant, registrations=model.Registrations(covenant.covenant, units), reports=list(reports.values())
+    )
     return cr.score(bloc), figures
 
 
@@ -91,5 +98,12 @@ def test_a_reader_of_the_covenant_finds_the_points_of_every_target():
         for (unit, number), own in figures.items():
             expected = standings[unit].card.score(number).points.exact
             assert read_points(table, number, own) == expected, (seed, own, table[number])
-    for words in ("Scored like", "% of the standard points", "Missing a target of 0", "earns no bonus", "item is “Plan”", "item is 20"):
+    for words in (
+        "Scored like",
+        "% of the standard points",
+        "Missing a target of 0",
+        "earns no bonus",
+        "item is “Plan”",
+        "item is 20",
+    ):
         assert words in printed

@@ -102,14 +102,7 @@ def test_a_record_of_any_bloc_verifies(files: dict[str, bytes]) -> None:
 
 FILES = {
     "covenant.yaml": (
-        HEAD.format(
-            decimals=2,
-            mode="half_up",
-            at="total",
-            method="dense",
-            precision="rounded",
-            missing="pending",
-        )
+        HEAD.format(decimals=2, mode="half_up", at="total", method="dense", precision="rounded", missing="pending")
         + CONTENT.format(n=1, rule=RULES[1])
     ).encode(),
     "registrations.yaml": "covenant: thu\nunits:\n  - {unit: a, title: {vi: Công an, en: Police}}\n".encode(),
@@ -132,9 +125,7 @@ def regions() -> dict[str, range]:
     """Return where each part stands in the file: from its opening brace to the closing one."""
     text = signed().decode()
     found = {
-        name: re.search(
-            rf'^{indent}"{re.escape(name)}": \{{$.*?^{indent}\}}', text, re.MULTILINE | re.DOTALL
-        )
+        name: re.search(rf'^{indent}"{re.escape(name)}": \{{$.*?^{indent}\}}', text, re.MULTILINE | re.DOTALL)
         for indent, names in (("    ", read(signed(), "R.json").parts), ("  ", ["signature"]))
         for name in names
     }
@@ -197,12 +188,7 @@ def test_flipping_any_byte_of_a_part_names_it(part: str) -> None:
 def test_flipping_a_byte_outside_the_parts_is_told() -> None:
     """The hash of the whole, the form, and the braces around the parts are covered too."""
     inside = {at for region in regions().values() for at in region}
-    codes = {
-        named(flipped(signed(), at, mask))[0]
-        for at in range(len(signed()))
-        if at not in inside
-        for mask in MASKS
-    }
+    codes = {named(flipped(signed(), at, mask))[0] for at in range(len(signed())) if at not in inside for mask in MASKS}
     assert codes == {"E701", "E703", "E704"}
 
 

@@ -229,4 +229,6 @@ def test_a_number_in_a_column_of_levels_is_a_name(cell):
     bloc = cr.with_frame(loaded(), frame)
     assert bloc.at("final")["a"].values == {"class": 2}
     scores = pyarrow.table(cr.score(loaded(), frame)).to_pylist()
-    assert [one["low"] for one in scores] == [43]  # model-calculated: 50 of the level, 7 less for files that are not known
+    assert [one["low"] for one in scores] == [
+        43
+    ]  # model-calculated: 50 of the level, 7 less for files that are not known

@@ -6,9 +6,9 @@ from random import Random
 
 import polars as pl
 import pytest
+from tests.properties.rule_covenants import MEASURES, SOUND_SEEDS, covenant_of, row_of
 
 import covenant_rules as cr
-from covenant_rules import model
 from covenant_rules.plugin import Sector
 
 from . import level_source
@@ -16,15 +16,6 @@ from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw, judge
 
 pytestmark = pytest.mark.bulk
-
-MEASURES = {
-    "share": model.Measure("Share", model.Unit.PERCENT, low=0, high=100, decimals=1),
-    "done": model.Measure("Done", model.Unit.COUNT, low=0, high=50),
-    "due": model.Measure("Due", model.Unit.COUNT, low=0, high=50),
-    "change": model.Measure("Change", model.Unit.NUMBER, low=-20, high=20),
-    "hard": model.Measure("Hard", model.Unit.YES_NO),
-    "level": model.Measure("Level", model.Unit.LEVEL, names=("poor", "fair", "good")),
-}
 
 
 @pytest.mark.slow
@@ -43,34 +34,6 @@ def test_levels_in_a_loop_or_a_set_give_what_python_gives(seed):
     assert level_source.judge(seed) == "equal"
 
 
-def covenant_of(rule):
-    criterion = model.Criterion(
-        "1.1", "Tiêu chí", 10, rule=rule, with_={"target": 50}, from_={n: n for n in MEASURES}
-    )
-    return model.Covenant(
-        covenant="khoi",
-        edition="2026",
-        title="Giao ước",
-        rounding=model.Rounding(2, model.RoundingMode.HALF_EVEN, at=model.Stage.TOTAL),
-        ranking=model.Ranking(model.Method.COMPETITION, precision="rounded", ties="shared"),
-        when_missing=model.Unknown.PENDING,
-        measures=MEASURES,
-        contents=[model.Content("1", "Nhiệm vụ", 10, [criterion])],
-    )
-
-
-def row_of(unit, figures):
-    row = {name: f"{float(value):g}" for name, value in figures.items()}
-    return {"unit": unit, **row, "level": ("poor", "fair", "good")[int(figures["level"])]}
-
-
-SOUND_SEEDS = [
-    seed
-    for seed in range(examples(1000))
-    if Writer(seed).result == "Points" and not Writer(seed).doubt
-]
-
-
 @pytest.mark.parametrize("seed", SOUND_SEEDS)
 def test_every_route_gives_what_the_function_gives(seed):
     """Scores, ranges, columns, accounts and records, also where a guarded divisor is zero."""
@@ -83,9 +46,7 @@ def test_every_route_gives_what_the_function_gives(seed):
     units = {f"unit-{number}": draw(dice, EVIDENCE) for number in range(6)}
     units["unit-0"] |= {"due": Fraction(0), "change": Fraction(0)}
     expected = {
-        unit: round(
-            Fraction(meant(*figures.values(), target=Fraction(50), points=Fraction(10))), 2
-        )
+        unit: round(Fraction(meant(*figures.values(), target=Fraction(50), points=Fraction(10))), 2)
         for unit, figures in units.items()
     }
     rows = [row_of(unit, figures) for unit, figures in units.items()]

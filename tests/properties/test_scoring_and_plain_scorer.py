@@ -10,13 +10,7 @@ from attrs import evolve
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples, never_few, seeded
-from tests.properties.plain_blocs import (
-    completed,
-    covenant_around,
-    pending,
-    scored,
-    year_of_rounded_parts,
-)
+from tests.properties.plain_blocs import completed, covenant_around, pending, scored, year_of_rounded_parts
 from tests.properties.shrinking import shrinking
 from tests.support import strategies as some
 from tests.support.years import BEYOND_PLAIN, core, load_plain, load_without_lints, plain_year
@@ -36,7 +30,9 @@ from .reference import reference
 
 pytestmark = pytest.mark.slow
 
-MANY = settings(max_examples=examples(1000), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large])
+MANY = settings(
+    max_examples=examples(1000), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large]
+)
 COMPLETE = some.blocs(complete=True)
 ONE = some.blocs(count=1, complete=True)
 MISSING = some.blocs(count=1)
@@ -52,7 +48,9 @@ def test_a_plain_scorer_agrees(bloc):
 @settings(MANY, max_examples=examples(300))
 @given(st.integers(0, 10**6))
 def test_a_plain_scorer_computes_the_same_figures(seed):
-    years = (draw_year(seeded_tape(f"{seed}/{n}"), core(), without=BEYOND_PLAIN - {"figures", "parts"}) for n in count())
+    years = (
+        draw_year(seeded_tape(f"{seed}/{n}"), core(), without=BEYOND_PLAIN - {"figures", "parts"}) for n in count()
+    )
     year = next(year for year in years if "'outer'" in str(year.covenant["contents"]))
     assert_as_the_plain_scorer(load_without_lints(year), year.covenant["measures"])
 
@@ -85,8 +83,16 @@ def assert_as_the_plain_scorer(bloc, measures=None):
         assert {k: v.exact for k, v in card.lines.items()} == {k: plain.lines[k] for k in card.lines}
         for key, earned in plain.nodes.items():
             score = card.score(key)
-            assert (score.points.exact, score.bonus.exact, score.penalty.exact) == (earned.points, earned.bonus, earned.penalty), key
-        assert (card.unrounded.exact, card.bonus.exact, card.penalty.exact) == (plain.exact.points, plain.exact.bonus, plain.exact.penalty)
+            assert (score.points.exact, score.bonus.exact, score.penalty.exact) == (
+                earned.points,
+                earned.bonus,
+                earned.penalty,
+            ), key
+        assert (card.unrounded.exact, card.bonus.exact, card.penalty.exact) == (
+            plain.exact.points,
+            plain.exact.bonus,
+            plain.exact.penalty,
+        )
         assert card.total.exact == plain.total
         assert set(card.vetoes) == plain.vetoes
 
@@ -132,8 +138,15 @@ def test_splitting_a_content_keeps_the_total(data):
         for name, part in zip(("x", "y"), parts, strict=True)
     ]
     first = evolve(first, criteria=tuple(plain), points=sum((c.points for c in plain), Fraction(0)))
-    (whole_card,), (split_card,) = scored(_with_contents(bloc, [first, *rest])), scored(_with_contents(bloc, [*halves, *rest]))
-    assert (split_card.total, split_card.bonus, split_card.penalty) == (whole_card.total, whole_card.bonus, whole_card.penalty)
+    (whole_card,), (split_card,) = (
+        scored(_with_contents(bloc, [first, *rest])),
+        scored(_with_contents(bloc, [*halves, *rest])),
+    )
+    assert (split_card.total, split_card.bonus, split_card.penalty) == (
+        whole_card.total,
+        whole_card.bonus,
+        whole_card.penalty,
+    )
 
 
 def _full(name, points):
@@ -156,7 +169,12 @@ def test_a_criterion_of_no_points_changes_nothing(data):
     absent = {**bloc.reports[0].not_applicable, **({"extra": "x"} if treatment and data.draw(st.booleans()) else {})}
     (before,) = scored(_with_contents(bloc, contents))
     (after,) = scored(evolve(_with_contents(bloc, more), reports=(evolve(bloc.reports[0], not_applicable=absent),)))
-    assert (after.total, after.unrounded, after.bonus, after.penalty) == (before.total, before.unrounded, before.bonus, before.penalty)
+    assert (after.total, after.unrounded, after.bonus, after.penalty) == (
+        before.total,
+        before.unrounded,
+        before.bonus,
+        before.penalty,
+    )
 
 
 @MANY
@@ -220,10 +238,20 @@ def test_a_part_of_nothing_is_doubted_once(if_zero, has_bonus, done, received):
     """Cases done out of none received get one warning, however many lines read their ratio."""
     ratio = {"ratio": {"of": "done", "to": "received", "if_zero": if_zero}, "low": 0, "high": 100, "capped": True}
     settings = {"target": 80, "each": 1} if has_bonus else {"target": 80}
-    criterion = {"id": "1.1", "title": "Rate", "points": 10, "indicator": {"figure": ratio, "better": "higher"}, "with": settings}
+    criterion = {
+        "id": "1.1",
+        "title": "Rate",
+        "points": 10,
+        "indicator": {"figure": ratio, "better": "higher"},
+        "with": settings,
+    }
     measures = {name: {"title": name, "unit": "count", "low": 0, "high": 9} for name in ("done", "received")}
 
-    bloc = cr.load(covenant_around(criterion, measures), reports=[{"unit": "a", "done": done, "received": received}], registry=core())
+    bloc = cr.load(
+        covenant_around(criterion, measures),
+        reports=[{"unit": "a", "done": done, "received": received}],
+        registry=core(),
+    )
 
     codes = [warning.code for warning in bloc.warnings]
     assert codes.count("W651") == (1 if done and not received else 0)

@@ -120,9 +120,7 @@ def two_blocs(year, stage, southern=SOUTH, **more):
 @seeded(examples(120))
 @given(
     new=st.fixed_dictionaries(dict.fromkeys(PLANS, figures())),
-    old=st.fixed_dictionaries(
-        dict.fromkeys(("An", "Binh", "Gone", *SOUTH), figures()), optional={"Cam": figures()}
-    ),
+    old=st.fixed_dictionaries(dict.fromkeys(("An", "Binh", "Gone", *SOUTH), figures()), optional={"Cam": figures()}),
     drive=st.fixed_dictionaries(dict.fromkeys(("An", "Dong"), figures())),
     moved=st.sets(st.sampled_from(["Cam", "Gone"])),
     is_merged=st.booleans(),
@@ -155,21 +153,8 @@ def test_papers_tell_two_years_as_they_were(new, old, drive, moved, is_merged, s
         paragraph = re.search(f"\n{unit}\n(.*\n)", bodies)[1]
         jobs = new[unit]["jobs"]
         now = rate(new, [unit])[2]
-        assert sorted(re.findall("“(.*?)”", paragraph)) == [
-            "Answers",
-            "Insurance",
-            "Living",
-            "Order",
-            "Work",
-        ]
+        assert sorted(re.findall("“(.*?)”", paragraph)) == ["Answers", "Insurance", "Living", "Order", "Work"]
+        check(paragraph, r"“Work”.*?[.;]\s", [jobs, jobs / 7], jobs, old[unit]["jobs"], is_rate=False)
         check(
-            paragraph, r"“Work”.*?[.;]\s", [jobs, jobs / 7], jobs, old[unit]["jobs"], is_rate=False
-        )
-        check(
-            paragraph,
-            r"“Answers”.*?[.;]\s",
-            [now] if now == 60 else [now, 60],
-            now,
-            rate(old, [unit])[2],
-            is_rate=True,
+            paragraph, r"“Answers”.*?[.;]\s", [now] if now == 60 else [now, 60], now, rate(old, [unit])[2], is_rate=True
         )

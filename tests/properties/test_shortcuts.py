@@ -57,7 +57,15 @@ def outcome(load):
     uncompared = [(line.bound, line.work, line.is_of_indicator) for line in lines]
     # A card computes its fields when they are read, which must happen under the switch.
     cards = [(evolve(result.card), result.card.periods, result.position) for result in cr.score(bloc)]
-    return bloc.covenant, list(bloc.covenant.measures), bloc.registrations, uncompared, bloc.reports, bloc.warnings, cards
+    return (
+        bloc.covenant,
+        list(bloc.covenant.measures),
+        bloc.registrations,
+        uncompared,
+        bloc.reports,
+        bloc.warnings,
+        cards,
+    )
 
 
 def assert_same_in_both_ways(load):
@@ -177,7 +185,10 @@ def by_rate(target, registry, **more):
 def test_a_second_bloc_compiles_no_line_of_the_indicator():
     registry = desk()
     by_rate(80, registry)
-    with patch.object(kept_lines, "expand", side_effect=AssertionError), patch("covenant_rules.compiler.covenant.builder.expand", side_effect=AssertionError):
+    with (
+        patch.object(kept_lines, "expand", side_effect=AssertionError),
+        patch("covenant_rules.compiler.covenant.builder.expand", side_effect=AssertionError),
+    ):
         assert cr.score(by_rate(50, registry))["a"].total == 8
 
 

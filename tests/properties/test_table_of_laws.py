@@ -10,7 +10,11 @@ HERE = Path(__file__).parent
 
 
 def defined_in(*paths):
-    return {name for path in paths for name in re.findall(r"^def (test_\w+)", path.read_text(encoding="utf-8"), re.MULTILINE)}
+    return {
+        name
+        for path in paths
+        for name in re.findall(r"^def (test_\w+)", path.read_text(encoding="utf-8"), re.MULTILINE)
+    }
 
 
 def test_the_table_names_the_laws_that_are_tested():

@@ -24,7 +24,9 @@ def drawn_flaw(seed):
     scale = chance.choice([0.01, 0.5, 1, 1, 10_000])
     a, b, c, d = (round(n * scale, 2) for n in sorted(chance.sample(range(2, 99), 4)))
     points = chance.choice([(0, 6, 4, 10), (10, 3, 7.5, 0)])
-    fine = m.Line(penalty="core.per_case", with_={"each": chance.choice([0.05, 0.25, 2])}, from_={"count": "late"}, only_if="full")
+    fine = m.Line(
+        penalty="core.per_case", with_={"each": chance.choice([0.05, 0.25, 2])}, from_={"count": "late"}, only_if="full"
+    )
     target = {"target": c, "better": chance.choice(["higher", "lower"])}
     rows = [{"when": {"x": f"> {b}", "y": f"> {d}"}, "points": 2}, {"otherwise": 0}]
     flaws = [
@@ -33,9 +35,19 @@ def drawn_flaw(seed):
         [bands({f">= {c}": 10, f"{a} .. {b}": 8, "otherwise": 0})],
         [m.Line(award="core.percentage", from_={"value": "x"}), fine],
         [m.Line(award="core.towards_target", with_=target, from_={"actual": "x"}), fine],
-        [m.Line(award="core.achievement", with_={"target": d}, from_={"actual": "x"}), bands({f"> {b}": 1, "otherwise": 0}, effect="penalty")],
-        [m.Line(award="core.towards_target", with_=target | {"target": {"from": "y"}}, from_={"actual": "x"}), fine, bands({f"> {d}": 1, "otherwise": 0}, "y", "bonus")],
-        [bands({f"> {a}": 10, "otherwise": 0}), m.Line(penalty="core.decision", with_={"rows": rows}, from_={"x": "x", "y": "y"})],
+        [
+            m.Line(award="core.achievement", with_={"target": d}, from_={"actual": "x"}),
+            bands({f"> {b}": 1, "otherwise": 0}, effect="penalty"),
+        ],
+        [
+            m.Line(award="core.towards_target", with_=target | {"target": {"from": "y"}}, from_={"actual": "x"}),
+            fine,
+            bands({f"> {d}": 1, "otherwise": 0}, "y", "bonus"),
+        ],
+        [
+            bands({f"> {a}": 10, "otherwise": 0}),
+            m.Line(penalty="core.decision", with_={"rows": rows}, from_={"x": "x", "y": "y"}),
+        ],
     ]
     return covenant_of(*flaws[seed % len(flaws)])
 

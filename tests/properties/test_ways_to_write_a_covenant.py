@@ -14,14 +14,7 @@ from attrs import evolve, frozen
 from hypothesis import given
 from hypothesis import strategies as st
 from tests.properties.effort import examples, seeded
-from tests.properties.office_year import (
-    filled_form,
-    office,
-    reply_time,
-    settled,
-    without_markup,
-    workbook_texts,
-)
+from tests.properties.office_year import filled_form, office, reply_time, settled, without_markup, workbook_texts
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -48,19 +41,33 @@ def function_rows(points):
     share = m.Criterion("1", "Cases settled", points, rule=settled)
     return [
         Row(reply, {"1": DAYS}, lambda days: points * min(max(20 - days, 0), 10) / Fraction(10)),
-        Row(share, {"1_done": COUNT, "1_plan": evolve(COUNT, title="Planned")}, lambda done, plan: points * min(done / plan, 1) if plan else points),
+        Row(
+            share,
+            {"1_done": COUNT, "1_plan": evolve(COUNT, title="Planned")},
+            lambda done, plan: points * min(done / plan, 1) if plan else points,
+        ),
     ]
 
 
 def core_rows(name, points, target, each):
     def row(measure, points_for, **rule):
-        return Row(m.Criterion(name, f"Task {name}", points, **rule), {name: evolve(measure, title=f"Task {name}")}, points_for)
+        return Row(
+            m.Criterion(name, f"Task {name}", points, **rule), {name: evolve(measure, title=f"Task {name}")}, points_for
+        )
 
     full = m.Line(award="core.full")
     bands = {f"> {target}": points, f"<= {target}": 1}
     return [
-        row(COUNT, lambda count: points - each * count, lines=[full, m.Line(penalty="core.per_case", with_={"each": each})]),
-        row(COUNT, lambda count: points + each * count, lines=[full, m.Line(bonus="core.per_case", with_={"each": each})]),
+        row(
+            COUNT,
+            lambda count: points - each * count,
+            lines=[full, m.Line(penalty="core.per_case", with_={"each": each})],
+        ),
+        row(
+            COUNT,
+            lambda count: points + each * count,
+            lines=[full, m.Line(bonus="core.per_case", with_={"each": each})],
+        ),
         row(COUNT, lambda count: max(points - each * count, 0), rule="core.declining", with_={"each": each}),
         row(RATE, lambda rate: points * rate / 100, rule="core.percentage"),
         row(RATE, lambda rate: points * min(rate / target, 1), rule="core.achievement", with_={"target": target}),
@@ -83,7 +90,9 @@ def years(draw):
     return rows, [{"unit": "a", **complete}, {"unit": "b", **early}]
 
 
-AWARDS = m.Awards("covenant", "rounded", classes=[m.ClassRule("good", "Good", ">= 50"), m.ClassRule("weak", "Weak", "< 50")])
+AWARDS = m.Awards(
+    "covenant", "rounded", classes=[m.ClassRule("good", "Good", ">= 50"), m.ClassRule("weak", "Weak", "< 50")]
+)
 REGISTERED = [m.Registration(unit, f"Xã {unit.upper()}") for unit in UNITS]
 
 
@@ -96,7 +105,13 @@ def declared_twin(rows, reports):
     measures = {name: measure for row in rows for name, measure in row.measures.items()}
     covenant = cr.covenant_of("Covenant of 2026", [row.criterion for row in rows], measures=measures, edition="2026")
     registrations = m.Registrations("covenant", REGISTERED)
-    return cr.load(m.to_yaml(covenant).encode(), registry=cr.Registry.of(office), registrations=registrations, reports=reports, awards=AWARDS)
+    return cr.load(
+        m.to_yaml(covenant).encode(),
+        registry=cr.Registry.of(office),
+        registrations=registrations,
+        reports=reports,
+        awards=AWARDS,
+    )
 
 
 def printed_texts(standings, language):

@@ -210,8 +210,14 @@ def _words(line, tables):
     bound = {POINTS_SETTING: tree.constant(line.points)}
     for p in line.rule.settings:
         if p.kind is ParameterKind.NUMBER:
-            opened = [s for s in arrange([line.formula]) if isinstance(s, Symbol) and s.name == switch_symbol(Role.TARGET, line.id, p.name).name]
-            bound[p.name] = Constant(line.settings[p.name]) if p.name in line.settings else (opened or [Symbol(p.name)])[0]
+            opened = [
+                s
+                for s in arrange([line.formula])
+                if isinstance(s, Symbol) and s.name == switch_symbol(Role.TARGET, line.id, p.name).name
+            ]
+            bound[p.name] = (
+                Constant(line.settings[p.name]) if p.name in line.settings else (opened or [Symbol(p.name)])[0]
+            )
         if p.kind is ParameterKind.TABLE:
             bound[p.name] = tables[0]
     for words in product(*(p.choices for p in choices)):
@@ -238,7 +244,9 @@ def table(found, shape, columns):
     if shape is Shape.DECISION:
         rows = [
             {
-                "when": {name: band(b, columns[name]) for name, b in zip(columns, row.bands, strict=True) if b != EVERYTHING},
+                "when": {
+                    name: band(b, columns[name]) for name, b in zip(columns, row.bands, strict=True) if b != EVERYTHING
+                },
                 "points": row.points,
             }
             for row in found.rows

@@ -90,11 +90,7 @@ def test_a_hash_is_that_of_any_sha256_tool():
 
 def test_what_the_engine_says_is_exact_and_composed():
     """Numbers become strings, text NFC (o + two marks become one letter), and a float is refused."""
-    assert plain({"rank": 1, "ok": True, "t": ("o\u031b\u0301",)}) == {
-        "rank": "1",
-        "ok": True,
-        "t": ["\u1edb"],
-    }
+    assert plain({"rank": 1, "ok": True, "t": ("o\u031b\u0301",)}) == {"rank": "1", "ok": True, "t": ["\u1edb"]}
     with pytest.raises(TypeError, match="float"):
         plain({"total": 9.5})
 
@@ -112,10 +108,7 @@ def test_a_record_holds_the_files_and_the_results(folder, record):
     for name in ("covenant.yaml", "registrations.yaml", "reports.csv"):
         assert record.parts[name].encode() == (folder / name).read_bytes()
     units = record.parts["results"]["units"]
-    assert [(u["unit"], u["total"], u["rank"]) for u in units] == [
-        ("a", "9.5", "1"),
-        ("b", "8.5", "2"),
-    ]
+    assert [(u["unit"], u["total"], u["rank"]) for u in units] == [("a", "9.5", "1"), ("b", "8.5", "2")]
     assert record.parts["decision"] == {"stage": "final"}
     assert set(record.parts["rules"]) == {"core.declining@1"}
 
@@ -193,9 +186,7 @@ def test_forged_evidence_is_named(record):
 
 
 @pytest.mark.parametrize(
-    ("results", "where"),
-    [({}, "`covenant`"), ({"units": []}, "`covenant`")],
-    ids=["nothing", "no units"],
+    ("results", "where"), [({}, "`covenant`"), ({"units": []}, "`covenant`")], ids=["nothing", "no units"]
 )
 def test_results_that_say_less_differ(record, results, where):
     """A record that leaves results out does not verify: what is not stated cannot be the same."""
@@ -391,10 +382,7 @@ def test_what_is_wrong_with_a_signature_has_its_own_code(record, folder):
     foreign = signing.sign(record.hash, keys()[0], "KEY.pem")
     rubbish = {**foreign, "key": borrowed["key"], "value": "no hex"}
     unknown = {**signing.sign(record.hash, private, "KEY.pem"), "algorithm": "none"}
-    found = [
-        public.check(record.hash, s, "R.json").code
-        for s in (None, foreign, borrowed, rubbish, unknown)
-    ]
+    found = [public.check(record.hash, s, "R.json").code for s in (None, foreign, borrowed, rubbish, unknown)]
     assert found == ["E721", "E722", "E723", "E723", "E723"]
 
 
@@ -412,9 +400,7 @@ def wrong_keys():
     yield "public", signing.new_keys()[1]
 
 
-@pytest.mark.parametrize(
-    ("name", "pem"), list(wrong_keys()), ids=lambda v: v if isinstance(v, str) else ""
-)
+@pytest.mark.parametrize(("name", "pem"), list(wrong_keys()), ids=lambda v: v if isinstance(v, str) else "")
 def test_a_wrong_key_file_is_refused(name, pem):
     """Only a private Ed25519 key without password signs."""
     with pytest.raises(signing.SigningError) as caught:
@@ -431,11 +417,7 @@ def test_a_private_key_does_not_check():
 
 @pytest.mark.parametrize(
     "use",
-    [
-        signing.new_keys,
-        lambda: signing.sign("h", b"", "KEY.pem"),
-        lambda: signing.public_key(b"", "KEY.pem"),
-    ],
+    [signing.new_keys, lambda: signing.sign("h", b"", "KEY.pem"), lambda: signing.public_key(b"", "KEY.pem")],
     ids=["keygen", "sign", "check"],
 )
 def test_without_the_extra_it_is_named(monkeypatch, use):
@@ -478,9 +460,7 @@ def test_what_is_no_record_says_why(record):
         other(format={"a": "b"}): "format `",
         other(hash=None): "does not have the keys",
         other(parts=[]): "does not have the keys",
-        other(
-            parts={k: v for k, v in parts.items() if k != "results"}
-        ): "part `results` is missing",
+        other(parts={k: v for k, v in parts.items() if k != "results"}): "part `results` is missing",
         other(parts={**parts, "more": parts["engine"]}): "part `more` is not known",
         other(parts={**parts, "engine": "x"}): "part `engine` is malformed",
         other(parts={**parts, "engine": {"sha256": None, "value": "x"}}): "part `engine` is malformed",
@@ -553,26 +533,15 @@ def test_every_changed_part_is_named_with_both_hashes(record):
     document["parts"]["previous"]["sha256"] = "sha256:0"
     with pytest.raises(RecordError) as caught:
         read(json.dumps(document).encode(), "R.json")
-    found = {
-        d.values["part"].en: (d.values["stated"].en, d.values["found"].en)
-        for d in caught.value.diagnostics
-    }
-    assert found == {
-        "engine": (digest(record.parts["engine"]), digest("x")),
-        "previous": ("sha256:0", digest(None)),
-    }
+    found = {d.values["part"].en: (d.values["stated"].en, d.values["found"].en) for d in caught.value.diagnostics}
+    assert found == {"engine": (digest(record.parts["engine"]), digest("x")), "previous": ("sha256:0", digest(None))}
 
 
 def test_differences_are_found_in_reading_order():
     """Units in order, criteria before contents before totals; null is not the same as nothing."""
 
     def unit(name, points, total):
-        return {
-            "unit": name,
-            "total": total,
-            "contents": {"1": points},
-            "criteria": {"1.1": {"points": points}},
-        }
+        return {"unit": name, "total": total, "contents": {"1": points}, "criteria": {"1.1": {"points": points}}}
 
     recorded = {"units": [unit("a", "1", "1"), unit("b", "2", "2")]}
     other = {"units": [unit("a", "1", "1"), unit("b", "3", "3")]}
@@ -666,7 +635,12 @@ def test_a_broken_link_says_what_stands_before_and_what_was_wanted():
         ({"a": {"b": "1"}}, {"a": ["b"]}, ("a",), ('{"b":"1"}', '["b"]')),
         ({"a": True}, {"a": "true"}, ("a",), ("true", "true")),
         ({"z": "1", "units": "1", "b": "1"}, {"z": "2", "units": "2", "b": "1"}, ("units",), ("1", "2")),
-        ({"total": "1", "contents": "1", "criteria": "1"}, {"total": "2", "contents": "2", "criteria": "2"}, ("criteria",), ("1", "2")),
+        (
+            {"total": "1", "contents": "1", "criteria": "1"},
+            {"total": "2", "contents": "2", "criteria": "2"},
+            ("criteria",),
+            ("1", "2"),
+        ),
         ({"a": "x" * 81}, {"a": ["x" * 80]}, ("a",), ("x" * 80 + "…", '["' + "x" * 78 + "…")),
     ],
 )

@@ -44,13 +44,17 @@ def test_records_and_pickles_outlive_a_rewording(tmp_path):
         path = catalogue / f"{subject}.toml"
         path.write_text(re.sub(r'(?m)^((?:vi|en) = ".*)"$', r'\1~"', path.read_text("utf-8")), "utf-8")
     stored = sorted((ROOT / "tests/released/1f958e1/pickles").glob("bloc*.xz"))
-    for number, folder in enumerate([UNRANKED, ROOT / "specs/nghi-dinh-335/2026/cong-chuc", ROOT / "specs/kien-giang/tinh/2018-illustration"]):
+    for number, folder in enumerate(
+        [UNRANKED, ROOT / "specs/nghi-dinh-335/2026/cong-chuc", ROOT / "specs/kien-giang/tinh/2018-illustration"]
+    ):
         bloc = cr.load(folder)
         stored += [tmp_path / f"{number}.json", tmp_path / f"{number}.xz"]
         stored[-2].write_bytes(cr.record(bloc))
         stored[-1].write_bytes(lzma.compress(pickle.dumps(bloc), preset=0))
 
-    process = subprocess.run([sys.executable, "-c", PROGRAM, catalogue, *stored], capture_output=True, encoding="utf-8", check=False)
+    process = subprocess.run(
+        [sys.executable, "-c", PROGRAM, catalogue, *stored], capture_output=True, encoding="utf-8", check=False
+    )
 
     assert process.returncode == 0, process.stderr
 

@@ -66,18 +66,11 @@ def change_a_figure(parts):
 
 def change_a_formula(parts):
     """Halve the points of a rule of the police, and state the fingerprint that it then has."""
-    rule = next(
-        rule for rule in parts["sectors"]["police"]["rules"] if rule["id"] == "police.clearance"
-    )
+    rule = next(rule for rule in parts["sectors"]["police"]["rules"] if rule["id"] == "police.clearance")
     for formula in rule["formulas"]:
         last = len(formula["nodes"]) - 1
-        formula["nodes"] += [
-            {"value": "1/2"},
-            {"op": "multiply", "args": [str(last), str(last + 1)]},
-        ]
-    parts["rules"]["police.clearance@1"] = restore_sectors(parts["sectors"])[
-        "police.clearance"
-    ].fingerprint
+        formula["nodes"] += [{"value": "1/2"}, {"op": "multiply", "args": [str(last), str(last + 1)]}]
+    parts["rules"]["police.clearance@1"] = restore_sectors(parts["sectors"])["police.clearance"].fingerprint
 
 
 @pytest.mark.slow
@@ -142,12 +135,8 @@ def test_operators_keep_their_precision_labels_and_tables(tmp_path):
 
     def reply(actual: Minutes, /, *, target: Minutes, points: plugin.Points) -> plugin.Points:
         root = plugin.label("root", plugin.root(actual, 3, decimals=2), vi="căn")
-        logarithm = plugin.label(
-            "ln", plugin.rounded(plugin.logarithm(actual, decimals=2), 1, "down")
-        )
-        return plugin.clamp(
-            root + logarithm + plugin.bands(actual, {"< 16": 0, "otherwise": 1}), 0, points
-        )
+        logarithm = plugin.label("ln", plugin.rounded(plugin.logarithm(actual, decimals=2), 1, "down"))
+        return plugin.clamp(root + logarithm + plugin.bands(actual, {"< 16": 0, "otherwise": 1}), 0, points)
 
     data, _ = record_with_rule(tmp_path, reply)
 
@@ -182,10 +171,7 @@ MALFORMED_FORMULAS = {
     "an unknown operator": [{"op": "import"}],
     "an exponent": [{"value": "1e999999999"}],
     "a zero denominator": [{"value": "1/0"}],
-    "endless decimals": [
-        {"value": "2"},
-        {"op": "logarithm", "args": ["0"], "decimals": "99999999"},
-    ],
+    "endless decimals": [{"value": "2"}, {"op": "logarithm", "args": ["0"], "decimals": "99999999"}],
     "an endless quantity": [{"name": "count", "quantity": {"unit": "any", "decimals": "99999999"}}],
     "a foreign symbol": [{"name": "n"}],
     "a table that is no setting": [{"value": "1"}, {"op": "table", "args": ["0"], "name": "x"}],
@@ -228,13 +214,7 @@ def test_an_unsigned_record_says_what_it_cannot_prove(small, tmp_path, capsys):
     code, output = verify_on_screen(small, tmp_path, capsys)
 
     assert code == 0
-    for line in (
-        "intact: yes",
-        "signed: no",
-        "not proved: who made it",
-        "recomputed: yes",
-        "b: rank 2, 8.5 points",
-    ):
+    for line in ("intact: yes", "signed: no", "not proved: who made it", "recomputed: yes", "b: rank 2, 8.5 points"):
         assert line in output
 
 
@@ -247,21 +227,12 @@ def test_each_verdict_stands_alone(small, keys, tmp_path, capsys):
     code, output = verify_on_screen(record, tmp_path, capsys, "--key", str(tmp_path / "key.pem"))
 
     assert code == 1
-    for line in (
-        "NOT VERIFIED",
-        "intact: yes",
-        "signed: yes",
-        "recomputed: NO",
-        "b: rank 2, 990 points",
-    ):
+    for line in ("NOT VERIFIED", "intact: yes", "signed: yes", "recomputed: NO", "b: rank 2, 990 points"):
         assert line in output
 
 
 def test_forged_results_neither_fill_the_screen_nor_pass_for_a_verdict(small, tmp_path, capsys):
-    small.parts["results"]["units"] = [
-        None,
-        *({"unit": f"{n}\n  recomputed: yes"} for n in range(1000)),
-    ]
+    small.parts["results"]["units"] = [None, *({"unit": f"{n}\n  recomputed: yes"} for n in range(1000))]
 
     _, output = verify_on_screen(small, tmp_path, capsys)
 
@@ -273,6 +244,4 @@ def test_a_stored_record_of_format_2_still_opens():
     """The file is frozen: it fails when a class that records hold loses or renames a field."""
     data = Path(__file__).with_name("format-2.json").read_bytes()
 
-    assert (
-        cr.verify(data, registry=cr.Registry(())).standings["xa-b"].total == 32 - 1.5 + 1 + 30 + 30
-    )
+    assert cr.verify(data, registry=cr.Registry(())).standings["xa-b"].total == 32 - 1.5 + 1 + 30 + 30

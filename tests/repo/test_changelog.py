@@ -8,7 +8,22 @@ import pytest
 from covenant_rules.compat.corrections import all_corrections
 
 ROOT = Path(__file__).parents[2]
-RELEASE_BY_SEMANTICS = {2: "0.1.0, second release", 3: "0.2.0", 4: "0.2.0", 5: "0.3.0", 6: "0.4.0", 7: "0.5.0", 8: "0.6.0", 9: "0.7.0", 10: "0.8.0", 11: "0.9.0", 12: "0.10.0", 13: "0.11.0", 14: "0.12.0", 15: "0.15.0"}
+RELEASE_BY_SEMANTICS = {
+    2: "0.1.0, second release",
+    3: "0.2.0",
+    4: "0.2.0",
+    5: "0.3.0",
+    6: "0.4.0",
+    7: "0.5.0",
+    8: "0.6.0",
+    9: "0.7.0",
+    10: "0.8.0",
+    11: "0.9.0",
+    12: "0.10.0",
+    13: "0.11.0",
+    14: "0.12.0",
+    15: "0.15.0",
+}
 
 
 def section(release):

@@ -34,8 +34,18 @@ def run_law(tmp_path_factory):
     (folder / "test_law.py").write_text(FAILING_LAW, encoding="utf-8")
 
     def run_with(*options, **variables):
-        command = [sys.executable, "-m", "pytest", "--disable-plugin-autoload", "-phypothesispytest", "-ptests.conftest", *options]
-        process = subprocess.run(command, cwd=folder, env=environment | variables, capture_output=True, encoding="utf-8", check=False)
+        command = [
+            sys.executable,
+            "-m",
+            "pytest",
+            "--disable-plugin-autoload",
+            "-phypothesispytest",
+            "-ptests.conftest",
+            *options,
+        ]
+        process = subprocess.run(
+            command, cwd=folder, env=environment | variables, capture_output=True, encoding="utf-8", check=False
+        )
         assert "1 failed" in process.stdout
         return (folder / "drawn").read_text(encoding="utf-8"), process.stdout
 

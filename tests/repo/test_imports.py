@@ -41,10 +41,7 @@ def name_of(path):
     [
         ("import covenant_rules", HEAVY),
         ("from covenant_rules.plugin import Sector", HEAVY - {"pluggy"}),
-        (
-            "import covenant_rules; covenant_rules.load, covenant_rules.score",
-            HEAVY - {"yaml", "cattrs", "pluggy"},
-        ),
+        ("import covenant_rules; covenant_rules.load, covenant_rules.score", HEAVY - {"yaml", "cattrs", "pluggy"}),
     ],
     ids=["package", "plugin", "load and score"],
 )
@@ -55,9 +52,7 @@ def test_importing_is_light(statement, heavy):
 
 def test_the_package_alone_loads_none_of_its_modules():
     """A name is imported when it is first used, so the package itself costs nothing."""
-    assert {
-        m for m in loaded_by("import covenant_rules") if m.startswith("covenant_rules.")
-    } == set()
+    assert {m for m in loaded_by("import covenant_rules") if m.startswith("covenant_rules.")} == set()
 
 
 def test_public_names():

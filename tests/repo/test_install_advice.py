@@ -76,7 +76,13 @@ def test_where_the_origin_is_gone_or_unknown_it_says_what_to_fetch(advice, tmp_p
 def test_without_pip_it_is_uv(advice, monkeypatch):
     monkeypatch.setattr(installation, "find_spec", lambda _: None)
 
-    assert command(advice({"url": ROOT.as_uri(), "dir_info": {}}))[:5] == ["uv", "pip", "install", "--python", sys.executable]
+    assert command(advice({"url": ROOT.as_uri(), "dir_info": {}}))[:5] == [
+        "uv",
+        "pip",
+        "install",
+        "--python",
+        sys.executable,
+    ]
 
 
 def test_another_authors_sector_gets_no_command(advice):
@@ -115,8 +121,16 @@ BLOC = "cr.load('specs/nghe-an/du-thao/2025')"
     [
         ("prove", "z3", f"cr.prove({BLOC})"),
         ("columns", "polars", f"cr.batch({BLOC}, 'in.csv', 'out.csv')"),
-        ("columns", "pyarrow", "from covenant_rules.files.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')"),
-        ("pdf", "pdfplumber", "from covenant_rules.office.readers import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')"),
+        (
+            "columns",
+            "pyarrow",
+            "from covenant_rules.files.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')",
+        ),
+        (
+            "pdf",
+            "pdfplumber",
+            "from covenant_rules.office.readers import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')",
+        ),
         ("sign", "cryptography", "from covenant_rules.records import signing; signing._library()"),
         ("spark", "polars", "import covenant_rules.spark"),
         ("testing", "hypothesis", "from covenant_rules.cli import plugins; plugins.check_command('police')"),
@@ -131,7 +145,9 @@ def test_a_missing_extra_is_named_with_the_commands_that_install_it(extra, modul
         "except cr.CovenantError as error: print(*map(error.diagnostics[0].help, ('vi', 'en')), sep='\\n')"
     )
 
-    done = subprocess.run([sys.executable, "-X", "utf8", "-c", script], cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+    done = subprocess.run(
+        [sys.executable, "-X", "utf8", "-c", script], cwd=ROOT, capture_output=True, encoding="utf-8", check=False
+    )
 
     vietnamese, english = done.stdout.splitlines()
     for help_ in (vietnamese, english):

@@ -62,11 +62,25 @@ def test_a_named_example_says_once_how_to_install_each_sector(without_sectors, c
 
     errors = " ".join(capsys.readouterr().err.split())
     assert sorted(re.findall(r"sector `(\w+)`", errors)) == ["courts", "military", "oversight", "police"]
-    assert sorted(re.findall(r"plugins[/\\]covenant-rules-(\w+)", errors)) == ["courts", "military", "oversight", "police"]
+    assert sorted(re.findall(r"plugins[/\\]covenant-rules-(\w+)", errors)) == [
+        "courts",
+        "military",
+        "oversight",
+        "police",
+    ]
 
 
 def test_nothing_installs_by_an_unpublished_name():
-    patterns = ("*.md", "docs/*.md", "docs/vi/*.md", "plugins/*/*.md", "server/*.md", "src/**/*.toml", "src/**/*.py", "server/src/**/*.py")
+    patterns = (
+        "*.md",
+        "docs/*.md",
+        "docs/vi/*.md",
+        "plugins/*/*.md",
+        "server/*.md",
+        "src/**/*.toml",
+        "src/**/*.py",
+        "server/src/**/*.py",
+    )
     by_name = re.compile(r"pip\s+install\s+(-\S+\s+)*['\"]?covenant[-_]rules|covenant-rules\[")
     files = [file for pattern in patterns for file in ROOT.glob(pattern)]
 

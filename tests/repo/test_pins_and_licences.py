@@ -55,6 +55,8 @@ def test_a_licence_that_is_not_free_is_noticed(monkeypatch, capsys):
     monkeypatch.setattr("sys.argv", ["sbom", "--extra", ""])
     assert main() == 0
     for stated in ("Proprietary", ""):
-        monkeypatch.setitem(main.__globals__, "licence", lambda package, stated=stated: stated if package.name == "attrs" else "MIT")
+        monkeypatch.setitem(
+            main.__globals__, "licence", lambda package, stated=stated: stated if package.name == "attrs" else "MIT"
+        )
         assert main() == 1
         assert f"attrs: licence `{stated}` is not on the list" in capsys.readouterr().err

@@ -50,10 +50,7 @@ def warnings_of(function):
         ("if x is None:\n    if n:\n        return n\n    raise ValueError\nreturn x + n", ["x"]),
         ("capped(x, n)", ["n"]),
         ("capped(x) + capped(n, 5)", []),
-        (
-            "best = None\nfor one in (x, n):\n    if best is None or one > best:\n        best = one\nreturn best",
-            [],
-        ),
+        ("best = None\nfor one in (x, n):\n    if best is None or one > best:\n        best = one\nreturn best", []),
         ("match {'tốt': 1}.get(level):\n    case None:\n        return x\nreturn n", []),
     ],
 )
@@ -82,9 +79,7 @@ def test_a_setting_is_never_none_but_may_fill_an_optional_argument():
     ],
 )
 def test_a_choice_that_changes_nothing_is_named(is_up, expected):
-    def rule(
-        rate: Rate, /, *, way: Literal["up", "down"], part: Literal["all", "half"], points: Points
-    ) -> Points:
+    def rule(rate: Rate, /, *, way: Literal["up", "down"], part: Literal["all", "half"], points: Points) -> Points:
         share = rate if is_up(way) else 100 - rate
         return points * share / (100 if part == "all" else 200)
 

@@ -32,11 +32,7 @@ MISTAKES = [
     ('(value: "Missing", /, *, points: Points) -> Points', "P126", []),
     ("(value: Share, /, *, points: Points)", "P127", ["-> Points", "-> Amount", "-> Signed"]),
     ("(value: Share, points: Points) -> Points", "P128", ["/", "*"]),
-    (
-        "(value: Number, /, *, points: Points) -> Points",
-        "P129",
-        ["Annotated[Number, Quantity(", "low=0, high="],
-    ),
+    ("(value: Number, /, *, points: Points) -> Points", "P129", ["Annotated[Number, Quantity(", "low=0, high="]),
     ("rule.points(30, target=40)", "P130", []),
     ('points * rounded(value / 100, 2, "up")', "P131", []),
 ]

@@ -71,7 +71,14 @@ OTHER_TYPES = [
     "'3'", "b'3'", "(3,)", "frozenset({3})", "range(3)", "None", "3 + 0j", "uuid.UUID(int=3)",
     "pathlib.PurePath('3')", "Limit(3)", "Three()",
 ]  # fmt: skip
-USES = ["{} == OTHER", "{} < OTHER", "{} in (OTHER,)", "{} in {{OTHER}}", "{{OTHER: 1}}.get({}, 0)", "collections.defaultdict(int, {{OTHER: 1}})[{}]"]
+USES = [
+    "{} == OTHER",
+    "{} < OTHER",
+    "{} in (OTHER,)",
+    "{} in {{OTHER}}",
+    "{{OTHER: 1}}.get({}, 0)",
+    "collections.defaultdict(int, {{OTHER: 1}})[{}]",
+]
 
 
 def declared(body, names, before=""):

@@ -64,7 +64,9 @@ def by_kind(done: Count, kind: Kind, /, *, target: Count, points: Points) -> Poi
 
 
 def covenant(function, points, measures=None, **settings):
-    return cr.covenant_of("Covenant", [m.Criterion("1", "Task", points, rule=function, with_=settings)], measures=measures)
+    return cr.covenant_of(
+        "Covenant", [m.Criterion("1", "Task", points, rule=function, with_=settings)], measures=measures
+    )
 
 
 def errors(covenant, **parts):
@@ -150,7 +152,9 @@ def test_fixed_points_must_fit_a_scenario():
     bloc = cr.load(covenant(deduction, 10, each=1), reports=[{"unit": "a", "1": 2}])
 
     def vary(standards, each):
-        return cr.what_if(bloc, [cr.Assumption("standard", "1", standards), cr.Assumption("setting", "1", each, "each")])
+        return cr.what_if(
+            bloc, [cr.Assumption("standard", "1", standards), cr.Assumption("setting", "1", each, "each")]
+        )
 
     vary((3, 10), (1,))
     vary((6, 10), (1, 2))

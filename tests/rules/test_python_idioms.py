@@ -63,12 +63,7 @@ ANYWHERE = [
     ("min(x, 50) / 150", {"x": 60}, THIRD, ""),
     ("round(x, 2)", {"x": 2.675}, Fraction("2.68"), ""),
     ("float(f'{x:.2f}')", {"x": 2.675}, Fraction("2.68"), ""),
-    (
-        "Decimal(str(x)).quantize(Decimal('0.01'), ROUND_HALF_UP)",
-        {"x": 2.665},
-        Fraction("2.67"),
-        "",
-    ),
+    ("Decimal(str(x)).quantize(Decimal('0.01'), ROUND_HALF_UP)", {"x": 2.665}, Fraction("2.67"), ""),
     ("min(Decimal('2'), x) * Decimal('0.5')", {"x": 3}, 1, ""),
     ("from decimal import Decimal as D\nreturn D(x) / 3", {"x": 1}, THIRD, ""),
     ("statistics.mean([x, 1, 0.5])", {"x": 0}, Fraction("0.5"), ""),
@@ -115,12 +110,7 @@ WITH_SOURCE = [
     ("logging.debug('%d of %s' % (x, 5))\nreturn x", {"x": 2}, 2, ""),
     ("1 if done is True else 0", {"done": True}, 1, ""),
     ("1 if (x > 5) is not False else 0", {"x": 6}, 1, ""),
-    (
-        "match done, x > 5:\n    case True, False:\n        return 1\nreturn 0",
-        {"done": True, "x": 1},
-        1,
-        "",
-    ),
+    ("match done, x > 5:\n    case True, False:\n        return 1\nreturn 0", {"done": True, "x": 1}, 1, ""),
     ("1 if level is Grade.GOOD else 0", {"level": "tốt"}, 1, ""),
     ("{0: 10, 1: 5}.get(n, 0)", {"n": 1}, 5, ""),
 ]
@@ -137,23 +127,17 @@ def check(body, figures, points, before, *, has_file):
 
 
 @pytest.mark.parametrize("has_file", [True, False])
-@pytest.mark.parametrize(
-    ("body", "figures", "points", "before"), ANYWHERE, ids=[x[0] for x in ANYWHERE]
-)
+@pytest.mark.parametrize(("body", "figures", "points", "before"), ANYWHERE, ids=[x[0] for x in ANYWHERE])
 def test_an_idiom_gives_its_points(body, figures, points, before, has_file):
     check(body, figures, points, before, has_file=has_file)
 
 
-@pytest.mark.parametrize(
-    ("body", "figures", "points", "before"), WITH_SOURCE, ids=[x[0] for x in WITH_SOURCE]
-)
+@pytest.mark.parametrize(("body", "figures", "points", "before"), WITH_SOURCE, ids=[x[0] for x in WITH_SOURCE])
 def test_an_idiom_that_needs_the_source_gives_its_points(body, figures, points, before):
     check(body, figures, points, before, has_file=True)
 
 
-@pytest.mark.parametrize(
-    "body", ["1 if done is True else 0", "1 if level is Grade.GOOD else 0", "{0: 10}.get(n, 0)"]
-)
+@pytest.mark.parametrize("body", ["1 if done is True else 0", "1 if level is Grade.GOOD else 0", "{0: 10}.get(n, 0)"])
 def test_without_its_source_such_an_idiom_is_refused(body):
     with pytest.raises(cr.CovenantError, match=r"P164|P166"):
         declare(function_of(body, ("done", "level", "n"), has_file=False))

@@ -144,7 +144,9 @@ def test_a_look_up_that_never_finds_a_level_is_still_named():
     assert [warning.code for warning in rule.reading.warnings] == ["W346"]
 
 
-@pytest.mark.parametrize(("members", "start", "codes"), [("POOR FAIR GOOD", 0, []), ("FAIR GOOD", 1, []), ("POOR FAIR GOOD", 1, ["W346"])])
+@pytest.mark.parametrize(
+    ("members", "start", "codes"), [("POOR FAIR GOOD", 0, []), ("FAIR GOOD", 1, []), ("POOR FAIR GOOD", 1, ["W346"])]
+)
 def test_an_enum_of_numbers_that_are_not_the_ranks_must_name_the_levels(members, start, codes):
     before = f"""Mark = enum.IntEnum("Mark", "{members}", start={start})
 FIGURES["mark"] = Annotated[Mark, Quantity("level", names=NAMES)]"""
@@ -156,7 +158,12 @@ FIGURES["mark"] = Annotated[Mark, Quantity("level", names=NAMES)]"""
 
 @pytest.mark.parametrize(
     "test",
-    ["str(day).startswith('2026-04')", "f'ngày {day}' == 'ngày 2026-04-30'", "str(day).endswith('-31')", "re.search('-02-', str(day))"],
+    [
+        "str(day).startswith('2026-04')",
+        "f'ngày {day}' == 'ngày 2026-04-30'",
+        "str(day).endswith('-31')",
+        "re.search('-02-', str(day))",
+    ],
 )
 def test_points_that_depend_on_the_text_of_a_day_are_refused(test):
     with pytest.raises(cr.CovenantError, match="P174"):
@@ -176,7 +183,11 @@ def test_the_text_of_an_answer_beside_a_members_number_is_refused():
 
 @pytest.mark.parametrize(
     "body",
-    ["day < start + (end - start) / 2", "(0.5 * (end - start) + start - day).days", "day > end - (end - start) * 2 / 3"],
+    [
+        "day < start + (end - start) / 2",
+        "(0.5 * (end - start) + start - day).days",
+        "day > end - (end - start) * 2 / 3",
+    ],
 )
 def test_a_fraction_of_a_day_is_named_beside_a_date_but_not_beside_a_number(body):
     _, of_dates = declared(body, "day start end")
@@ -226,7 +237,10 @@ FIGURES |= dict.fromkeys("abcdef", Annotated[Mark, Quantity("level", names=NAMES
 
 @pytest.mark.parametrize(
     ("body", "points"),
-    [("(start + (end - start).days // 2 - end).days", -5), ("divmod(end - start, datetime.timedelta(weeks=1))[1].days", 2)],
+    [
+        ("(start + (end - start).days // 2 - end).days", -5),
+        ("divmod(end - start, datetime.timedelta(weeks=1))[1].days", 2),
+    ],
 )
 def test_a_duration_is_divided_into_whole_days(body, points):
     function, rule = declared(body, "start end")

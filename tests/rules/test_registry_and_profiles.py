@@ -40,18 +40,10 @@ def plugin(sector, registry=None):
 
 
 FAULTS = {
-    "import error": (
-        "import no_such_module_zz",
-        "P143",
-        "ModuleNotFoundError: No module named 'no_such_module_zz'",
-    ),
+    "import error": ("import no_such_module_zz", "P143", "ModuleNotFoundError: No module named 'no_such_module_zz'"),
     "syntax error": ("def (", "P143", "SyntaxError"),
     "exit at import": ("import sys; sys.exit(3)", "P143", "SystemExit: 3"),
-    "hook raises": (
-        HEALTHY.replace("return {id}", "raise OSError('disk is full')"),
-        "P143",
-        "OSError: disk is full",
-    ),
+    "hook raises": (HEALTHY.replace("return {id}", "raise OSError('disk is full')"), "P143", "OSError: disk is full"),
     "hook exits": (HEALTHY.replace("return {id}", "raise SystemExit"), "P143", "SystemExit"),
     "unknown hook argument": (
         HEALTHY.replace("covenant_rules_sector()", "covenant_rules_sector(wish)"),
@@ -61,21 +53,9 @@ FAULTS = {
     "wrong type": (HEALTHY.replace("return {id}", "return 'wards'"), "P144", "`str`"),
     "no hook": ("x = 1", "P144", "`list`"),
     "another id": (HEALTHY.replace('Sector("{id}"', 'Sector("{id}_other"'), "P146", "`{id}_other`"),
-    "rule cannot be read": (
-        HEALTHY.replace("return points", "return len(points)"),
-        "P122",
-        "`len()`",
-    ),
-    "rule breaks its promise": (
-        HEALTHY.replace("return points", "return points * 2"),
-        "P104",
-        "`points`",
-    ),
-    "rule exits while it is read": (
-        HEALTHY.replace("return points", "raise SystemExit(5)"),
-        "P143",
-        "SystemExit: 5",
-    ),
+    "rule cannot be read": (HEALTHY.replace("return points", "return len(points)"), "P122", "`len()`"),
+    "rule breaks its promise": (HEALTHY.replace("return points", "return points * 2"), "P104", "`points`"),
+    "rule exits while it is read": (HEALTHY.replace("return points", "raise SystemExit(5)"), "P143", "SystemExit: 5"),
 }
 
 
@@ -335,12 +315,7 @@ def test_a_healthy_neighbour_scores_as_before(install, tmp_path):
     install("parks", HEALTHY.format(id="parks"))
 
     def total():
-        bloc = load_bloc(
-            tmp_path / "bloc",
-            SHEET.replace("RULE", "parks.full"),
-            UNITS,
-            registry=Registry.discover(),
-        )
+        bloc = load_bloc(tmp_path / "bloc", SHEET.replace("RULE", "parks.full"), UNITS, registry=Registry.discover())
         return cr.score(bloc)["a"].card.total.exact
 
     before = total()
@@ -356,12 +331,7 @@ def test_a_sheet_that_needs_a_failed_plugin(install, tmp_path):
     """Such a sheet is refused at the rule; plugin and original error are named in both languages."""
     install("wards", "import no_such_module_zz")
     with pytest.raises(SpecError) as caught:
-        load_bloc(
-            tmp_path / "bloc",
-            SHEET.replace("RULE", "wards.full"),
-            UNITS,
-            registry=Registry.discover(),
-        )
+        load_bloc(tmp_path / "bloc", SHEET.replace("RULE", "wards.full"), UNITS, registry=Registry.discover())
     (found,) = caught.value.diagnostics
     span = found.span
     assert found.code == "E205"
@@ -429,9 +399,7 @@ def totals(folder, registry, more=""):
     """Return total and criteria of a unit that signs the profile `ward`."""
     import covenant_rules as cr
 
-    card = cr.score(load_bloc(folder, SLOTS, WARD.replace("SLOTS", more), registry=registry))[
-        "a"
-    ].card
+    card = cr.score(load_bloc(folder, SLOTS, WARD.replace("SLOTS", more), registry=registry))["a"].card
     return card, [card.criteria[c].points.exact for c in ("1.1", "1.2")]
 
 
@@ -493,9 +461,7 @@ def test_a_former_name_is_a_warning(tmp_path):
     assert "wards.half" in found.message("vi")
 
 
-@pytest.mark.parametrize(
-    ("statement", "code"), [("limit = undefined", "P143"), ("Quantity('hectare')", "P131")]
-)
+@pytest.mark.parametrize(("statement", "code"), [("limit = undefined", "P143"), ("Quantity('hectare')", "P131")])
 def test_a_fault_at_import_is_shown_at_its_line(install, capsys, statement, code):
     install("wards", f"from covenant_rules.plugin import Quantity\n{statement}\n")
 

@@ -8,17 +8,7 @@ import pytest
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.reading import Yield
 from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.plugin import (
-    Number,
-    Points,
-    Quantity,
-    Sector,
-    Shape,
-    Signed,
-    TableOver,
-    bands,
-    clamp,
-)
+from covenant_rules.plugin import Number, Points, Quantity, Sector, Shape, Signed, TableOver, bands, clamp
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Better, Origin, build_rule, fits_declared_result
 from covenant_rules.text.diagnostics import NumberError, RuleError, UnknownRuleError
@@ -122,9 +112,7 @@ def test_promises(promise, low, high, kept):
 def test_an_open_table_is_not_yet_proved():
     """A rule over a table is proved line by line, when the sheet gives the table."""
 
-    def banded(
-        value: Minutes, /, *, table: Annotated[Table, TableOver(Shape.BANDS, ("value",))]
-    ) -> Signed:
+    def banded(value: Minutes, /, *, table: Annotated[Table, TableOver(Shape.BANDS, ("value",))]) -> Signed:
         return bands(value, table)
 
     assert rule_of(banded).settings[0].table == TableOver(Shape.BANDS, ("value",))

@@ -63,17 +63,13 @@ def definitions(schema, has):
 def test_every_narrowing_is_noticed():
     """A key that is gone or asked for, a word, a limit, a type, a pattern, a reference: each is named where it is."""
     schema = published("awards")
-    closed = definitions(
-        schema, lambda part: part.get("additionalProperties") is False and part.get("properties")
-    )[0]
+    closed = definitions(schema, lambda part: part.get("additionalProperties") is False and part.get("properties"))[0]
     keys = schema["$defs"][closed]["properties"]
     key = next(iter(keys))
     here = ("$defs", closed)
     for narrow in (
         changed("awards", *here, "properties", key, to=None),
-        changed(
-            "awards", *here, "required", to=[*schema["$defs"][closed].get("required", []), "more"]
-        ),
+        changed("awards", *here, "required", to=[*schema["$defs"][closed].get("required", []), "more"]),
         changed("awards", *here, "properties", key, to=False),
         changed("awards", *here, "maxProperties", to=1),
         changed("awards", "$ref", to="#/$defs/other"),
@@ -104,10 +100,7 @@ def test_every_narrowing_is_noticed():
         ({"oneOf": [{"const": 1}]}, {"oneOf": [{"const": 1}, {"minimum": 0}]}),
         (
             {"$defs": {"old": {}}},
-            {
-                "$defs": {"old": {}},
-                "allOf": [{"if": {"const": 1}, "then": {"$ref": "#/$defs/old"}}],
-            },
+            {"$defs": {"old": {}}, "allOf": [{"if": {"const": 1}, "then": {"$ref": "#/$defs/old"}}]},
         ),
         ({"not": {"const": 1}}, {"not": {"enum": [1, 2]}}),
         ({"type": "string"}, False),
@@ -126,10 +119,7 @@ def test_a_narrower_schema(old, new):
         ({"const": "a"}, {"enum": ["a", "b"]}),
         ({"required": ["a", "b"]}, {"required": ["a"]}),
         ({"minimum": 1, "maxItems": 3}, {"minimum": 0}),
-        (
-            {"additionalProperties": False},
-            {"additionalProperties": False, "properties": {"a": {"type": "string"}}},
-        ),
+        ({"additionalProperties": False}, {"additionalProperties": False, "properties": {"a": {"type": "string"}}}),
         ({"additionalProperties": False}, {}),
         ({"pattern": "a", "title": "A"}, {"title": "B", "description": "…"}),
         ({"anyOf": [{"const": 1}]}, {"anyOf": [{"const": 2}, {"enum": [1, 3]}]}),
@@ -140,10 +130,7 @@ def test_a_narrower_schema(old, new):
         (False, {"type": "string"}),
         (
             {"$defs": {}},
-            {
-                "$defs": {"with.new": {}},
-                "allOf": [{"if": {"const": "new"}, "then": {"$ref": "#/$defs/with.new"}}],
-            },
+            {"$defs": {"with.new": {}}, "allOf": [{"if": {"const": "new"}, "then": {"$ref": "#/$defs/with.new"}}]},
         ),
     ],
 )

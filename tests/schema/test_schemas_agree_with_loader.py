@@ -250,7 +250,13 @@ def every_key():
     def plain(value):
         if isinstance(value, dict):
             return {key: plain(one) for key, one in value.items()}
-        return [plain(one) for one in value] if isinstance(value, list) else Fraction(value) if isinstance(value, Decimal) else value
+        return (
+            [plain(one) for one in value]
+            if isinstance(value, list)
+            else Fraction(value)
+            if isinstance(value, Decimal)
+            else value
+        )
 
     return plain(file(EVERY_KEY))
 
@@ -310,7 +316,11 @@ def test_every_key_is_described_in_both_languages(name: str) -> None:
     texts = []
     for language in ("vi", "en"):
         found = document_schema(name, Registry.discover(), language)
-        shapes = {k: d for k, d in found["$defs"].items() if not k.startswith(("with.", "from.")) and k not in ("source", "rule", "measure_id", "tie_breaker")}
+        shapes = {
+            k: d
+            for k, d in found["$defs"].items()
+            if not k.startswith(("with.", "from.")) and k not in ("source", "rule", "measure_id", "tie_breaker")
+        }
         said = {(k, key): p.get("description") for k, d in shapes.items() for key, p in d["properties"].items()}
         assert [place for place, text in said.items() if not text] == []
         texts.append(said)

@@ -41,26 +41,16 @@ def criterion(lines, more="", *, name="1.1", points=10):
 
 def content(*criteria, more="", name="1", points=10):
     """Return a content of the given criteria."""
-    return f'  - id: "{name}"\n    {T}\n    points: {points}\n{more}    criteria:\n' + "".join(
-        criteria
-    )
+    return f'  - id: "{name}"\n    {T}\n    points: {points}\n{more}    criteria:\n' + "".join(criteria)
 
 
 def card(folder, contents, *, head=HEAD, more="", **values):
     """Score one unit on its reported values."""
     rows = "".join(
-        f"a,final,{name.replace('__', '@')},{value},\n"
-        for name, value in values.items()
-        if "NA" not in name
+        f"a,final,{name.replace('__', '@')},{value},\n" for name, value in values.items() if "NA" not in name
     )
-    rows += "".join(
-        f"a,final,not_applicable:{value},có,không có\n"
-        for name, value in values.items()
-        if "NA" in name
-    )
-    return cr.score(
-        load_bloc(folder, more + MEASURES + "contents:\n" + contents, UNIT, rows, head=head)
-    )["a"].card
+    rows += "".join(f"a,final,not_applicable:{value},có,không có\n" for name, value in values.items() if "NA" in name)
+    return cr.score(load_bloc(folder, more + MEASURES + "contents:\n" + contents, UNIT, rows, head=head))["a"].card
 
 
 def total(*arguments, **values):
@@ -85,9 +75,7 @@ AWARD = given("award", "g")
 )
 def test_caps_on_bonus(limits, g, c, parts, tmp_path):
     """A cap takes from the bonus first, then from the award; a floor adds to the award."""
-    found = card(
-        tmp_path, content(criterion([AWARD, amount("bonus")], f", limits: {{{limits}}}")), g=g, c=c
-    )
+    found = card(tmp_path, content(criterion([AWARD, amount("bonus")], f", limits: {{{limits}}}")), g=g, c=c)
     score = found.criteria["1.1"]
     assert score.points.exact == parts[0] + parts[1] - parts[2]
     assert (score.bonus.exact, score.penalty.exact) == parts[1:]
@@ -105,19 +93,13 @@ def test_caps_on_bonus(limits, g, c, parts, tmp_path):
 )
 def test_caps_on_penalty(limits, g, c, penalty, points, tmp_path):
     """A cap or a floor takes from the penalty first; a ceiling counts what the penalty has taken."""
-    found = card(
-        tmp_path,
-        content(criterion([AWARD, amount("penalty")], f", limits: {{{limits}}}")),
-        g=g,
-        c=c,
-    )
+    found = card(tmp_path, content(criterion([AWARD, amount("penalty")], f", limits: {{{limits}}}")), g=g, c=c)
     score = found.criteria["1.1"]
     assert (score.penalty.exact, score.points.exact) == (penalty, points)
 
 
 @pytest.mark.parametrize(
-    ("gate", "g", "expected"),
-    [("full", 10, 10 + 4), ("full", 8, 8), ("1.1/1", 10, 10 + 4), ("1.1/1", 8, 8)],
+    ("gate", "g", "expected"), [("full", 10, 10 + 4), ("full", 8, 8), ("1.1/1", 10, 10 + 4), ("1.1/1", 8, 8)]
 )
 def test_gates_on_an_award(gate, g, expected, tmp_path):
     """A bonus that waits for the award counts only when that reached the standard (R23)."""
@@ -134,14 +116,7 @@ def test_a_gate_on_a_penalty(p, expected, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("group", "expected"),
-    [
-        ("best_of", 5),
-        ("sum", 8),
-        ("mean", 4),
-        ("weighted", Fraction("4.5")),
-        ("capped", 6),
-    ],
+    ("group", "expected"), [("best_of", 5), ("sum", 8), ("mean", 4), ("weighted", Fraction("4.5")), ("capped", 6)]
 )
 @pytest.mark.parametrize("effect", ["award", "bonus"])
 def test_groups(effect, group, expected, tmp_path):
@@ -152,9 +127,7 @@ def test_groups(effect, group, expected, tmp_path):
     kind = {"weighted": "mean", "capped": "sum"}.get(group, group)
     cap = ", at_most: 6" if group == "capped" else ""
     base = [] if effect == "award" else [AWARD]
-    found = total(
-        tmp_path, content(criterion([*base, f"{{{kind}: [{members}]{cap}}}"])), x=5, y=3, g=0
-    )
+    found = total(tmp_path, content(criterion([*base, f"{{{kind}: [{members}]{cap}}}"])), x=5, y=3, g=0)
     assert found == expected
 
 
@@ -165,16 +138,11 @@ def test_a_group_of_vetoes(tmp_path):
     assert found.vetoes == ("1.1/2.1",)
 
 
-@pytest.mark.parametrize(
-    ("combine", "expected"), [("sum", 8 + 5), ("mean", Fraction("6.5")), ("best_of", 8)]
-)
+@pytest.mark.parametrize(("combine", "expected"), [("sum", 8 + 5), ("mean", Fraction("6.5")), ("best_of", 8)])
 @pytest.mark.parametrize("level", ["content", "sheet"])
 def test_combining_criteria_and_contents(combine, expected, level, tmp_path):
     """Nodes of 8 and 5 points become their sum, mean or best, in a content and in the sheet."""
-    one, two = (
-        criterion([given("award", "x")], name="1.1"),
-        criterion([given("award", "y")], name="2.1"),
-    )
+    one, two = (criterion([given("award", "x")], name="1.1"), criterion([given("award", "y")], name="2.1"))
     if level == "content":
         text, more = content(one, two, more=f"    combine: {combine}\n", points=20), ""
     else:
@@ -198,9 +166,7 @@ def test_what_does_not_apply(treatment, expected, level, tmp_path):
     na = f"not_applicable: {treatment}"
     one = criterion([given("award", "x")], name="1.1")
     if level == "criterion":
-        text = content(
-            one, criterion([given("award", "y")], f", {na}", name="2.1", points=30), points=40
-        )
+        text = content(one, criterion([given("award", "y")], f", {na}", name="2.1", points=30), points=40)
         gone = "2.1"
     elif level == "only criterion":
         two = criterion([given("award", "y")], f", {na}", name="2.1", points=30)
@@ -219,17 +185,13 @@ def test_what_does_not_apply(treatment, expected, level, tmp_path):
 )
 def test_rounding_happens_once_at_its_stage(at, expected, tmp_path):
     """Thirds to one decimal: four lines of 0.3, or 0.7 + 0.3 + 0.3, or 1.0 + 0.3, or 4/3 rounded."""
-    third = (
-        "award: core.proportional, with: {target: 3, exceed: stop}, from: {actual: c}, points: 1"
-    )
+    third = "award: core.proportional, with: {target: 3, exceed: stop}, from: {actual: c}, points: 1"
     text = content(
         criterion([f"{{{third}}}"] * 2, ", combine: sum", points=2),
         criterion([f"{{{third}}}"], name="1.2", points=1),
         points=3,
     ) + content(criterion([f"{{{third}}}"], name="2.1", points=1), name="2", points=1)
-    head = HEAD.replace(
-        "decimals: 2, mode: half_up, at: total", f"decimals: 1, mode: half_up, at: {at}"
-    )
+    head = HEAD.replace("decimals: 2, mode: half_up, at: total", f"decimals: 1, mode: half_up, at: {at}")
     assert total(tmp_path, text, head=head, c=1) == Fraction(expected)
 
 
@@ -250,11 +212,7 @@ def test_limits_of_the_sheet(tmp_path):
 
 def test_rounding_is_not_repeated_above_its_stage(tmp_path):
     """The mean of 1/3, rounded to 0.3 in its content, and 0 is 0.15: the total is not rounded again."""
-    third = (
-        "{award: core.proportional, with: {target: 3, exceed: stop}, from: {actual: c}, points: 1}"
-    )
+    third = "{award: core.proportional, with: {target: 3, exceed: stop}, from: {actual: c}, points: 1}"
     text = content(criterion([third])) + content(criterion([AWARD], name="2.1"), name="2")
-    head = HEAD.replace(
-        "decimals: 2, mode: half_up, at: total", "decimals: 1, mode: half_up, at: content"
-    )
+    head = HEAD.replace("decimals: 2, mode: half_up, at: total", "decimals: 1, mode: half_up, at: content")
     assert total(tmp_path, text, head=head, more="combine: mean\n", c=1, g=0) == Fraction("0.15")

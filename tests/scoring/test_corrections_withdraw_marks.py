@@ -48,7 +48,10 @@ def rows(stage, said, unit="an"):
     def note(key, value):
         return "Hội nghị" if ":" in key and value not in ("no", "Không", False, "") else ""
 
-    return [{"unit": unit, "stage": stage, "measure": key, "value": value, "note": note(key, value)} for key, value in said.items()]
+    return [
+        {"unit": unit, "stage": stage, "measure": key, "value": value, "note": note(key, value)}
+        for key, value in said.items()
+    ]
 
 
 def year(final, correction):
@@ -110,7 +113,11 @@ def test_no_withdraws_a_decision_of_that_unit_alone(key, no):
     value, with_it = DECISIONS[key]
     bloc = load(year({key: value}, {key: no}))
 
-    assert [total(bloc), cr.score(bloc)["binh"].total, cr.score(bloc, stage="final")["an"].total] == [78, with_it, with_it]
+    assert [total(bloc), cr.score(bloc)["binh"].total, cr.score(bloc, stage="final")["an"].total] == [
+        78,
+        with_it,
+        with_it,
+    ]
     assert not [warning for warning in bloc.warnings if warning.code in ("W658", "W659")]
 
 
@@ -181,7 +188,9 @@ def test_a_no_for_an_unknown_criterion_is_refused():
 def test_the_prefilled_form_takes_no(key, language, tmp_path):
     no = {"vi": "Không", "en": "No"}[language]
     reports = year({key: DECISIONS[key][0]}, {})
-    book = openpyxl.load_workbook(BytesIO(form(load(reports), unit="an", stage=STAGE, prefill="final", language=language)))
+    book = openpyxl.load_workbook(
+        BytesIO(form(load(reports), unit="an", stage=STAGE, prefill="final", language=language))
+    )
     [cell] = [row[5] for sheet in book for row in sheet.iter_rows() if row[-1].value == key]
     cell.value = no
     filled = BytesIO()

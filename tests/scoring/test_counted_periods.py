@@ -24,7 +24,13 @@ AWARDS = {
 def load(figures, treatment="rescale", **options):
     """Return a year of two months and two contents of 50 points; `rate` decides 1.1, which breaks ties."""
     contents = [
-        {"id": "1", "title": "Một", "points": 50, "not_applicable": treatment, "criteria": [criterion(points=50, not_applicable="full")]},
+        {
+            "id": "1",
+            "title": "Một",
+            "points": 50,
+            "not_applicable": treatment,
+            "criteria": [criterion(points=50, not_applicable="full")],
+        },
         {"id": "2", "title": "Hai", "points": 50, "criteria": [criterion("2.1", "other", 50)]},
     ]
     definition = covenant(contents=contents, periods=TWO_MONTHS)

@@ -25,15 +25,29 @@ MOST_GROWTH = 12
 JURY = {"m0": {**PERCENT, "juror": "u0"}, "m1": {**PERCENT, "juror": True}, "m2": {**PERCENT, "juror": True}}
 TARGET = {"award": "core.proportional", "with": {"target": "registered", "exceed": "stop"}, "from": {"actual": "cases"}}
 QUALITY = {**TARGET, "with": {"target": 100, "exceed": "stop"}, "from": {"actual": "work.quality"}}
-VETO = {"id": "grave-cases", "veto": "core.banded", "with": {"table": {"36 .. 37": 1, "otherwise": 0}}, "from": {"value": "cases"}}
+VETO = {
+    "id": "grave-cases",
+    "veto": "core.banded",
+    "with": {"table": {"36 .. 37": 1, "otherwise": 0}},
+    "from": {"value": "cases"},
+}
 OF_MEDIAN = {"bloc": "median", "of": "rate"}
-BY_RANK = {"award": "core.banded", "with": {"table": {"<= 3": 10, "otherwise": 5}}, "from": {"value": {"bloc": "rank_highest_first", "of": "rate"}}}
+BY_RANK = {
+    "award": "core.banded",
+    "with": {"table": {"<= 3": 10, "otherwise": 5}},
+    "from": {"value": {"bloc": "rank_highest_first", "of": "rate"}},
+}
 EVERY_FEATURE = covenant(
     criterion("1.1", OF_BEST, 30),
     criterion("1.2", {"median": list(JURY)}, 10),
     criterion("1.3", points=20, not_applicable="rescale", lines=[{"id": "target", **TARGET}, VETO]),
     criterion("1.4", points=20, registered={"unfilled": "pending", "bounded": True}),
-    {"id": "1.5", "title": "So với khối", "points": 20, "criteria": [criterion("1.5.1", OF_MEDIAN, 10), criterion("1.5.2", points=10, lines=[BY_RANK])]},
+    {
+        "id": "1.5",
+        "title": "So với khối",
+        "points": 20,
+        "criteria": [criterion("1.5.1", OF_MEDIAN, 10), criterion("1.5.2", points=10, lines=[BY_RANK])],
+    },
     measures={"rate": PERCENT, "cases": {**COUNT, "merge": "sum"}, **JURY},
     periods=TWO_MONTHS,
     posts={"clerk": [], "leader": ["1.3"]},
@@ -85,7 +99,11 @@ WITHOUT_UNITS = {"completion", "demo", "import", "keygen", "plugins", "rules", "
 
 def facts(units):
     """Return facts for awards, each kind of which grows with the units."""
-    people = [{"person": f"{unit}-{n}", "title": f"Ông {unit} {n}", "unit": unit, "leader": n == 0} for unit in units for n in range(2)]
+    people = [
+        {"person": f"{unit}-{n}", "title": f"Ông {unit} {n}", "unit": unit, "leader": n == 0}
+        for unit in units
+        for n in range(2)
+    ]
     return {
         "registered": {"flag": units},
         "groups": {f"g{start}": units[start : start + 4] for start in range(0, len(units), 4)},
@@ -112,7 +130,12 @@ def year(size):
         values = {f"{name}@{month}": 30 + number % 70 for name in ("rate", "cases", *JURY) for month in ("t1", "t2")}
         feature = number // 2 % 4
         if feature == 0:
-            values |= {"agreed:1.1@t1": 30, "points:1.4": 20, "not_applicable:1.3@t2": "yes", "not_applicable:m2": "yes"}
+            values |= {
+                "agreed:1.1@t1": 30,
+                "points:1.4": 20,
+                "not_applicable:1.3@t2": "yes",
+                "not_applicable:m2": "yes",
+            }
         elif feature == 1:
             registration["post"] = {"t1": "clerk", "t2": "leader"}
         elif feature == 2:
@@ -134,8 +157,16 @@ def write_year(folder, size):
         (folder / f"{name}.yaml").write_text(json.dumps(document, ensure_ascii=False, indent=1), encoding="utf-8")
     units = [f"u{number}" for number in range(size)]
     (folder / "awards.yaml").write_text(f"{AWARDS}facts: {json.dumps(facts(units), indent=1)}", encoding="utf-8")
-    printed = {"id": "1", "says": "Đủ", "expect": "exact", "because": "Đếm tên", "units": {"met": size, "of": size, "lists": [units]}}
-    (folder / "audit.yaml").write_text(json.dumps({"source": "Báo cáo", "title": "Số liệu", "figures": [printed]}), encoding="utf-8")
+    printed = {
+        "id": "1",
+        "says": "Đủ",
+        "expect": "exact",
+        "because": "Đếm tên",
+        "units": {"met": size, "of": size, "lists": [units]},
+    }
+    (folder / "audit.yaml").write_text(
+        json.dumps({"source": "Báo cáo", "title": "Số liệu", "figures": [printed]}), encoding="utf-8"
+    )
     amended = EVERY_FEATURE | {"limits": {"ceiling": 40}}
     (folder / "amended.yaml").write_text(json.dumps(amended), encoding="utf-8")
     (folder / "what-if.yaml").write_text(SCENARIOS, encoding="utf-8")
@@ -166,7 +197,8 @@ def calls(action, *, builtins=False):
     with cProfile.Profile(builtins=builtins) as profile:
         action()
     return {
-        entry.code: entry.callcount + sum(call.callcount for call in entry.calls or () if builtins and isinstance(call.code, str))
+        entry.code: entry.callcount
+        + sum(call.callcount for call in entry.calls or () if builtins and isinstance(call.code, str))
         for entry in profile.getstats()
         if not isinstance(entry.code, str)
     }
@@ -187,10 +219,7 @@ def test_commands_grow_linearly(commands, tmp_path, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "commands",
-    [
-        "check .; score .; record . --out record.json; verify record.json",
-        "batch . --in reports.csv --out scores.csv",
-    ],
+    ["check .; score .; record . --out record.json; verify record.json", "batch . --in reports.csv --out scores.csv"],
 )
 def test_task_lists_grow_linearly(commands, tmp_path, monkeypatch):
     assert_linear(commands, write_task_year, tmp_path, monkeypatch)

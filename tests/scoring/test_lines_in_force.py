@@ -17,10 +17,6 @@ def test_one_of_two_awards_in_force_is_enough():
     }
     unit = {"unit": "a", "title": "A", "active": {"from": "2026-07-01"}}
 
-    bloc = cr.load(
-        covenant,
-        registrations={"covenant": "case", "units": [unit]},
-        reports=[{"unit": "a", "faults": 3}],
-    )
+    bloc = cr.load(covenant, registrations={"covenant": "case", "units": [unit]}, reports=[{"unit": "a", "faults": 3}])
 
     assert cr.score(bloc)["a"].total == 7

@@ -76,7 +76,11 @@ def test_a_period_without_dates_in_which_nothing_applies_is_left_out():
 
 
 def test_a_newcomer_is_compared_only_where_it_takes_part():
-    figures = {"a": {"rate@t1": 80, "rate@t2": 80}, "b": {"rate@t1": 60, "rate@t2": 60}, "c": {"rate@t1": 100, "rate@t2": 70}}
+    figures = {
+        "a": {"rate@t1": 80, "rate@t2": 80},
+        "b": {"rate@t1": 60, "rate@t2": 60},
+        "c": {"rate@t1": 100, "rate@t2": 70},
+    }
     sheet = covenant(criterion(source=OF_BEST), periods=TWO_MONTHS)
     standings = score(sheet, figures, {"a": {}, "b": {}, "c": SINCE_FEBRUARY})
     assert totals(standings) == {"a": 100, "b": 75, "c": Fraction("87.5")}
@@ -97,7 +101,9 @@ def test_the_unit_whose_figure_is_awaited_is_named():
 
 
 def test_marks_for_one_period():
-    fined = criterion("1.2", points=50, not_applicable="rescale", lines=[FULL, {"id": "late", "penalty": "core.per_case", **PER_CASE}])
+    fined = criterion(
+        "1.2", points=50, not_applicable="rescale", lines=[FULL, {"id": "late", "penalty": "core.per_case", **PER_CASE}]
+    )
     sheet = covenant(criterion(points=50), fined, periods=TWO_MONTHS)
     january = {"rate@t1": 80, "cases@t1": 4}  # 40 + 30
     figures = {
@@ -121,7 +127,13 @@ def test_no_veto_stays_open_in_a_period_of_absence():
 
 @pytest.mark.parametrize(
     ("post", "total"),
-    [("clerk", 85), ("leader", 55), ({"t1": "leader"}, 55), ({"t1": "clerk", "t2": "leader"}, 70), ({"t2": "leader"}, None)],
+    [
+        ("clerk", 85),
+        ("leader", 55),
+        ({"t1": "leader"}, 55),
+        ({"t1": "clerk", "t2": "leader"}, 70),
+        ({"t2": "leader"}, None),
+    ],
 )
 def test_each_period_is_scored_by_its_post(post, total):
     figures = {"a": {"rate@t1": 80, "rate@t2": 90, "other@t1": 50, "other@t2": 60}}
@@ -162,7 +174,10 @@ def test_nobody_marks_their_own_unit(missing, waiting):
 
 @pytest.mark.parametrize(("way", "first", "second"), [("sum", 20, 35), ("mean", 16, 20), ("maximum", 40, 40)])
 def test_a_divided_unit_counts_by_its_shares(way, first, second):
-    units = {"a": {"merged_from": ["x", "y"], "shares": {"y": 25}}, "b": {"merged_from": ["y", "z"], "shares": {"y": 75}}}
+    units = {
+        "a": {"merged_from": ["x", "y"], "shares": {"y": 25}},
+        "b": {"merged_from": ["y", "z"], "shares": {"y": 75}},
+    }
     figures = {"x": {"rate": 10}, "y": {"rate": 40}, "z": {"rate": 5}}
     assert totals(score(merging(way), figures, units)) == {"a": first, "b": second}
 
@@ -247,7 +262,9 @@ def test_a_large_bloc_is_printed_whole():
 
 def test_a_stage_of_corrections_keeps_everything_else():
     first = criterion(points=50, when_invalid="zero")
-    sheet = covenant(first, criterion("1.2", "other", 50, not_applicable="zero"), corrects={"final": "review", "review": "self"})
+    sheet = covenant(
+        first, criterion("1.2", "other", 50, not_applicable="zero"), corrects={"final": "review", "review": "self"}
+    )
     cells = [
         ("a", "final", "rate", "60"),
         ("b", "review", "not_applicable:1.2", "không"),

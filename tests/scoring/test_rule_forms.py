@@ -69,10 +69,7 @@ def refusals(form: str, sheet: str, folder: Path | None = None) -> list[tuple[st
     """Return the errors of another sheet of *form*, each with the values that it names."""
     files = Files(covenant=(folder or SPECS / form) / sheet, registrations=None, reports=None)
     return [
-        (
-            found.code,
-            set(found.values["value"].en.split("; ")) if "value" in found.values else set(),
-        )
+        (found.code, set(found.values["value"].en.split("; ")) if "value" in found.values else set())
         for found in inspect_files(files, CORE_ONLY).errors
     ]
 
@@ -221,11 +218,7 @@ def test_r31_between_steps() -> None:
     with pytest.raises(SpecError) as refused:
         scored("R31", "covenant.yaml", "reports-between-steps.csv")
     (found,) = refused.value.diagnostics
-    assert (found.code, found.values["value"].en, found.values["step"].en) == (
-        "E158",
-        "7.25",
-        "0.5",
-    )
+    assert (found.code, found.values["value"].en, found.values["step"].en) == ("E158", "7.25", "0.5")
 
 
 def test_r31_above_the_maximum() -> None:

@@ -22,9 +22,7 @@ units:
 
 def sheet(*criteria, measures="", points=10):
     """Return a sheet of one content with the given criteria, written flat."""
-    head = (
-        "measures:\n" + "".join(f"  {m}\n" for m in measures.split("\n") if m) if measures else ""
-    )
+    head = "measures:\n" + "".join(f"  {m}\n" for m in measures.split("\n") if m) if measures else ""
     title = "{vi: Một, en: One}"
     body = f'contents:\n  - id: "1"\n    title: {title}\n    points: {points}\n    criteria:\n'
     for number, criterion in enumerate(criteria, start=1):
@@ -38,9 +36,7 @@ def measure(name, unit="count", low=0, high=100, more=""):
 
 
 # An award of all 10 points, and a deduction of 1 for each case of `n`.
-PER_CASE = (
-    "lines: [{award: core.full}, {penalty: core.per_case, with: {each: 1}, from: {count: n}%s}]"
-)
+PER_CASE = "lines: [{award: core.full}, {penalty: core.per_case, with: {each: 1}, from: {count: n}%s}]"
 
 
 def score(folder, text, units, reports="", *, head=HEAD, stage=None):
@@ -64,8 +60,7 @@ units:
 
 
 @pytest.mark.parametrize(
-    ("merge", "expected"),
-    [("sum", 10 - 5), ("mean", 10 - Fraction("2.5")), ("maximum", 10 - 4), ("minimum", 10 - 1)],
+    ("merge", "expected"), [("sum", 10 - 5), ("mean", 10 - Fraction("2.5")), ("maximum", 10 - 4), ("minimum", 10 - 1)]
 )
 def test_reports_of_merged_units_are_put_together(merge, expected, tmp_path):
     """Where x reported 1 case and y 4, the merged unit has 5, 2.5, 4 or 1, as the measure declares."""
@@ -111,9 +106,7 @@ NEW = ", valid: {from: 2026-07-01}"
 def test_lines_in_force_for_the_part_of_the_year(unit, expected, tmp_path):
     """A line counts for a unit that existed on a day when it is in force; a merged unit has all year."""
     penalty = "{penalty: core.per_case, with: {each: 1}, from: {count: n}%s}"
-    text = sheet(
-        f"lines: [{{award: core.full}}, {penalty % OLD}, {penalty % NEW}]", measures=measure("n")
-    )
+    text = sheet(f"lines: [{{award: core.full}}, {penalty % OLD}, {penalty % NEW}]", measures=measure("n"))
     units = f"units: [{{unit: a, title: {{vi: A, en: A}}{unit}}}]"
     assert total(score(tmp_path, text, units, "a,final,n,1,\n")) == expected
 
@@ -127,10 +120,7 @@ def test_lines_outside_the_year_never_count(tmp_path):
 # Facts of the registration
 
 
-FACTS = sheet(
-    "lines: [{award: core.full},"
-    " {penalty: core.per_case, at_most: 3, with: {each: 0.5}, from: {count: %s}}]"
-)
+FACTS = sheet("lines: [{award: core.full}, {penalty: core.per_case, at_most: 3, with: {each: 0.5}, from: {count: %s}}]")
 
 
 @pytest.mark.parametrize(
@@ -143,9 +133,7 @@ FACTS = sheet(
     ],
 )
 @pytest.mark.parametrize(
-    "periods",
-    ["", "periods: [{id: h1, title: {vi: a, en: b}, weight: 1}]\n"],
-    ids=["year", "periods"],
+    "periods", ["", "periods: [{id: h1, title: {vi: a, en: b}, weight: 1}]\n"], ids=["year", "periods"]
 )
 def test_days_late(signed, expected, periods, tmp_path):
     """A registration is late by the days after the due day; the fact needs no report, in no period."""
@@ -229,11 +217,7 @@ BLOC = sheet(
 
 @pytest.mark.parametrize(
     ("aggregate", "all_known", "one_missing"),
-    [
-        ("maximum", 8, Interval.of(8, 10)),
-        ("minimum", 2, Interval.of(0, 8)),
-        ("mean", 5, Interval.of(4, 9)),
-    ],
+    [("maximum", 8, Interval.of(8, 10)), ("minimum", 2, Interval.of(0, 8)), ("mean", 5, Interval.of(4, 9))],
 )
 def test_aggregates_over_the_bloc(aggregate, all_known, one_missing, tmp_path):
     """Over a = 8 and b = 2 an aggregate is known; while b lacks its report, it is the range of 8 and 0..10."""
@@ -246,10 +230,7 @@ def test_aggregates_over_the_bloc(aggregate, all_known, one_missing, tmp_path):
 
 def test_sum_over_the_bloc(tmp_path):
     """Of 8 + 2 cases over the bloc each unit loses one point each: nothing is left of 10."""
-    text = sheet(
-        "rule: core.declining, with: {each: 1}, from: {count: {bloc: sum, of: n}}",
-        measures=measure("n"),
-    )
+    text = sheet("rule: core.declining, with: {each: 1}, from: {count: {bloc: sum, of: n}}", measures=measure("n"))
     assert total(score(tmp_path, text, TWO, "a,final,n,6,\nb,final,n,2,\n")) == 2
 
 
@@ -278,18 +259,10 @@ def test_treatments_of_evidence_that_does_not_count(kind, treatment, expected, s
     """Missing or rejected evidence leaves the line open, gives nothing, or bars the class, as declared."""
     other = {"missing": "when_invalid", "invalid": "when_missing"}[kind]
     opposite = "pending" if treatment == "zero" else "zero"
-    text = sheet(
-        PER_CASE % f", when_{kind}: {treatment}, {other}: {opposite}", measures=measure("n", high=4)
-    )
-    reports = (
-        "a,final,n,2,\na,final,invalid:n,có,không có hồ sơ\n"
-        if kind == "invalid"
-        else "b,final,n,0,\n"
-    )
+    text = sheet(PER_CASE % f", when_{kind}: {treatment}, {other}: {opposite}", measures=measure("n", high=4))
+    reports = "a,final,n,2,\na,final,invalid:n,có,không có hồ sơ\n" if kind == "invalid" else "b,final,n,0,\n"
     card = score(tmp_path, text, TWO, reports)["a"].card
-    assert card.total == (
-        expected if isinstance(expected, Interval) else Interval.of(expected, expected)
-    )
+    assert card.total == (expected if isinstance(expected, Interval) else Interval.of(expected, expected))
     assert card.status is status
     if status is Status.NOT_CLASSIFIED:
         assert "1.1/2" in card.because.vi
@@ -302,11 +275,7 @@ def test_excluded_units_are_scored_but_not_ranked(tmp_path):
     units = TWO + "  - {unit: c, title: {vi: C, en: C}, ranked: false, because: đơn vị đặc thù}\n"
     found = score(tmp_path, text, units, "a,final,n,2,\nb,final,n,1,\nc,final,n,0,\n")
     card = found["c"].card
-    assert (total(found, "c"), card.status, card.because.vi) == (
-        10,
-        Status.EXCLUDED,
-        "đơn vị đặc thù",
-    )
+    assert (total(found, "c"), card.status, card.because.vi) == (10, Status.EXCLUDED, "đơn vị đặc thù")
     assert [(r.card.unit, r.position.rank) for r in found] == [("b", 1), ("a", 2), ("c", None)]
 
 
@@ -323,8 +292,7 @@ def test_excluded_units_are_scored_but_not_ranked(tmp_path):
 def test_vetoes(reports, definite, open_, tmp_path):
     """A veto strikes above zero, may strike while its evidence is missing, and takes no points."""
     text = sheet(
-        "lines: [{award: core.full}, {veto: core.per_case, with: {each: 1}, from: {count: n}}]",
-        measures=measure("n"),
+        "lines: [{award: core.full}, {veto: core.per_case, with: {each: 1}, from: {count: n}}]", measures=measure("n")
     )
     card = score(tmp_path, text, TWO, reports + "b,final,n,0,\n")["a"].card
     assert (card.vetoes, card.open_vetoes) == (definite, open_)
@@ -388,9 +356,7 @@ def test_the_only_stage_is_scored_else_final(tmp_path):
     assert score(tmp_path / "none", text, TWO).stage == "final"
 
 
-@pytest.mark.parametrize(
-    ("stage", "code", "near"), [(None, "E540", None), ("apraised", "E541", "appraised")]
-)
+@pytest.mark.parametrize(("stage", "code", "near"), [(None, "E540", None), ("apraised", "E541", "appraised")])
 def test_an_unclear_stage(stage, code, near, tmp_path):
     """Several stages without `final` need a choice; an unknown one suggests the nearest."""
     text = sheet(PER_CASE % "", measures=measure("n"))
@@ -415,9 +381,7 @@ def ranking(method, ties="shared", breakers="", precision="rounded"):
     more = f", tie_breakers: [{breakers}]" if breakers else ""
     old = "ranking: {method: dense, precision: rounded, ties: shared}"
     assert old in HEAD
-    return HEAD.replace(
-        old, f"ranking: {{method: {method}, precision: {precision}, ties: {ties}{more}}}"
-    )
+    return HEAD.replace(old, f"ranking: {{method: {method}, precision: {precision}, ties: {ties}{more}}}")
 
 
 def places(found):
@@ -466,18 +430,11 @@ PENALTIES = sheet(
 
 
 @pytest.mark.parametrize(
-    ("breaker", "first"),
-    [("penalty", "b"), ("bonus", "a"), ('{penalty: "1.1"}', "b"), ('{bonus: "1"}', "a")],
+    ("breaker", "first"), [("penalty", "b"), ("bonus", "a"), ('{penalty: "1.1"}', "b"), ('{bonus: "1"}', "a")]
 )
 def test_penalty_and_bonus_as_tie_breakers(breaker, first, tmp_path):
     """At equal totals, less penalty goes first, and more bonus goes first; of a node or the sheet."""
-    found = score(
-        tmp_path,
-        PENALTIES,
-        TWO,
-        report(a=(5, 5), b=(1, 1)),
-        head=ranking("dense", breakers=breaker),
-    )
+    found = score(tmp_path, PENALTIES, TWO, report(a=(5, 5), b=(1, 1)), head=ranking("dense", breakers=breaker))
     assert [total(found, u) for u in "ab"] == [10, 10]
     assert found[first].position.rank == 1
     assert sorted(r.position.rank for r in found) == [1, 2]
@@ -506,10 +463,7 @@ def test_possible_ranks_while_evidence_is_missing(tmp_path):
     units = FOUR.replace("  - {unit: c, title: {vi: c, en: c}}\n", "")
     for method in ("competition", "dense"):
         found = score(tmp_path / method, RANKED, units, known, head=ranking(method))
-        possible = {
-            u: (found[u].position.rank, found[u].position.best, found[u].position.worst)
-            for u in "abd"
-        }
+        possible = {u: (found[u].position.rank, found[u].position.best, found[u].position.worst) for u in "abd"}
         assert possible == {"a": (None, 1, 2), "b": (None, 1, 3), "d": (None, 2, 3)}
 
 
@@ -528,9 +482,7 @@ def test_the_receipt_depends_on_what_was_scored(tmp_path):
     first = score(tmp_path / "x", RANKED, FOUR, SOME).receipt
     lines = SOME.splitlines(keepends=True)
     shuffled = score(tmp_path / "y", RANKED, FOUR, "".join(reversed(lines))).receipt
-    changed = score(
-        tmp_path / "z", RANKED, FOUR, SOME.replace("a,final,n,3,", "a,final,n,4,")
-    ).receipt
+    changed = score(tmp_path / "z", RANKED, FOUR, SOME.replace("a,final,n,3,", "a,final,n,4,")).receipt
     assert first.reports == shuffled.reports != changed.reports
     assert first.covenant == changed.covenant
     assert set(first.rules) == {"core.declining"}
@@ -538,9 +490,7 @@ def test_the_receipt_depends_on_what_was_scored(tmp_path):
 
 def test_an_aggregate_of_a_fact(tmp_path):
     """A fact of the registrations can be summed over the bloc like a measure: b is four days late."""
-    text = sheet(
-        "rule: core.declining, with: {each: 1}, from: {count: {bloc: sum, of: registration.days_late}}"
-    )
+    text = sheet("rule: core.declining, with: {each: 1}, from: {count: {bloc: sum, of: registration.days_late}}")
     units = """
     units:
       - {unit: a, title: {vi: A, en: A}, signed: 2026-02-01}
@@ -582,7 +532,8 @@ def test_a_card_in_a_notebook(language, tmp_path, monkeypatch):
     points, the total, and why a unit is out of rank."""
     monkeypatch.setenv("LC_ALL", {"vi": "vi_VN.UTF-8", "en": "en_GB.UTF-8"}[language])
     text = sheet(
-        "lines: [{award: core.full}, {penalty: core.per_case, with: {each: 0.5}, from: {count: n}}]", measures=measure("n")
+        "lines: [{award: core.full}, {penalty: core.per_case, with: {each: 0.5}, from: {count: n}}]",
+        measures=measure("n"),
     )
     units = "units: [{unit: a, title: {vi: Đơn vị <A>, en: Unit <A>}, ranked: false, because: khách mời}]"
     card = score(tmp_path, text, units, "a,final,n,1,\n")["a"].card
@@ -652,7 +603,8 @@ def test_units_that_signed_differently_are_scored_by_their_own_sheets(tmp_path):
     """Each unit's slot counts by what it registered: 8 of a target of 10 against 8 of 8."""
     filling = '{"1.1": {rule: core.target_met, with: {target: %s, better: higher}, from: {actual: r}}}'
     units = "units:\n" + "".join(
-        f"  - {{unit: {unit}, title: {{vi: x, en: x}}, slots: {filling % target}}}\n" for unit, target in (("a", 90), ("b", 80))
+        f"  - {{unit: {unit}, title: {{vi: x, en: x}}, slots: {filling % target}}}\n"
+        for unit, target in (("a", 90), ("b", 80))
     )
     text = SLOTTED.replace("UNFILLED", "zero")
     found = score(tmp_path, text, units, "a,final,r,80,\nb,final,r,80,\n")
@@ -677,7 +629,10 @@ def test_what_is_missing_is_named_once_and_in_order(tmp_path):
 
 
 def test_what_is_missing_in_one_period_costs_nothing_in_another(tmp_path):
-    head = HEAD + "periods:\n  - {id: h1, title: {vi: a, en: b}, weight: 1}\n  - {id: h2, title: {vi: c, en: d}, weight: 1}\n"
+    head = (
+        HEAD
+        + "periods:\n  - {id: h1, title: {vi: a, en: b}, weight: 1}\n  - {id: h2, title: {vi: c, en: d}, weight: 1}\n"
+    )
     text = sheet("when_missing: zero, rule: core.declining, with: {each: 1}, from: {count: n}", measures=measure("n"))
     card = score(tmp_path, text, TWO, "a,final,n@h1,2,\nb,final,n@h1,0,\n", head=head)["a"].card
     assert card.total.exact == 4  # 8 of 10 in the first half-year, nothing in the second
@@ -685,7 +640,10 @@ def test_what_is_missing_in_one_period_costs_nothing_in_another(tmp_path):
 
 def test_an_aggregate_of_periods_is_missing_by_period(tmp_path):
     """Where the sheet has periods, what the bloc lacks in one of them is named with the period."""
-    head = HEAD + "periods:\n  - {id: h1, title: {vi: a, en: a}, weight: 1}\n  - {id: h2, title: {vi: b, en: b}, weight: 1}\n"
+    head = (
+        HEAD
+        + "periods:\n  - {id: h1, title: {vi: a, en: a}, weight: 1}\n  - {id: h2, title: {vi: b, en: b}, weight: 1}\n"
+    )
     rows = "a,final,n@h1,8,\nb,final,n@h1,2,\na,final,n@h2,8,\n"
     card = score(tmp_path, BLOC % "maximum", TWO, rows, head=head)["a"].card
     assert card.missing == ("bloc:maximum:n@h2",)
@@ -752,7 +710,9 @@ def test_what_does_not_apply_decides_no_tie(hidden, tmp_path):
     """Evidence of a criterion whose whole content does not apply neither parts units nor keeps ranks open."""
     text = RANKED.replace("points: 20", "points: 10")
     text, second = text[: text.index('      - {id: "1.2"')], text[text.index('      - {id: "1.2"') :]
-    text += '  - id: "2"\n    title: {vi: Hai, en: Two}\n    points: 10\n    not_applicable: zero\n    criteria:\n' + second
+    text += (
+        '  - id: "2"\n    title: {vi: Hai, en: Two}\n    points: 10\n    not_applicable: zero\n    criteria:\n' + second
+    )
     gone = "".join(f"{unit},final,n,1,\n{unit},final,not_applicable:2,yes,no border\n" for unit in "ab")
     found = score(tmp_path, text, TWO, gone + hidden, head=ranking("dense", breakers='{points: "1.2"}'))
     assert places(found) == {"a": (1, ("b",)), "b": (1, ("a",))}

@@ -35,7 +35,9 @@ def card(unit, exact, *, total=None, bonus=0, penalty=0, points=0, status=None):
     shown = found if total is None else interval(total)
     inner = Earned(interval(points), interval(0), interval(0))
     name = Text.same(unit)
-    return Scorecard(unit, name, "final", status, shown, found, interval(bonus), interval(penalty), {"1": inner}, {}, {}, filled=None)
+    return Scorecard(
+        unit, name, "final", status, shown, found, interval(bonus), interval(penalty), {"1": inner}, {}, {}, filled=None
+    )
 
 
 def places(cards, method=Method.COMPETITION, *breakers, decimals=None, rounded=False, listed_last=False):
@@ -97,7 +99,9 @@ def test_tie_breakers_are_asked_in_turn_and_named():
     """Equal totals: a has the greater bonus, b and c differ in the penalty only, where less is better;
     d has a total that nobody shares."""
     cards = [
-        card("c", 9, bonus=1, penalty=2), card("b", 9, bonus=1, penalty=1), card("a", 9, bonus=2, penalty=2),
+        card("c", 9, bonus=1, penalty=2),
+        card("b", 9, bonus=1, penalty=1),
+        card("a", 9, bonus=2, penalty=2),
         card("d", 8, bonus=9, penalty=9),
     ]
     found = places(cards, Method.COMPETITION, BONUS, PENALTY)
@@ -145,10 +149,7 @@ def test_totals_compare_as_the_sheet_says():
 
 @pytest.mark.parametrize(
     ("method", "spans"),
-    [
-        (Method.COMPETITION, ["1–2", "1–2", "4–5", "(3)", "4–5"]),
-        (Method.DENSE, ["1–2", "1–2", "3–5", "2–3", "3–5"]),
-    ],
+    [(Method.COMPETITION, ["1–2", "1–2", "4–5", "(3)", "4–5"]), (Method.DENSE, ["1–2", "1–2", "3–5", "2–3", "3–5"])],
 )
 def test_open_places_count_who_is_surely_and_who_may_be_ahead(method, spans):
     """a (8 to 10) and b (9) are ahead of d (5), and d of c and e (0 to 4), whatever comes; in a dense
@@ -179,7 +180,9 @@ def test_who_is_out_of_rank_takes_no_place():
     """Excluded and unclassified units have no place, and nobody stands behind them; an open total of
     theirs leaves the places of the others decided."""
     cards = [
-        card("a", 9), card("b", 10, status=Status.EXCLUDED), card("c", (0, 10), status=Status.NOT_CLASSIFIED),
+        card("a", 9),
+        card("b", 10, status=Status.EXCLUDED),
+        card("c", (0, 10), status=Status.NOT_CLASSIFIED),
         card("d", 8),
     ]
     assert places(cards) == (Position("a", 1, 1, 1), Position("b", None), Position("c", None), Position("d", 2, 2, 2))
@@ -255,7 +258,10 @@ def test_the_receipt_names_what_the_result_came_from(bloc):
 @pytest.mark.parametrize(
     ("language", "lines"),
     [
-        ("vi_VN.UTF-8", ["Bản thử", "Đơn vị", "Tổng điểm", "Nội dung 1", "1 · B &lt;b&gt;|9,50|9,50", "2= · Đơn vị A|9,00|9,00"]),
+        (
+            "vi_VN.UTF-8",
+            ["Bản thử", "Đơn vị", "Tổng điểm", "Nội dung 1", "1 · B &lt;b&gt;|9,50|9,50", "2= · Đơn vị A|9,00|9,00"],
+        ),
         ("en_GB.UTF-8", ["Trial", "Unit", "Total", "Content 1", "1 · B &lt;b&gt;|9.50|9.50", "2= · Unit A|9.00|9.00"]),
     ],
 )

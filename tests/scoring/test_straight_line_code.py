@@ -42,7 +42,9 @@ def test_figures_on_every_edge_get_the_numbers_of_the_fold(seed):
     calculation = tree.Calculation.of(roots)
     for row in zip(*map(case.known.ranges, inputs), strict=True):
         values = {symbol.name: known.exact for symbol, known in zip(inputs, row, strict=True)}
-        if None not in values.values() and (numbers := function([value.as_integer_ratio() for value in values.values()])):
+        if None not in values.values() and (
+            numbers := function([value.as_integer_ratio() for value in values.values()])
+        ):
             assert numbers == [value.as_integer_ratio() for value in calculation(values)]
 
 
@@ -80,7 +82,10 @@ def bloc_of(count, when_missing="pending"):
             {"id": "p", "penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "late"}},
         ]}]}],
     }  # fmt: skip
-    return cr.load(covenant, registrations={"covenant": "k", "units": [{"unit": f"u{n}", "title": f"Xã {n}"} for n in range(count)]})
+    return cr.load(
+        covenant,
+        registrations={"covenant": "k", "units": [{"unit": f"u{n}", "title": f"Xã {n}"} for n in range(count)]},
+    )
 
 
 def rows_of(count):

@@ -41,9 +41,7 @@ def test_an_exempt_unit_gets_what_a_perfect_one_earns(points, at, exempt, total)
 def test_an_exempt_unit_gets_its_lines_rounded_one_by_one():
     line = {"award": "core.percentage", "points": "50/3", "from": {"value": "x"}}
     criterion = {"id": "x", "title": "Hồ sơ", "points": "100/3", "not_applicable": "full"}
-    terms = covenant(
-        [criterion | {"combine": "sum", "lines": [line, line]}, share("y", 10)], at="line"
-    )
+    terms = covenant([criterion | {"combine": "sum", "lines": [line, line]}, share("y", 10)], at="line")
     rows = [
         ["unit", "measure", "value", "note"],
         ["an", "x", 100, ""],

@@ -5,15 +5,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.compiled.covenant import (
-    Content,
-    Covenant,
-    Criterion,
-    Effect,
-    Group,
-    Line,
-    Ranking,
-)
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Group, Line, Ranking
 from covenant_rules.formula import tree
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import ZERO, Symbol, evaluate
@@ -30,13 +22,7 @@ from covenant_rules.model.terms import (
     Stage,
     Unknown,
 )
-from covenant_rules.scoring.whole import (
-    OVERALL,
-    Step,
-    build_whole_formula,
-    open_symbols,
-    step_symbols,
-)
+from covenant_rules.scoring.whole import OVERALL, Step, build_whole_formula, open_symbols, step_symbols
 from covenant_rules.text.language import Text
 
 TEXT = Text.same("x")
@@ -98,7 +84,10 @@ def one(*items, limits_=None, values, **more):
 def way(found, *key, **values):
     """Return the steps of a line, node or the sheet with their running values."""
     steps = found.steps[key]
-    return [(step.kind, value) for step, value in zip(steps, valued(found, **values)(*(s.points for s in steps)), strict=True)]
+    return [
+        (step.kind, value)
+        for step, value in zip(steps, valued(found, **values)(*(s.points for s in steps)), strict=True)
+    ]
 
 
 def total(covenant, stated=frozenset(), **values):
@@ -111,14 +100,31 @@ def total(covenant, stated=frozenset(), **values):
 
 def test_awards_bonuses_and_penalties_are_kept_apart():
     """Awards and bonuses add, penalties subtract, a veto takes no points."""
-    items = (line("a"), line("b", BONUS), line("c", PENALTY), line("d"), line("e", BONUS), line("f", PENALTY), line("v", VETO))
+    items = (
+        line("a"),
+        line("b", BONUS),
+        line("c", PENALTY),
+        line("d"),
+        line("e", BONUS),
+        line("f", PENALTY),
+        line("v", VETO),
+    )
     assert one(*items, values={"a": 5, "b": 2, "c": 1, "d": 3, "e": 4, "f": 6, "v": 9}) == (8, 6, 7, 7)
 
 
-@pytest.mark.parametrize(("combine", "award"), [(Combine.SUM, 8), (Combine.BEST_OF, 5), (Combine.MEAN, Fraction(5 + 3 * 3, 4))])
+@pytest.mark.parametrize(
+    ("combine", "award"), [(Combine.SUM, 8), (Combine.BEST_OF, 5), (Combine.MEAN, Fraction(5 + 3 * 3, 4))]
+)
 def test_only_awards_are_combined(combine, award):
     """A criterion combines its awards by their weights; bonuses and penalties are always added."""
-    items = (line("a"), line("d", weight=Fraction(3)), line("b", BONUS), line("e", BONUS), line("c", PENALTY), line("f", PENALTY))
+    items = (
+        line("a"),
+        line("d", weight=Fraction(3)),
+        line("b", BONUS),
+        line("e", BONUS),
+        line("c", PENALTY),
+        line("f", PENALTY),
+    )
     found = one(*items, values={"a": 5, "d": 3, "b": 1, "e": 2, "c": 1, "f": 1}, combine=combine)
     assert found == (award, 3, 2, award + 1)
 
@@ -126,17 +132,32 @@ def test_only_awards_are_combined(combine, award):
 @pytest.mark.parametrize("effect", [AWARD, BONUS, PENALTY])
 @pytest.mark.parametrize(
     ("combine", "at_most", "expected"),
-    [(Combine.SUM, None, 8), (Combine.SUM, 6, 6), (Combine.BEST_OF, None, 5), (Combine.BEST_OF, 4, 4), (Combine.MEAN, None, Fraction(7, 2))],
+    [
+        (Combine.SUM, None, 8),
+        (Combine.SUM, 6, 6),
+        (Combine.BEST_OF, None, 5),
+        (Combine.BEST_OF, 4, 4),
+        (Combine.MEAN, None, Fraction(7, 2)),
+    ],
 )
 def test_groups_count_as_one(effect, combine, at_most, expected):
     """A group of 5 and 3 (of weight 3) is put together before it counts, within its cap."""
-    found = one(group("g", line("a", effect), line("b", effect, weight=Fraction(3)), combine=combine, at_most=at_most), values={"a": 5, "b": 3})
+    found = one(
+        group("g", line("a", effect), line("b", effect, weight=Fraction(3)), combine=combine, at_most=at_most),
+        values={"a": 5, "b": 3},
+    )
     assert found[(AWARD, BONUS, PENALTY).index(effect)] == expected
 
 
 def test_each_line_of_a_group_has_its_own_points():
     """The points of the lines of a group are known beside those of the group."""
-    found = build_whole_formula(sheet(content("c", criterion("n", group("g", line("a"), line("b")), group("h", line("d", BONUS), line("e", BONUS))))))
+    found = build_whole_formula(
+        sheet(
+            content(
+                "c", criterion("n", group("g", line("a"), line("b")), group("h", line("d", BONUS), line("e", BONUS)))
+            )
+        )
+    )
     of = valued(found, a=5, b=3, d=2, e=1)
     assert list(found.lines) == ["a", "b", "d", "e"]
     assert of(*found.lines.values()) == (5, 3, 2, 1)
@@ -159,10 +180,7 @@ def test_fully_met_looks_at_what_is_left_of_the_standard(values, bonus):
     assert one(*items, limits_=limits(penalty=1 if values.get("c") == 5 else 9), values=values)[1] == bonus
 
 
-@pytest.mark.parametrize(
-    ("values", "penalty"),
-    [({"a": 10, "c": 4}, 4), ({"a": 9, "c": 4}, 0)],
-)
+@pytest.mark.parametrize(("values", "penalty"), [({"a": 10, "c": 4}, 4), ({"a": 9, "c": 4}, 0)])
 def test_a_penalty_may_wait_for_the_award(values, penalty):
     """A penalty for a criterion fully met looks at the award alone."""
     assert one(line("a"), line("c", PENALTY, only_if="full"), values=values)[2] == penalty
@@ -187,7 +205,10 @@ def test_a_line_may_wait_for_a_sibling(sibling, value, counts):
     assert one(*items, values={"s": value, "b": 4})[1] - without[1] == (4 if counts else 0)
 
 
-@pytest.mark.parametrize(("gate", "a", "strikes"), [(None, 0, True), ("full", 9, False), ("full", 10, True), ("a", 9, False), ("a", 10, True)])
+@pytest.mark.parametrize(
+    ("gate", "a", "strikes"),
+    [(None, 0, True), ("full", 9, False), ("full", 10, True), ("a", 9, False), ("a", 10, True)],
+)
 def test_vetoes_have_gates_and_groups(gate, a, strikes):
     """A veto, alone or in a group, strikes where its gate is open; it is no line with points."""
     for items in ((line("v", VETO, only_if=gate),), (group("g", line("v", VETO, only_if=gate), line("w", VETO)),)):
@@ -274,7 +295,9 @@ def two(treatment=None, combine=Combine.SUM, **more):
     return content("c", criterion("p", line("a")), second, points=40, combine=combine, **more)
 
 
-@pytest.mark.parametrize(("combine", "points"), [(Combine.SUM, 28), (Combine.MEAN, Fraction(8 + 60, 4)), (Combine.BEST_OF, 20)])
+@pytest.mark.parametrize(
+    ("combine", "points"), [(Combine.SUM, 28), (Combine.MEAN, Fraction(8 + 60, 4)), (Combine.BEST_OF, 20)]
+)
 def test_criteria_and_contents_are_combined(combine, points):
     """8 of 10 and, with weight 3, 20 of 30: in a content, and as contents of the sheet."""
     assert total(sheet(two(combine=combine)), a=8, b=20) == points
@@ -330,7 +353,10 @@ def test_a_mean_or_choice_is_worth_as_much_without_one(combine):
     """Where criteria are a mean or a choice, one that leaves them does not scale the sheet."""
     covenant = sheet(two(NotApplicable.RESCALE_SHEET, combine), content("d", criterion("r", line("d"))))
     assert total(covenant, a=8, b=20, d=4, applies__q=0) == 8 + 4
-    contents = (content("c", criterion("p", line("a"))), content("d", criterion("q", line("b")), not_applicable=NotApplicable.RESCALE))
+    contents = (
+        content("c", criterion("p", line("a"))),
+        content("d", criterion("q", line("b")), not_applicable=NotApplicable.RESCALE),
+    )
     assert total(sheet(*contents, combine=combine), a=8, b=3, applies__d=0) == 8
 
 
@@ -374,7 +400,10 @@ def test_the_way_of_a_criterion():
         ("combine", Fraction("8.4")),  # the better of the awards
         ("bonus", Fraction("6.4")),
         ("penalty", Fraction("8.4")),
-        ("net_high", Fraction("8.4")), ("net_low", Fraction("8.4")), ("ceiling", Fraction("8.4")), ("floor", Fraction("8.4")),
+        ("net_high", Fraction("8.4")),
+        ("net_low", Fraction("8.4")),
+        ("ceiling", Fraction("8.4")),
+        ("floor", Fraction("8.4")),
         ("rounding", 8),
         ("not_applicable", 8),
     ]
@@ -386,7 +415,11 @@ def test_the_way_of_a_content():
     node = two(NotApplicable.RESCALE, limits=limits(ceiling=30))
     found = build_whole_formula(sheet(node, at=Stage.CONTENT))
     assert way(found, "node", "c", a="7.4", b=20, applies__q=0) == [
-        ("parts", Fraction("7.4")), ("combine", Fraction("7.4")), ("rescale", Fraction("29.6")), ("ceiling", Fraction("29.6")), ("rounding", 30),
+        ("parts", Fraction("7.4")),
+        ("combine", Fraction("7.4")),
+        ("rescale", Fraction("29.6")),
+        ("ceiling", Fraction("29.6")),
+        ("rounding", 30),
     ]
     mean = build_whole_formula(sheet(two(combine=Combine.MEAN)))
     assert way(mean, "node", "c", a=8, b=20) == [("parts", 28), ("combine", 17)]
@@ -398,16 +431,21 @@ def test_the_way_of_the_sheet():
     covenant = sheet(content("c", criterion("p", line("a"))), other, limits=limits(ceiling=15))
     found = build_whole_formula(covenant)
     assert way(found, *OVERALL, a="7.4", d=3, applies__d=0) == [
-        ("parts", Fraction("7.4")), ("combine", Fraction("7.4")), ("rescale", Fraction("14.8")), ("ceiling", Fraction("14.8")), ("rounding", 15),
+        ("parts", Fraction("7.4")),
+        ("combine", Fraction("7.4")),
+        ("rescale", Fraction("14.8")),
+        ("ceiling", Fraction("14.8")),
+        ("rounding", 15),
     ]
-    mean = build_whole_formula(sheet(content("c", criterion("p", line("a"))), other, combine=Combine.MEAN, at=Stage.LINE))
+    mean = build_whole_formula(
+        sheet(content("c", criterion("p", line("a"))), other, combine=Combine.MEAN, at=Stage.LINE)
+    )
     assert way(mean, *OVERALL, a=8, d=3) == [("parts", 11), ("combine", Fraction("5.5"))]
     assert set(mean.steps) == {OVERALL, *(("line", n) for n in "ad"), *(("node", n) for n in "cpdr")}
 
 
 @pytest.mark.parametrize(
-    ("at", "points"),
-    [(Stage.LINE, "0.9"), (Stage.CRITERION, "1"), (Stage.CONTENT, "1"), (Stage.TOTAL, "1")],
+    ("at", "points"), [(Stage.LINE, "0.9"), (Stage.CRITERION, "1"), (Stage.CONTENT, "1"), (Stage.TOTAL, "1")]
 )
 def test_rounding_happens_at_one_stage(at, points):
     """Thirds to one decimal: three lines of 0.3, or 0.7 + 0.3, or 1. Bonus and penalty stay exact,
@@ -427,7 +465,9 @@ def test_rounding_happens_at_one_stage(at, points):
 
 def test_rounding_keeps_bonus_and_penalty():
     """Rounded at the criterion, 7.4 + 3 - 1 become 9 points of which 3 are bonus and 1 is penalty."""
-    found = build_whole_formula(sheet(content("c", criterion("n", line("a"), line("b", BONUS), line("x", PENALTY))), at=Stage.CRITERION))
+    found = build_whole_formula(
+        sheet(content("c", criterion("n", line("a"), line("b", BONUS), line("x", PENALTY))), at=Stage.CRITERION)
+    )
     assert valued(found, a="7.4", b=3, x=1)(*found.nodes["n"].numbers) == (7, 3, 1, 9)
 
 
@@ -476,7 +516,9 @@ def test_a_year_is_the_weighted_mean_of_its_periods():
     """Each measure is asked for each period; nodes, lines, steps and the sheet are weighted means, vetoes
     of all periods are added, rounding is of the year."""
     items = (line("a"), line("b", BONUS), line("v", VETO))
-    found = build_whole_formula(sheet(content("c", criterion("n", *items, limits=limits(bonus=3))), periods=periods(1, 2)))
+    found = build_whole_formula(
+        sheet(content("c", criterion("n", *items, limits=limits(bonus=3))), periods=periods(1, 2))
+    )
     of = valued(found, a_at_h1=4, a_at_h2=10, b_at_h1=6, v_at_h1=1, v_at_h2=2)
     assert {s.name for s in open_symbols(found) if ":" not in s.name} == {f"{m}@h{n}" for m in "abv" for n in (1, 2)}
     assert of(*found.nodes["n"].numbers) == (8, 1, 0, 9)
@@ -515,7 +557,9 @@ def test_a_factor_weighs_a_node():
 
 def test_symbols_of_a_formula_and_of_its_steps():
     """A cap of zero leaves a line without effect on the total: its evidence is a symbol of the steps."""
-    found = build_whole_formula(sheet(content("c", criterion("n", line("a"), line("v", VETO), weight=0), combine=Combine.MEAN)))
+    found = build_whole_formula(
+        sheet(content("c", criterion("n", line("a"), line("v", VETO), weight=0), combine=Combine.MEAN))
+    )
     assert {s.name for s in open_symbols(found)} >= {"a", "v", "waived:v"}
     assert {s.name for s in step_symbols(found)} >= {"a", "v"}
     assert ALWAYS.meets(HALF_YEAR)
@@ -541,9 +585,13 @@ def test_a_sheet_looks_at_every_content_for_what_was_removed():
 def test_what_is_always_in_force_needs_no_switch():
     """Lines without dates ask for their evidence only, in a choice, a group and a criterion that may not apply."""
     items = (line("a"), group("g", line("b"), line("d"), combine=Combine.BEST_OF))
-    found = build_whole_formula(sheet(content("c", criterion("n", *items, combine=Combine.BEST_OF, not_applicable=NotApplicable.ZERO))))
+    found = build_whole_formula(
+        sheet(content("c", criterion("n", *items, combine=Combine.BEST_OF, not_applicable=NotApplicable.ZERO)))
+    )
     assert {s.name for s in open_symbols(found)} == {"a", "b", "d", "applies:n"}
-    dated = build_whole_formula(sheet(content("c", criterion("n", line("a", valid=HALF_YEAR), combine=Combine.BEST_OF))))
+    dated = build_whole_formula(
+        sheet(content("c", criterion("n", line("a", valid=HALF_YEAR), combine=Combine.BEST_OF)))
+    )
     assert {s.name for s in open_symbols(dated)} == {"a", "in_force:a"}
 
 
@@ -552,4 +600,9 @@ def test_what_stated_points_replace_is_still_asked_for():
     reported beside the points is compared with them."""
     covenant = sheet(two(NotApplicable.RESCALE))
     assert {s.name for s in open_symbols(build_whole_formula(covenant, frozenset({"q"})))} >= {"a", "b", "points:q"}
-    assert {s.name for s in open_symbols(build_whole_formula(covenant, frozenset({"c"})))} >= {"a", "b", "points:c", "applies:q"}
+    assert {s.name for s in open_symbols(build_whole_formula(covenant, frozenset({"c"})))} >= {
+        "a",
+        "b",
+        "points:c",
+        "applies:q",
+    }

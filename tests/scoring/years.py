@@ -27,7 +27,11 @@ OF_BEST = share("rate", {"bloc": "maximum", "of": "rate"})
 
 
 def criterion(name="1.1", source="rate", points=100, **more):
-    rule = {} if {"lines", "registered", "graded"} & more.keys() else {"rule": "core.percentage", "from": {"value": source}}
+    rule = (
+        {}
+        if {"lines", "registered", "graded"} & more.keys()
+        else {"rule": "core.percentage", "from": {"value": source}}
+    )
     return {"id": name, "title": name, "points": points, **rule, **more}
 
 

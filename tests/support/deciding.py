@@ -17,17 +17,33 @@ def covenant(*contents, periods=(), tie_breakers=(), **measures):
         "title": "K",
         "year": {"from": "2026-01-01", "to": "2026-12-31"},
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared", "tie_breakers": list(tie_breakers)},
+        "ranking": {
+            "method": "competition",
+            "precision": "rounded",
+            "ties": "shared",
+            "tie_breakers": list(tie_breakers),
+        },
         "when_missing": "pending",
-        "measures": {name: {"title": f"Figure {name}", **keys} for name, keys in {"care": PERCENT, "rate": PERCENT, **measures}.items()},
+        "measures": {
+            name: {"title": f"Figure {name}", **keys}
+            for name, keys in {"care": PERCENT, "rate": PERCENT, **measures}.items()
+        },
         "contents": [content(str(number), criteria) for number, criteria in enumerate(contents, 1)],
     }
     return definition | ({"periods": list(periods)} if periods else {})
 
 
 def content(name, criteria):
-    numbered = [{"id": f"{name}.{number}", "title": f"Criterion {name}.{number}", **keys} for number, keys in enumerate(criteria, 1)]
-    return {"id": name, "title": f"Content {name}", "points": sum(keys["points"] for keys in criteria), "criteria": numbered}
+    numbered = [
+        {"id": f"{name}.{number}", "title": f"Criterion {name}.{number}", **keys}
+        for number, keys in enumerate(criteria, 1)
+    ]
+    return {
+        "id": name,
+        "title": f"Content {name}",
+        "points": sum(keys["points"] for keys in criteria),
+        "criteria": numbered,
+    }
 
 
 def share(measure, points, **keys):

@@ -1,10 +1,10 @@
 """The cases of `tests/diagnostics`, each a TOML file with these keys:
 
-    expected      a line `CODE file:line:column underlined-text` for each diagnostic
-    message       their English messages, which `--update-golden` rewrites
-    remedy        the edits that mend the input; see `test_remedies.py`
-    [files]       the text of each input file, by its name
-    [encodings]   the encoding of a file that is not in UTF-8
+expected      a line `CODE file:line:column underlined-text` for each diagnostic
+message       their English messages, which `--update-golden` rewrites
+remedy        the edits that mend the input; see `test_remedies.py`
+[files]       the text of each input file, by its name
+[encodings]   the encoding of a file that is not in UTF-8
 """
 
 import tomllib

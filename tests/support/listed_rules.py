@@ -13,7 +13,9 @@ Late = Annotated[int, COUNT, cr.Text(vi="Số báo cáo gửi chậm", en="Late 
 Present = Annotated[float, RATE, cr.Text(vi="Tỷ lệ đại biểu dự họp", en="Attendance")]
 Online = Annotated[bool, cr.Text(vi="Có truyền hình trực tiếp", en="Broadcast")]
 Area = Annotated[
-    str, Quantity("level", names=("miền núi", "hải đảo", "nông thôn", "thị trấn", "đô thị")), cr.Text(vi="Vùng", en="Area")
+    str,
+    Quantity("level", names=("miền núi", "hải đảo", "nông thôn", "thị trấn", "đô thị")),
+    cr.Text(vi="Vùng", en="Area"),
 ]
 
 

@@ -41,7 +41,9 @@ contents:
 HALF_YEARS = "periods: [{id: h1, title: 6 tháng đầu, weight: 1}, {id: h2, title: 6 tháng cuối, weight: 1}]\n"
 TASKS = "tasks: {work: {title: Nhiệm vụ, each_fault: 25, none_assigned: 0}}\n"
 UNITS = {"a": "Xã Tân Thạnh", "b": "Xã Tân Thành", "c": "Xã Cộng Hòa", "d": "Phường Phú Mỹ"}
-REGISTRATIONS = "covenant: cum-xa\nunits:\n" + "".join(f"- {{unit: {unit}, title: {title}}}\n" for unit, title in UNITS.items())
+REGISTRATIONS = "covenant: cum-xa\nunits:\n" + "".join(
+    f"- {{unit: {unit}, title: {title}}}\n" for unit, title in UNITS.items()
+)
 MEASURES = {
     "ho_so": "Tỷ lệ hồ sơ đúng hạn",
     "thu": "Thu ngân sách (đồng)",
@@ -97,6 +99,7 @@ def spell(measure, value, random):
 
 def draw_table(figures, random):
     """Return a header and its rows: long, wide, or with the units side by side."""
+
     def name(key, titles):
         return key if random.random() < 0.2 else respell(titles[key], random)
 
@@ -109,7 +112,9 @@ def draw_table(figures, random):
     layout = random.choice(["long", "wide", "side by side"])
     if layout == "long":
         header = [unit_header, random.choice(["measure", "Chỉ tiêu"]), random.choice(["value", "Kết quả"])]
-        rows = [[name(unit, UNITS), name(measure, MEASURES), cell(unit, measure)] for unit in units for measure in measures]
+        rows = [
+            [name(unit, UNITS), name(measure, MEASURES), cell(unit, measure)] for unit in units for measure in measures
+        ]
     elif layout == "wide":
         header = [unit_header, *(name(measure, MEASURES) for measure in measures)]
         rows = [[name(unit, UNITS), *(cell(unit, measure) for measure in measures)] for unit in units]
@@ -123,6 +128,7 @@ def draw_table(figures, random):
 
 def decorate(header, rows, random):
     """Return the table with some of what stands around it on paper."""
+
     def sometimes(*lines):
         return list(lines) if random.random() < 0.5 else []
 
@@ -131,7 +137,10 @@ def decorate(header, rows, random):
     if len(header) > 5 and random.random() < 0.4:
         headers = [[*header[:first], "Nhiệm vụ chính trị"], [*[None] * first, *header[first:]]]
     table = [
-        *sometimes(["CỤM THI ĐUA SỐ 1", None, "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"], [None, None, "Độc lập - Tự do - Hạnh phúc"]),
+        *sometimes(
+            ["CỤM THI ĐUA SỐ 1", None, "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"],
+            [None, None, "Độc lập - Tự do - Hạnh phúc"],
+        ),
         *sometimes(["BẢNG TỔNG HỢP, NĂM 2026"], []),
         *headers,
         *sometimes([f"({number})" for number in range(1, len(header) + 1)]),
@@ -139,7 +148,12 @@ def decorate(header, rows, random):
         *sometimes(*headers),
         *rows[2:],
         *sometimes(["Tổng cộng", None, 15]),
-        *sometimes([], [None, None, "Phú Mỹ, ngày 5 tháng 1 năm 2027"], ["NGƯỜI LẬP BIỂU", None, "CỤM TRƯỞNG"], ["Nguyễn Văn A", None, "Trần Thị B"]),
+        *sometimes(
+            [],
+            [None, None, "Phú Mỹ, ngày 5 tháng 1 năm 2027"],
+            ["NGƯỜI LẬP BIỂU", None, "CỤM TRƯỞNG"],
+            ["Nguyễn Văn A", None, "Trần Thị B"],
+        ),
     ]
     return [[*row, *[None] * (len(header) - len(row))] for row in table]
 
@@ -193,11 +207,13 @@ def as_docx(rows):
 
     body = "".join(f"<w:tr>{''.join(map(cell, row))}</w:tr>" for row in rows)
     namespace = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
-    return zipped({
-        "_rels/.rels": '<Relationships><Relationship Id="r" Type="x/officeDocument" Target="word/document.xml"/></Relationships>',
-        "word/_rels/document.xml.rels": "<Relationships/>",
-        "word/document.xml": f'<w:document xmlns:w="{namespace}"><w:body><w:tbl>{body}</w:tbl></w:body></w:document>',
-    })
+    return zipped(
+        {
+            "_rels/.rels": '<Relationships><Relationship Id="r" Type="x/officeDocument" Target="word/document.xml"/></Relationships>',
+            "word/_rels/document.xml.rels": "<Relationships/>",
+            "word/document.xml": f'<w:document xmlns:w="{namespace}"><w:body><w:tbl>{body}</w:tbl></w:body></w:document>',
+        }
+    )
 
 
 def zipped(parts):

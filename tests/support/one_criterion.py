@@ -5,9 +5,7 @@ import covenant_rules as cr
 
 def covenant_of(*criteria, year=2026, **more):
     """Return a covenant whose criteria are numbered from 1.1 and have 10 points, unless they say otherwise."""
-    numbered = [
-        {"id": f"1.{number}", "points": 10, **one} for number, one in enumerate(criteria, start=1)
-    ]
+    numbered = [{"id": f"1.{number}", "points": 10, **one} for number, one in enumerate(criteria, start=1)]
     return {
         "covenant": "khoi",
         "edition": "1",
@@ -18,12 +16,7 @@ def covenant_of(*criteria, year=2026, **more):
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
         "contents": [
-            {
-                "id": "1",
-                "title": "Nhiệm vụ",
-                "points": sum(one["points"] for one in numbered),
-                "criteria": numbered,
-            }
+            {"id": "1", "title": "Nhiệm vụ", "points": sum(one["points"] for one in numbered), "criteria": numbered}
         ],
         **more,
     }
@@ -41,6 +34,4 @@ def points(standings, criterion="1.1"):
 
 def errors(covenant, **parts):
     """Return the code and the path of each error."""
-    return [
-        (one.code, one.span.path) for one in cr.check(covenant, **parts) if one.code.startswith("E")
-    ]
+    return [(one.code, one.span.path) for one in cr.check(covenant, **parts) if one.code.startswith("E")]

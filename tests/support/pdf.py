@@ -57,9 +57,7 @@ def document(
     for number, content in enumerate(objects, 1):
         index += f"{len(body):010d} 00000 n \n"
         body += f"{number} 0 obj\n{content}\nendobj\n"
-    trailer = (
-        f"trailer\n<< /Size {len(objects) + 1} /Root 1 0 R >>\nstartxref\n{len(body)}\n%%EOF\n"
-    )
+    trailer = f"trailer\n<< /Size {len(objects) + 1} /Root 1 0 R >>\nstartxref\n{len(body)}\n%%EOF\n"
     return (body + index + trailer).encode()
 
 
@@ -92,11 +90,7 @@ def _table(rows: Rows, widths: Sequence[int], codes: dict[str, int]) -> str:
     top = 790
     for row in rows:
         cells = [
-            [
-                line
-                for paragraph in text.splitlines()
-                for line in wrap(paragraph, width // LETTER - 2)
-            ]
+            [line for paragraph in text.splitlines() for line in wrap(paragraph, width // LETTER - 2)]
             for text, width in zip(row, widths, strict=True)
         ]
         height = LINE * max(map(len, cells)) + 8

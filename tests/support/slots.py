@@ -17,7 +17,14 @@ def covenant_with(criterion, **terms):
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "contents": [{"id": "1", "title": "Tasks", "points": 100, "criteria": [{"id": "1.1", "title": "Main", "points": 100, **criterion}]}],
+        "contents": [
+            {
+                "id": "1",
+                "title": "Tasks",
+                "points": 100,
+                "criteria": [{"id": "1.1", "title": "Main", "points": 100, **criterion}],
+            }
+        ],
         **terms,
     }
 

@@ -30,9 +30,7 @@ def criterion(points, *lines, **more):
 
 
 def content(name, criteria, points=None, **more):
-    numbered = [
-        {"id": f"{name}.{number}", "title": "Item", **one} for number, one in enumerate(criteria, 1)
-    ]
+    numbered = [{"id": f"{name}.{number}", "title": "Item", **one} for number, one in enumerate(criteria, 1)]
     if points is None:
         points = sum(one["points"] for one in criteria)
     return {"id": name, "title": "Tasks", "points": points, "criteria": numbered, **more}

@@ -45,10 +45,7 @@ def valuations(given: Mapping[str, Quantity]) -> st.SearchStrategy[dict[str, Fra
 
 
 def tables(
-    columns: Mapping[str, Quantity] | None = None,
-    *,
-    points: tuple[int, int] = (-3, 3),
-    shape: Shape | None = None,
+    columns: Mapping[str, Quantity] | None = None, *, points: tuple[int, int] = (-3, 3), shape: Shape | None = None
 ) -> st.SearchStrategy[Table]:
     """Return tables in which every value of *columns* finds a row, or else the `otherwise`.
 
@@ -72,9 +69,7 @@ def settings(rule: Rule) -> st.SearchStrategy[dict[str, samples.Setting]]:
     return tape_strategy(lambda tape: samples.settings(tape, rule))
 
 
-def evidence(
-    rule: Rule, given: Mapping[str, samples.Setting] | None = None
-) -> st.SearchStrategy[tuple[Fraction, ...]]:
+def evidence(rule: Rule, given: Mapping[str, samples.Setting] | None = None) -> st.SearchStrategy[tuple[Fraction, ...]]:
     """Return evidence for *rule*; with the settings *given*, mostly at or beside a threshold."""
     return tape_strategy(lambda tape: samples.evidence(tape, rule, given or {}))
 

@@ -69,7 +69,9 @@ def test_every_key_of_the_schemas_is_drawn(years):
             drawn.update(drawn_keys(getattr(year, name), schema, name, schema["$defs"]))
     assert {"quota.within", "source.ratio.if_zero", "with.core.stepped.over"} <= declared
     # Known gaps of the generator. tests/plugins/test_ready_criteria_conditions_and_quotas.py and the plugins' examples cover these keys.
-    figures_as_settings = {key for key in declared if key.startswith("with.") and key.endswith((".from", ".from.bloc", ".from.of"))}
+    figures_as_settings = {
+        key for key in declared if key.startswith("with.") and key.endswith((".from", ".from.bloc", ".from.of"))
+    }
     gaps = {"criterion.use", "filling.use", "quota.use"}
     gaps |= {"review.proposed", "review.read", "review.confirmed"}  # `import` writes these; see tests/office/drafting
     assert declared - drawn - figures_as_settings == gaps

@@ -22,7 +22,9 @@ def covenant(*extra_lines, limits=None):
     lines = [m.Line(award="core.percentage", from_={"value": SHARE}), *extra_lines]
     criterion = m.Criterion("1.1", "Files", 10, lines=lines, limits=limits)
     contents = [m.Content("1", "Tasks", 10, [criterion])]
-    return m.Covenant("own", "2026", "Own", contents=contents, measures=MEASURES, when_missing=m.Unknown.PENDING, **m.USUAL)
+    return m.Covenant(
+        "own", "2026", "Own", contents=contents, measures=MEASURES, when_missing=m.Unknown.PENDING, **m.USUAL
+    )
 
 
 PENALTY = m.Line(penalty="core.per_case", with_={"each": 2}, from_={"count": "late"})
@@ -40,7 +42,9 @@ def test_a_penalty_without_a_floor_is_shown_by_one_late_file():
 def test_a_rule_of_awards_that_is_used_as_a_penalty_is_found():
     upside_down = m.Line(penalty="core.declining", points=5, with_={"each": 1}, from_={"count": "late"})
 
-    with pytest.raises(AssertionError, match=r"less of `late` is better, but criterion 1\.1 has -5 points for 0 and -4 for 1"):
+    with pytest.raises(
+        AssertionError, match=r"less of `late` is better, but criterion 1\.1 has -5 points for 0 and -4 for 1"
+    ):
         invariants(covenant(upside_down))("better_never_scores_less")
 
 
@@ -48,8 +52,18 @@ def test_a_rule_of_awards_that_is_used_as_a_penalty_is_found():
     ("invariant", "target", "fault", "message"),
     [
         ("ranges_hold", "covenant_rules.formula.interval.Interval.within", lambda *_: False, "is shown as"),
-        ("accounts_add_up", "covenant_rules.testing.covenants.laws.add", lambda total, _: total, "the entries add up to 0"),
-        ("routes_agree", "covenant_rules.testing.covenants.laws.Fraction", lambda end: Fraction(end) + 1, "a data frame gives"),
+        (
+            "accounts_add_up",
+            "covenant_rules.testing.covenants.laws.add",
+            lambda total, _: total,
+            "the entries add up to 0",
+        ),
+        (
+            "routes_agree",
+            "covenant_rules.testing.covenants.laws.Fraction",
+            lambda end: Fraction(end) + 1,
+            "a data frame gives",
+        ),
     ],
 )
 def test_a_disagreement_fails_the_test(invariant, target, fault, message, monkeypatch):
@@ -61,10 +75,17 @@ def test_a_disagreement_fails_the_test(invariant, target, fault, message, monkey
 
 
 def test_without_any_registered_target_the_invariants_do_not_pass_unchecked():
-    revenue = cr.model.Criterion("1.1", "Thu", 10, rule="core.achievement", with_={"target": "registered"}, from_={"actual": "n"})
+    revenue = cr.model.Criterion(
+        "1.1", "Thu", 10, rule="core.achievement", with_={"target": "registered"}, from_={"actual": "n"}
+    )
     covenant = cr.model.Covenant(
-        "khoi", "2026", "Khối", contents=[cr.model.Content("1", "Nhiệm vụ", 10, [revenue])],
-        measures={"n": cr.model.Measure("Số thu", "count", low=0, high=100)}, when_missing="pending", **cr.model.USUAL,
+        "khoi",
+        "2026",
+        "Khối",
+        contents=[cr.model.Content("1", "Nhiệm vụ", 10, [revenue])],
+        measures={"n": cr.model.Measure("Số thu", "count", low=0, high=100)},
+        when_missing="pending",
+        **cr.model.USUAL,
     )
 
     with pytest.raises(cr.SpecError, match=r"E598.*1\.1\.target"):
@@ -80,11 +101,7 @@ def test_without_any_registered_target_the_invariants_do_not_pass_unchecked():
             "15 at 94.9, 12 at 95",
         ),
         (
-            {
-                "award": "core.levels",
-                "with": {"levels": {"poor": 0, "fair": 15, "good": 6}},
-                "from": {"level": "x"},
-            },
+            {"award": "core.levels", "with": {"levels": {"poor": 0, "fair": 15, "good": 6}}, "from": {"level": "x"}},
             {"title": "Grade", "unit": "level", "names": ["poor", "fair", "good"]},
             "15 at fair, 6 at good",
         ),

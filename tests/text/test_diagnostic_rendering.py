@@ -2,15 +2,7 @@
 
 import pytest
 
-from covenant_rules.text.diagnostics import (
-    Severity,
-    Span,
-    catalogue,
-    diagnostic,
-    did_you_mean,
-    in_file_order,
-    render,
-)
+from covenant_rules.text.diagnostics import Severity, Span, catalogue, diagnostic, did_you_mean, in_file_order, render
 from covenant_rules.text.language import Text
 
 LINE = "        rule: police.respons_time"
@@ -28,9 +20,7 @@ def carets(shown):
 
 def test_a_diagnostic_in_english():
     """Code, message, place, the line, carets under the very words, and the help, in this order."""
-    found = diagnostic(
-        "E204", place(), rule="police.respons_time", suggestion="police.response_time"
-    )
+    found = diagnostic("E204", place(), rule="police.respons_time", suggestion="police.response_time")
     assert render(found, "en").splitlines() == [
         "error[E204]: unknown rule `police.respons_time`",
         "  --> covenant.yaml:14:15",

@@ -8,9 +8,7 @@ from covenant_rules.text.diagnostics import Span, diagnostic, render_diagnostics
 
 def rounded_cells(folder, files, cells):
     return [
-        diagnostic(
-            "W163", Span(f"{folder}/{file}.xlsx", row, 3), value=f"{file}.{row}01", shown=file
-        )
+        diagnostic("W163", Span(f"{folder}/{file}.xlsx", row, 3), value=f"{file}.{row}01", shown=file)
         for file in range(files)
         for row in range(1, cells + 1)
     ]
@@ -48,6 +46,7 @@ def test_other_folders_and_errors_stay_apart():
 
 # What one edit causes in many places is explained once.
 
+
 def test_outdated_forms_are_explained_once_for_each_stage():
     stages = {"a": "final", "b": "final", "c": "self"}
     refusals = [
@@ -69,7 +68,9 @@ def test_a_missing_target_with_a_bonus_is_printed_once():
 
 def missing_targets(unit_count, criterion_count):
     return [
-        diagnostic("W410", Span("a", unit, 1), unit=f"xa-{unit}", line=line, setting="target", criterion=f"{line} “Mục {line}”")
+        diagnostic(
+            "W410", Span("a", unit, 1), unit=f"xa-{unit}", line=line, setting="target", criterion=f"{line} “Mục {line}”"
+        )
         for unit in range(1, unit_count + 1)
         for line in range(criterion_count)
     ]

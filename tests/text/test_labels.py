@@ -20,7 +20,13 @@ def keys_of(schema, node, path, seen):
     if name and name not in seen:
         seen.add(name)
         yield from keys_of(schema, schema["$defs"][name], path, seen)
-    for member in [*node.get("anyOf", ()), *node.get("oneOf", ()), *node.get("allOf", ()), node.get("items"), node.get("additionalProperties")]:
+    for member in [
+        *node.get("anyOf", ()),
+        *node.get("oneOf", ()),
+        *node.get("allOf", ()),
+        node.get("items"),
+        node.get("additionalProperties"),
+    ]:
         yield from keys_of(schema, member, path, seen)
     for choice in node.get("enum", ()):
         if isinstance(choice, str):

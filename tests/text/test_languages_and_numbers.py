@@ -4,13 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.text.language import (
-    Text,
-    decimal_places,
-    exact_text,
-    fold_for_search,
-    number_text,
-)
+from covenant_rules.text.language import Text, decimal_places, exact_text, fold_for_search, number_text
 
 
 def test_titles_are_compared_in_nfc():
@@ -32,8 +26,7 @@ def test_in_gives_each_language():
 
 
 @pytest.mark.parametrize(
-    ("value", "places"),
-    [("3", 0), ("5/4", 2), ("1/8", 3), ("1/5", 1), ("1/3", None), ("7/30", None), ("1/1000", 3)],
+    ("value", "places"), [("3", 0), ("5/4", 2), ("1/8", 3), ("1/5", 1), ("1/3", None), ("7/30", None), ("1/1000", 3)]
 )
 def test_decimal_places(value, places):
     """Only denominators of twos and fives have a decimal form, as long as the longer of the two."""

@@ -51,9 +51,7 @@ def test_no_text_has_another_word_for_a_term(term):
     assert found == []
 
 
-@pytest.mark.parametrize(
-    "title", ["Khối trưởng, Khối phó thẩm định", "Trưởng khối, Phó trưởng khối thẩm định"]
-)
+@pytest.mark.parametrize("title", ["Khối trưởng, Khối phó thẩm định", "Trưởng khối, Phó trưởng khối thẩm định"])
 def test_a_report_names_the_stage_of_the_head_either_way(title, tmp_path, capsys):
     write_year(tmp_path, f'"{title}"')
     assert run(["explain", str(tmp_path), "a", "--stage", "head", "--lang", "vi"]) == 0
@@ -67,10 +65,7 @@ def test_the_form_of_the_head_keeps_its_file_name(tmp_path):
     command = ["form", str(tmp_path), "--out", str(out), "--prefill", "self", "--stage"]
     assert run([*command, "self"]) == 0
     assert run([*command, "head"]) == 0
-    assert {path.name for path in out.iterdir()} == {
-        "a.xlsx",
-        "a-khoi-truong-khoi-pho-tham-dinh.xlsx",
-    }
+    assert {path.name for path in out.iterdir()} == {"a.xlsx", "a-khoi-truong-khoi-pho-tham-dinh.xlsx"}
 
 
 def test_no_english_sentence_calls_a_covenant_a_sheet():
@@ -79,4 +74,6 @@ def test_no_english_sentence_calls_a_covenant_a_sheet():
     sentences = [sentence for path in catalogue for sentence in re.findall(r'\ben = "(.*?)"', path.read_text("utf-8"))]
 
     assert sentences
-    assert [sentence for sentence in sentences if re.search(r"\bsheets?\b", re.sub(r"`.*?`|\{.*?\}", "", sentence))] == []
+    assert [
+        sentence for sentence in sentences if re.search(r"\bsheets?\b", re.sub(r"`.*?`|\{.*?\}", "", sentence))
+    ] == []

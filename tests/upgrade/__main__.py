@@ -17,41 +17,22 @@ from tempfile import TemporaryDirectory
 from tests.upgrade import routes
 from tests.upgrade.after import check_case, check_database, check_third_party, check_titles
 from tests.upgrade.releases import LAST, RELEASES, NoHistoryError, is_ci
-from tests.upgrade.writing import (
-    is_named,
-    write_cases,
-    write_database,
-    write_third_party,
-    write_titles,
-)
+from tests.upgrade.writing import is_named, write_cases, write_database, write_third_party, write_titles
 
 
 def main(arguments=None):
-    parser = argparse.ArgumentParser(
-        description=__doc__, formatter_class=argparse.RawTextHelpFormatter
-    )
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("release", nargs="?", choices=RELEASES, default=LAST)
     parser.add_argument("--years", type=int, default=0, help="how many years to draw")
     parser.add_argument(
-        "--ready",
-        nargs="*",
-        metavar="WORD",
-        help="ready years, named like criterion-police.wanted+slot-bonus",
+        "--ready", nargs="*", metavar="WORD", help="ready years, named like criterion-police.wanted+slot-bonus"
     )
     parser.add_argument("--one-in", type=int, default=1, help="only this share of the ready years")
+    parser.add_argument("--server", action="store_true", help="also one database with the chosen profiles; since 0.2.0")
     parser.add_argument(
-        "--server",
-        action="store_true",
-        help="also one database with the chosen profiles; since 0.2.0",
+        "--third-party", action="store_true", help="also another author's plugin that builds on ours; since 0.7.0"
     )
-    parser.add_argument(
-        "--third-party",
-        action="store_true",
-        help="also another author's plugin that builds on ours; since 0.7.0",
-    )
-    parser.add_argument(
-        "--corrected", action="store_true", help="also the years written for the latest corrections"
-    )
+    parser.add_argument("--corrected", action="store_true", help="also the years written for the latest corrections")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--keep", type=Path, metavar="FOLDER")
     parser.add_argument("--again", nargs="+", metavar=("FOLDER", "WORD"))
@@ -59,9 +40,7 @@ def main(arguments=None):
     if options.again:
         return _check(Path(options.again[0]), options.again[1:])
     if options.keep and options.keep.exists():
-        parser.error(
-            f"{options.keep} is there already; check it with --again, or name a new folder"
-        )
+        parser.error(f"{options.keep} is there already; check it with --again, or name a new folder")
     with TemporaryDirectory() as scratch:
         folder = (options.keep or Path(scratch, "cases")).resolve()
         try:
@@ -107,11 +86,7 @@ def _check(folder, words):
         failed += bool(outcome.failures)
         for step, reason in outcome.failures.items():
             print(f"{release}/{case.name}: {step}: {reason[:240]}", flush=True)
-    checks = {
-        routes.DATABASE: check_database,
-        routes.THIRD_PARTY: check_third_party,
-        routes.TITLES: check_titles,
-    }
+    checks = {routes.DATABASE: check_database, routes.THIRD_PARTY: check_third_party, routes.TITLES: check_titles}
     for name, check in checks.items():
         if words and name not in words:
             continue
@@ -131,8 +106,6 @@ def _counts(counter):
 
 
 if __name__ == "__main__":
-    warnings.simplefilter(
-        "ignore", DeprecationWarning
-    )  # the routes use the names of the first release
+    warnings.simplefilter("ignore", DeprecationWarning)  # the routes use the names of the first release
     gc.set_threshold(100_000)
     sys.exit(main())

@@ -104,9 +104,7 @@ def _open(case, route, before, semantics, outcome):
         today = routes.decisions_by_stage(bloc)
     except cr.CovenantError:
         # A correction may refuse a year, but not merely one of the files in which it is stored.
-        if _decided(case, "folder", []) is None and _is_corrected(
-            case, route, before, semantics, outcome
-        ):
+        if _decided(case, "folder", []) is None and _is_corrected(case, route, before, semantics, outcome):
             return None
         raise
     if today != before and not _is_corrected(case, route, before, semantics, outcome):
@@ -126,9 +124,7 @@ def _is_corrected(case, route, before, semantics, outcome):
         return True
     if not reproduces(later):
         return False
-    outcome.corrections.update(
-        correction.name for correction in decisive_corrections(later, reproduces)
-    )
+    outcome.corrections.update(correction.name for correction in decisive_corrections(later, reproduces))
     return True
 
 
@@ -159,6 +155,4 @@ def _go_on(bloc, record):
 def _expect(before, today):
     difference = first_difference(before, today)
     if difference is not None:
-        raise AssertionError(
-            f"{' '.join(difference.path)} was {difference.recorded}, and is {difference.recomputed}"
-        )
+        raise AssertionError(f"{' '.join(difference.path)} was {difference.recorded}, and is {difference.recomputed}")

@@ -110,12 +110,7 @@ def _write_next_year(case, _bloc):
     _command("next-year", case / routes.YEAR, "--out", case / routes.NEXT_YEAR, "--edition", "2027")
 
 
-WRITERS = {
-    "form": _write_form,
-    "workbook": _write_workbook,
-    "pickle": _write_pickle,
-    "next-year": _write_next_year,
-}
+WRITERS = {"form": _write_form, "workbook": _write_workbook, "pickle": _write_pickle, "next-year": _write_next_year}
 
 
 def _command(*arguments):

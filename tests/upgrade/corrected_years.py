@@ -155,10 +155,7 @@ def year_with_shared_rule():
 
 # Each year with the correction that changes it, if any.
 STORED_BY_0_9 = {
-    "name-like-a-stage": (
-        HEADER,
-        year_in_columns(["Chỉ tiêu", "An Bình", "Thống Nhất", "Tân Hòa"]),
-    ),
+    "name-like-a-stage": (HEADER, year_in_columns(["Chỉ tiêu", "An Bình", "Thống Nhất", "Tân Hòa"])),
     "names-like-no-header": (None, year_in_columns(["Chỉ tiêu", "An Bình", "Tân Hòa"])),
     "names-like-points": (None, year_in_columns(["Chỉ tiêu", "An Bình", "Tân Trụ"])),
     "capitalised-stages": (None, year_in_columns(["Chỉ tiêu", "Tự Chấm", "Thống Nhất"])),
@@ -182,15 +179,9 @@ STORED_BY_0_10 = {
     "commune-among-communes": (None, own_table("Xã An Bình", ["An Bình", "Thống Nhất"])),
     "commune-in-its-own-table": (None, own_table("Xã Thống Nhất", ["Thống Nhất"])),
     "commune-in-a-clusters-table": (None, own_scores("Cụm 1", "Thống Nhất")),
-    "only-column-of-results": (
-        ONLY_COLUMN,
-        own_table("Xã An Bình", ["Kết quả rà soát"], registered=False),
-    ),
+    "only-column-of-results": (ONLY_COLUMN, own_table("Xã An Bình", ["Kết quả rà soát"], registered=False)),
     "only-column-of-a-unit": (None, own_table("Cụm 1", ["Xã An Bình"], registered=False)),
-    "two-columns-of-units": (
-        None,
-        own_table("Sở Y tế", ["Văn phòng", "Thanh tra"], registered=False),
-    ),
+    "two-columns-of-units": (None, own_table("Sở Y tế", ["Văn phòng", "Thanh tra"], registered=False)),
     "yellow-cell-exchanged": (RENUMBERING, reviewed_year()),
     "yellow-cell-in-place": (None, reviewed_year()),
     "yellow-cell-new-number": (None, reviewed_year()),
@@ -230,14 +221,8 @@ EDITS = {
     "shared-rule-and-deduction": (f"Theo quy tắc chung. {DEDUCTION}", {}),
     "short-rule-and-deduction": (f"{SHORT_RULE} {DEDUCTION}", {}),
     "shared-rule-alone": ("theo quy tắc chung.", {}),
-    "short-rule-with-bonus": (
-        f"{SHORT_RULE} Cứ tốt hơn chỉ tiêu đủ 5% thì cộng 3% điểm chuẩn.",
-        {},
-    ),
-    "whole-sentence-and-exemption": (
-        f"Hỏi “Tỷ lệ a (%)”, càng cao càng tốt: theo quy tắc chung. {EXEMPTION}",
-        {},
-    ),
+    "short-rule-with-bonus": (f"{SHORT_RULE} Cứ tốt hơn chỉ tiêu đủ 5% thì cộng 3% điểm chuẩn.", {}),
+    "whole-sentence-and-exemption": (f"Hỏi “Tỷ lệ a (%)”, càng cao càng tốt: theo quy tắc chung. {EXEMPTION}", {}),
     "deduction-replaces-target": (DEDUCTION, {}),
     "yellow-cell-exchanged": (DEDUCTION, EXCHANGE),
     "yellow-cell-in-place": (DEDUCTION, {}),

@@ -37,16 +37,13 @@ def rows_for(bloc, worked, dice):
 @cache
 def _quantities():
     sectors = cr.Registry.discover().sectors.values()
-    return {
-        name: measure.quantity for sector in sectors for name, measure in sector.measures.items()
-    }
+    return {name: measure.quantity for sector in sectors for name, measure in sector.measures.items()}
 
 
 def _rows(unit, stage, figures):
     typed = {name: _typed(value, _quantities()[name]) for name, value in figures.items()}
     return [
-        {"unit": unit, "stage": stage, "measure": name, "value": value, "note": ""}
-        for name, value in typed.items()
+        {"unit": unit, "stage": stage, "measure": name, "value": value, "note": ""} for name, value in typed.items()
     ]
 
 

@@ -32,12 +32,7 @@ SLOT_RULES = {
     "slot-relative": {"below": "proportion", "each": 1, "counted": "relative"},
 }
 NO_SINGLE_INDICATOR = "E418"
-MARK = {
-    "points": POINTS,
-    "rule": "core.declining",
-    "with": {"each": 1},
-    "from": {"count": "faults"},
-}
+MARK = {"points": POINTS, "rule": "core.declining", "with": {"each": 1}, "from": {"count": "faults"}}
 
 
 def ready_years():
@@ -46,9 +41,7 @@ def ready_years():
     for sector in cr.Registry.discover().sectors.values():
         for profile in sector.profiles.values():
             name = f"{sector.id}.{profile.id}"
-            years[f"profile-{name}"] = {
-                way: partial(_profile, profile, rule) for way, rule in SLOT_RULES.items()
-            }
+            years[f"profile-{name}"] = {way: partial(_profile, profile, rule) for way, rule in SLOT_RULES.items()}
         for ready in getattr(sector, "ready", {}).values():
             years[f"{ready.kind}-{ready.id}"] = _ways(ready)
     return years
@@ -103,9 +96,7 @@ def _free_unfit_slots(case, covenant):
     try:
         routes.from_folder(case)
     except cr.CovenantError as error:
-        unfit = [
-            one.values["slot"].en for one in error.diagnostics if one.code == NO_SINGLE_INDICATOR
-        ]
+        unfit = [one.values["slot"].en for one in error.diagnostics if one.code == NO_SINGLE_INDICATOR]
         for criterion in covenant["contents"][0]["criteria"]:
             if criterion["id"] in unfit:
                 del criterion["registered"]["with"]
@@ -129,23 +120,14 @@ def _quota(ready, case):
 
 def _write_award(case, conditions, quota, reports):
     covenant = _covenant([MARK])
-    covenant["measures"] = {
-        "faults": {"title": _title("Số lỗi"), "unit": "count", "low": 0, "high": POINTS}
-    }
+    covenant["measures"] = {"faults": {"title": _title("Số lỗi"), "unit": "count", "low": 0, "high": POINTS}}
     award = {"id": "flag", "title": _title("Cờ"), "when": conditions, "quota": quota}
     awards = {"covenant": covenant["covenant"], "compare": "exact", "awards": [award]}
     _write_definition(case, covenant, awards=awards, units=len(reports))
     rows = []
     for number, figures in enumerate(reports, start=1):
         for measure, value in (figures | {"faults": number}).items():
-            rows.append(
-                {
-                    "unit": f"unit-{number}",
-                    "stage": "final",
-                    "measure": measure,
-                    "value": str(value),
-                }
-            )
+            rows.append({"unit": f"unit-{number}", "stage": "final", "measure": measure, "value": str(value)})
     _write_rows(case, rows)
 
 
@@ -165,11 +147,7 @@ def _own_target(ready):
 def _settings(ready):
     """Return the settings of the first worked case, but for a bonus that may be left out."""
     given = ready.cases[0].get("with", {})
-    return {
-        name: value
-        for name, value in given.items()
-        if name in ready.required or name not in BONUS_SETTINGS
-    }
+    return {name: value for name, value in given.items() if name in ready.required or name not in BONUS_SETTINGS}
 
 
 def _worked_figures(ready):
@@ -177,9 +155,7 @@ def _worked_figures(ready):
     reports = []
     for worked in ready.cases:
         figures = worked.get("figures", {})
-        reports.append(
-            {name if "." in name else f"{sector}.{name}": value for name, value in figures.items()}
-        )
+        reports.append({name if "." in name else f"{sector}.{name}": value for name, value in figures.items()})
     return reports
 
 
@@ -210,9 +186,7 @@ def _covenant(criteria):
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "contents": [
-            {"id": "1", "title": _title("Nhiệm vụ"), "points": points, "criteria": numbered}
-        ],
+        "contents": [{"id": "1", "title": _title("Nhiệm vụ"), "points": points, "criteria": numbered}],
     }
 
 
@@ -228,9 +202,7 @@ def _write_definition(case, covenant, signed=None, awards=None, units=UNITS):
     }
     for name, part in parts.items():
         if part is not None:
-            routes.write_json(
-                case / routes.YEAR / f"{name}.yaml", json.loads(json.dumps(part, default=_plain))
-            )
+            routes.write_json(case / routes.YEAR / f"{name}.yaml", json.loads(json.dumps(part, default=_plain)))
 
 
 def _plain(value):

@@ -44,20 +44,11 @@ def start(release, folder, module, *arguments):
     """Start *module* with *release* in place of today's packages; it is unpacked into *folder*."""
     if not folder.exists():
         _unpack(release, folder)
-    paths = [
-        folder / "src",
-        folder / "server/src",
-        *sorted(folder.glob("plugins/*/")),
-        folder / "site",
-        folder,
-        ROOT,
-    ]
+    paths = [folder / "src", folder / "server/src", *sorted(folder.glob("plugins/*/")), folder / "site", folder, ROOT]
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(map(str, paths)), "PYTHONUTF8": "1"}
     # Without -S, a plugin that the release did not have would be found in today's installation.
     command = [sys.executable, "-S", "-m", module, *map(str, arguments)]
-    return subprocess.Popen(
-        command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
-    )
+    return subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
 
 
 def _unpack(release, folder):

@@ -59,9 +59,7 @@ def stages_of(bloc):
 def decisions_by_stage(bloc):
     if not bloc.reports:
         # Nothing is decided yet, and its ranges widen whenever a release accepts more targets.
-        return {
-            "final": {result.card.unit: list(result.card.criteria) for result in cr.score(bloc)}
-        }
+        return {"final": {result.card.unit: list(result.card.criteria) for result in cr.score(bloc)}}
     return {stage: decisions(cr.score(bloc, stage=stage)) for stage in stages_of(bloc)}
 
 

@@ -24,9 +24,7 @@ def write(data, cases):
     blocs = {}
     for case in cases:
         with TemporaryDirectory() as scratch:
-            years = _two_years(
-                case, shutil.copytree(case / routes.YEAR, Path(scratch, routes.YEAR))
-            )
+            years = _two_years(case, shutil.copytree(case / routes.YEAR, Path(scratch, routes.YEAR)))
         if years:
             blocs[case.name] = {bloc.year.pk: _seen(bloc) for bloc in years}
     routes.write_json(data / BLOCS, blocs)
@@ -43,11 +41,7 @@ def _two_years(case, folder):
         if "units" in part:
             del part["units"][1:]
         routes.write_json(path, part)
-    figures = {
-        row["measure"]: row["value"]
-        for row in routes.read_json(case / routes.ROWS)
-        if row["stage"] == "self"
-    }
+    figures = {row["measure"]: row["value"] for row in routes.read_json(case / routes.ROWS) if row["stage"] == "self"}
     first = Bloc.from_folder(folder)
     head = first.enter("@head")
     page = first.enter("unit-1").fill("unit-1", figures)

@@ -30,12 +30,7 @@ def sound_cases(release, folder, **choice):
 
     assert {name: outcome.failures for name, outcome in outcomes.items() if outcome.failures} == {}
     steps = {step for outcome in outcomes.values() for step in outcome.steps}
-    assert {
-        "verify folder final",
-        "record rows",
-        "go on",
-        *(f"open {route}" for route in routes.ROUTES),
-    } <= steps
+    assert {"verify folder final", "record rows", "go on", *(f"open {route}" for route in routes.ROUTES)} <= steps
     return cases
 
 
@@ -82,9 +77,7 @@ def test_another_authors_plugin_is_left_alone(tmp_path):
 
 
 def test_profiles_are_left_alone_by_the_corrections_of_their_lines(tmp_path):
-    assert (
-        len(sound_cases(FIRST_WITH_SLOT_RULES, tmp_path, words=["profile-*+slot-proportion"])) > 10
-    )
+    assert len(sound_cases(FIRST_WITH_SLOT_RULES, tmp_path, words=["profile-*+slot-proportion"])) > 10
 
 
 def test_profiles_are_left_alone_by_the_corrections_of_their_bonuses(tmp_path):

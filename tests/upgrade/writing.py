@@ -67,9 +67,7 @@ def write_database(release, code, folder):
 
 def write_third_party(release, code, folder):
     """Let *release* publish another author's plugin in *folder*, and record years with it."""
-    with releases.start(
-        release, code, "tests.upgrade.third_party", "write", folder / routes.THIRD_PARTY
-    ) as process:
+    with releases.start(release, code, "tests.upgrade.third_party", "write", folder / routes.THIRD_PARTY) as process:
         process.communicate()
     assert process.returncode == 0, f"{release} did not take the third party's plugin"
 
@@ -88,9 +86,7 @@ def is_named(name, words):
 def _chosen(ways_by_definition, words, one_in, seed):
     if words is None:
         return []
-    names = [
-        f"{definition}+{way}" for definition, ways in ways_by_definition.items() for way in ways
-    ]
+    names = [f"{definition}+{way}" for definition, ways in ways_by_definition.items() for way in ways]
     if words:
         names = [name for name in names if is_named(name, words)]
     return [name for name in names if Random(f"{seed}/{name}").randrange(one_in) == 0]

@@ -80,9 +80,7 @@ def words_of(body, *figures):
     function, _ = declare(function_of(body, figures))
     zone = cr.Measure("Zone", "level", names=("kém", "khá", "tốt"))
     task = cr.Criterion("t", "Task", 10, rule=function, from_={name: name for name in figures})
-    return cr.rule_in_words(
-        cr.covenant_of("Covenant", [task], measures={"level": zone}), "t", language="en"
-    )
+    return cr.rule_in_words(cr.covenant_of("Covenant", [task], measures={"level": zone}), "t", language="en")
 
 
 @pytest.mark.parametrize("first", ["", "if n > 3:\n    return 0\n"])

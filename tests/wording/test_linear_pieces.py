@@ -114,8 +114,12 @@ def test_a_plugins_rule_is_told_by_its_branches_and_its_shares():
         "“Số nhiệm vụ chậm tiến độ” bằng 0: 16 điểm\n"
         "+ Trường hợp khác: 0 điểm"
     )
-    assert next(row.how for row in rows if row.number == "1.6").splitlines()[0].endswith(
-        "trên 0%: điểm cộng = số phần trăm / 10; mọi trường hợp cộng tối đa 5 điểm; cả phần này chỉ tính khi cả tiêu chí đủ điểm chuẩn"
+    assert (
+        next(row.how for row in rows if row.number == "1.6")
+        .splitlines()[0]
+        .endswith(
+            "trên 0%: điểm cộng = số phần trăm / 10; mọi trường hợp cộng tối đa 5 điểm; cả phần này chỉ tính khi cả tiêu chí đủ điểm chuẩn"
+        )
     )
 
 

@@ -45,9 +45,7 @@ def test_a_shortfall_is_about_the_result_however_it_was_written(body):
     )
 
 
-@pytest.mark.parametrize(
-    "count", ["(100 * share - 40) // 5", "int((share - 0.4) / 0.05)", "steps(share, 0.4, 0.05)"]
-)
+@pytest.mark.parametrize("count", ["(100 * share - 40) // 5", "int((share - 0.4) / 0.05)", "steps(share, 0.4, 0.05)"])
 def test_steps_on_a_share_are_in_percentage_points(count):
     guard = "if due == 0:\n    return 0\nshare = held / due\n"
 

@@ -18,13 +18,19 @@ def bloc_of(ids):
     return cr.load(cr.covenant_of("2026", contents), reports=rows)
 
 
-@pytest.mark.parametrize(("ids", "reference"), [(["1", "2", "3"], "như mục 1"), (["rung", "thu", "nha"], "như mục “Việc rung”")])
+@pytest.mark.parametrize(
+    ("ids", "reference"), [(["1", "2", "3"], "như mục 1"), (["rung", "thu", "nha"], "như mục “Việc rung”")]
+)
 def test_later_rows_refer_to_the_first(ids, reference):
     bloc = bloc_of(ids)
     standings = cr.score(bloc)
     rows = [row for page in form_pages(bloc, ["a", "b"], "vi", {}) for row in page.rows]
     forms = [" ".join(row.how for row in rows if row.unit == unit) for unit in "ab"]
-    paper = zipfile.ZipFile(io.BytesIO(cr.papers(standings, warnings=[])["giao-uoc.docx"])).read("word/document.xml").decode()
+    paper = (
+        zipfile.ZipFile(io.BytesIO(cr.papers(standings, warnings=[])["giao-uoc.docx"]))
+        .read("word/document.xml")
+        .decode()
+    )
 
     for text in (standings["a"].ledger.text("vi"), *forms, paper):
         assert (text.count(PARAGRAPH), text.count(reference)) == (1, 2)

@@ -26,7 +26,9 @@ Percent = Annotated[Number, Quantity("percent", low=0, high=100, decimals=0)]
 
 def target(better="higher", number="1", points=30, keys=(), **settings):
     settings = {"target": "registered", "below": "proportion", **settings}
-    return cr.Criterion(number, "Đàn bò", points, indicator=model.Indicator("x", better=better), with_=settings, **dict(keys))
+    return cr.Criterion(
+        number, "Đàn bò", points, indicator=model.Indicator("x", better=better), with_=settings, **dict(keys)
+    )
 
 
 def bloc(*criteria, result=225, targets=None, measures=MEASURES, **keys):
@@ -87,7 +89,9 @@ def test_a_working_names_a_corner_only_where_it_applies(one, registered, working
 
 
 def test_a_fall_shows_its_division():
-    fewer = cr.Criterion("1", "Giảm", 30, use="police.fewer_offences", with_={"target": 9, "below": "proportion", "each": 2})
+    fewer = cr.Criterion(
+        "1", "Giảm", 30, use="police.fewer_offences", with_={"target": 9, "below": "proportion", "each": 2}
+    )
     report = {"unit": "a", "police.offences_before": 858, "police.offences": 820}
 
     text = cr.score(cr.load(cr.covenant_of("Giao ước", [fewer]), reports=[report]))["a"].ledger.text("en")
@@ -97,12 +101,22 @@ def test_a_fall_shows_its_division():
 
 
 def test_two_registered_numbers_have_two_names():
-    scale = cr.Criterion("1", "Đàn bò", 30, rule="core.scaled", with_={"worst": "registered", "best": "registered"}, from_={"actual": "x"})
+    scale = cr.Criterion(
+        "1",
+        "Đàn bò",
+        30,
+        rule="core.scaled",
+        with_={"worst": "registered", "best": "registered"},
+        from_={"actual": "x"},
+    )
 
     assert "(result − registered worst) / (registered best − registered worst)" in words(scale)
 
 
-@pytest.mark.parametrize(("change", "is_told"), [({}, True), ({"counted": "points", "per": "5%"}, True), ({"counted": "points"}, False), ({"target": 80}, False)])
+@pytest.mark.parametrize(
+    ("change", "is_told"),
+    [({}, True), ({"counted": "points", "per": "5%"}, True), ({"counted": "points"}, False), ({"target": 80}, False)],
+)
 def test_a_slot_says_where_a_target_of_0_earns_no_bonus(change, is_told):
     slot = cr.Criterion("1", "Việc", 30, registered=model.Slot("pending", with_={**BONUS, **change}))
 
@@ -124,7 +138,11 @@ def test_levels_go_by_their_names_and_the_best_comes_first():
     measures = {name: {"title": name, **rate} for name in ("files", "online")}
     measures["before"] = {"title": "before", "unit": "level", "names": list(CLASSES)}
     measures["grade"] = {"title": "grade", "rule": "own.grade", "from": {name: name for name in measures}}
-    line = {"award": "core.levels", "with": {"levels": {"third": 4, "second": 7, "first": 10}}, "from": {"level": "grade"}}
+    line = {
+        "award": "core.levels",
+        "with": {"levels": {"third": 4, "second": 7, "first": 10}},
+        "from": {"level": "grade"},
+    }
     loaded = cr.load(covenant([criterion(10, line)], measures), registry=cr.Registry.of(sector))
 
     levels, making = cr.rule_in_words(loaded, next(loaded.covenant.criteria).id, language="en").splitlines()
@@ -137,7 +155,10 @@ def test_levels_go_by_their_names_and_the_best_comes_first():
 @pytest.mark.slow
 def test_papers_print_a_shared_wording_and_a_title_once():
     wording = "Đạt chỉ tiêu được đủ điểm; không đạt thì tính theo tỷ lệ hoàn thành của từng chỉ tiêu"
-    rows = [target(better, str(number), 10 * number, {"wording": wording}) for number, better in enumerate(["higher", "higher", "lower", "lower"], 1)]
+    rows = [
+        target(better, str(number), 10 * number, {"wording": wording})
+        for number, better in enumerate(["higher", "higher", "lower", "lower"], 1)
+    ]
     measures = {"x": cr.Measure("Đàn bò (con)", "count", low=0, high=1000)}
     standings = cr.score(bloc(*rows, measures=measures, targets={row.id: {"target": 200} for row in rows}))
 
@@ -151,8 +172,15 @@ def test_papers_print_a_shared_wording_and_a_title_once():
 
 @pytest.mark.slow
 def test_the_report_does_not_count_a_section_of_bonuses_as_a_content():
-    written = covenant([criterion(10, {"award": "core.full"})], {"x": {"title": "Sáng kiến", "unit": "count", "low": 0, "high": 5}})
-    bonus = {"id": "9.1", "title": "Sáng kiến", "points": 0, "lines": [{"bonus": "core.per_case", "with": {"each": 1}, "from": {"count": "x"}}]}
+    written = covenant(
+        [criterion(10, {"award": "core.full"})], {"x": {"title": "Sáng kiến", "unit": "count", "low": 0, "high": 5}}
+    )
+    bonus = {
+        "id": "9.1",
+        "title": "Sáng kiến",
+        "points": 0,
+        "lines": [{"bonus": "core.per_case", "with": {"each": 1}, "from": {"count": "x"}}],
+    }
     written["contents"].append({"id": "9", "title": "Điểm thưởng", "points": 0, "criteria": [bonus]})
 
     report = write_report(Year(cr.score(cr.load(written, reports=[{"unit": "a", "x": 1}])), "vi"))

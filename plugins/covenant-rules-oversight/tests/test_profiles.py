@@ -82,7 +82,9 @@ def folder(path: Path, profile: str) -> Path:
 @pytest.mark.parametrize("profile", POINTS)
 def test_profile_fills_its_slots_without_a_problem(profile: str, tmp_path: Path) -> None:
     """A unit that signs the profile as it is has nothing left to mend."""
-    assert [str(found) for found in check(folder(tmp_path, profile), registry=Registry.discover())] == []
+    assert [
+        str(found) for found in check(folder(tmp_path, profile), registry=Registry.discover())
+    ] == []
 
 
 @pytest.mark.parametrize("profile", POINTS)

@@ -15,7 +15,12 @@ import pytest
 
 from ..conftest import FOLDER, ROOT
 
-FILES = {"covenant": "covenant.yaml", "registrations": "registrations.yaml", "reports": "reports.csv", "awards": "awards.yaml"}
+FILES = {
+    "covenant": "covenant.yaml",
+    "registrations": "registrations.yaml",
+    "reports": "reports.csv",
+    "awards": "awards.yaml",
+}
 YEAR = {part: (FOLDER / name).read_text("utf-8") for part, name in FILES.items()}
 UNIT = "cong-an-tinh"
 

@@ -31,14 +31,28 @@ def test_several_tables_are_scored_explained_recorded_and_verified():
     scored = post("score", YEAR).json()
     first, second, _ = scored["units"]
     assert first["criteria"][0]["points"]["value"] == {"exact": "100/3", "decimal": "33.333333"}
-    assert (first["total"]["value"]["decimal"], second["total"]["value"], second["total"]["low"]["exact"]) == ("53.330000", None, "60")
+    assert (first["total"]["value"]["decimal"], second["total"]["value"], second["total"]["low"]["exact"]) == (
+        "53.330000",
+        None,
+        "60",
+    )
     entries = post("explain", YEAR | {"unit": "xa-a"}).json()["entries"]
     assert [entry["points"]["value"]["exact"] for entry in entries] == ["100/3", "10", "10", "-1/300"]
     assert post("verify", post("record", YEAR).json()).json() == scored | {"corrections": [], "warnings": []}
-    assert "reports[1]" in [problem["file"] for problem in post("check", YEAR | {"reports": [TABLES[0], "unit,trees\nxa-a,x"]}).json()]
+    assert "reports[1]" in [
+        problem["file"] for problem in post("check", YEAR | {"reports": [TABLES[0], "unit,trees\nxa-a,x"]}).json()
+    ]
 
 
-@pytest.mark.parametrize(("body", "words"), [("{", "not valid JSON"), (YEAR | {"at": "2026-02-30"}, "a real day"), (YEAR | {"reports": "x"}, "an array"), ({"covenant": {}}, "a string")])
+@pytest.mark.parametrize(
+    ("body", "words"),
+    [
+        ("{", "not valid JSON"),
+        (YEAR | {"at": "2026-02-30"}, "a real day"),
+        (YEAR | {"reports": "x"}, "an array"),
+        ({"covenant": {}}, "a string"),
+    ],
+)
 def test_a_mistake_in_a_request_is_named(body, words):
     (problem,) = post("record", body).json()
     assert words in problem["message"]["en"]
@@ -162,7 +176,10 @@ def test_a_token_reads_what_its_year_published(bloc, folder):
 
     edit(folder / "covenant.yaml", 'edition: "2026"', 'edition: "2027"')
     head = bloc.enter("@head")
-    own, foreign = (person.post("members", {"program": "x"}).secrets()["x"] for person in (head, Bloc.from_folder(folder).enter("@head")))
+    own, foreign = (
+        person.post("members", {"program": "x"}).secrets()["x"]
+        for person in (head, Bloc.from_folder(folder).enter("@head"))
+    )
     general = account("quan-tri", (None, "admin", "")).post("/admin/people", {"program": "x"}).secrets()["x"]
     head.approve(*UNITS)
     assert own not in str(list(Token.objects.values()))
@@ -200,7 +217,13 @@ def test_the_manual_shows_a_real_answer(installation):
     shown = json.loads(page.partition("```json")[2].partition("```")[0])
     program = (ROOT / "examples/score.mjs").read_text("utf-8") + "console.log(JSON.stringify(units[1]));"
 
-    run = subprocess.run(["node", "--input-type=module", "-", server.url], input=program, capture_output=True, encoding="utf-8", check=True)
+    run = subprocess.run(
+        ["node", "--input-type=module", "-", server.url],
+        input=program,
+        capture_output=True,
+        encoding="utf-8",
+        check=True,
+    )
 
     answer = json.loads(run.stdout.splitlines()[-1])
     assert {key: answer[key] for key in shown} == shown
@@ -216,14 +239,30 @@ def test_schemathesis_finds_nothing(published, tmp_path, prefix):
     examples = {"explain": year | {"unit": "xa-a"}, "verify": {"record": cr.record(cr.load(SMALL)).decode()}}
     examples["questions"] = examples["explain"]
     for name in ("check", "score", "explain", "record", "verify", *(["questions"] if prefix else [])):
-        description["paths"][f"{prefix}/{name}"]["post"]["requestBody"]["content"]["application/json"]["example"] = examples.get(name, year)
+        description["paths"][f"{prefix}/{name}"]["post"]["requestBody"]["content"]["application/json"]["example"] = (
+            examples.get(name, year)
+        )
     (tmp_path / "openapi.json").write_text(json.dumps(description))
     (tmp_path / "schemathesis.toml").write_text(
         '[[operations]]\ninclude-path-regex = "/(check|questions|score|explain|record|verify)$"\nchecks.positive_data_acceptance.expected-statuses = [200, 422]\n'
     )
     options = "--phases examples,fuzzing --max-examples 20 --generation-deterministic --checks all --suppress-health-check all --request-timeout 300"
-    command = [sys.executable, "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run", "openapi.json", "--url", server.url]
-    run = subprocess.run([*command, "-H", f"Authorization: Bearer {token}", *options.split()], cwd=tmp_path, capture_output=True, text=True, check=False)
+    command = [
+        sys.executable,
+        "-c",
+        "from schemathesis.cli import schemathesis; schemathesis()",
+        "run",
+        "openapi.json",
+        "--url",
+        server.url,
+    ]
+    run = subprocess.run(
+        [*command, "-H", f"Authorization: Bearer {token}", *options.split()],
+        cwd=tmp_path,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert run.returncode == 0, run.stdout + run.stderr
 
 
@@ -257,7 +296,11 @@ def test_a_result_has_its_veto_subtotals_and_possible_ranks():
     units = {unit["unit"]: unit for unit in post("score", varied_year()).json()["units"]}
     first = units["1"]
 
-    assert [first[key]["value"]["decimal"] for key in ("total", "bonus", "penalty")] == ["92.470000", "4.000000", "1.000000"]
+    assert [first[key]["value"]["decimal"] for key in ("total", "bonus", "penalty")] == [
+        "92.470000",
+        "4.000000",
+        "1.000000",
+    ]
     assert [(part["id"], part["points"]["value"]["decimal"]) for part in first["subtotals"]] == [("I", "92.473684")]
     assert (first["rank"], first["rank_best"], first["rank_worst"]) == (None, 1, 2)
     assert [(len(units[key]["vetoes"]), len(units[key]["open_vetoes"])) for key in "123"] == [(1, 0), (0, 0), (0, 1)]
@@ -293,7 +336,9 @@ def lacking(printed, answered, path=""):
 
 def year_by_periods():
     year = varied_year()
-    covenant = year["covenant_object"] | {"periods": [{"id": name, "title": name, "weight": 1} for name in ("q1", "q2")]}
+    covenant = year["covenant_object"] | {
+        "periods": [{"id": name, "title": name, "weight": 1} for name in ("q1", "q2")]
+    }
     return {"covenant_object": covenant, "rows": [{"unit": 1, "bloc": "north", "rate@q1": 80}]}
 
 
@@ -307,7 +352,14 @@ def test_http_has_every_fact_of_the_commands(make):
     standings = cr.score(cr.load(year["covenant_object"], reports=year["rows"]))
 
     assert list(lacking(standings.to_dict(), post("score", year).json())) == []
-    assert list(lacking(standings[1].ledger.to_dict(notes=True), post("explain", year | {"unit": "1", "notes": True}).json())) == []
+    assert (
+        list(
+            lacking(
+                standings[1].ledger.to_dict(notes=True), post("explain", year | {"unit": "1", "notes": True}).json()
+            )
+        )
+        == []
+    )
 
 
 @pytest.mark.parametrize("decimals", [1, 15])
@@ -315,7 +367,10 @@ def test_http_has_every_fact_of_the_commands(make):
 def test_each_computed_rate_meets_itself_as_a_target(better, decimals):
     """Of the fifty quotients, some floats lie just below the whole per cent and some just above it."""
     rates = {f"r{part}": part / 50 * 100 for part in range(1, 51)}
-    criteria = [cr.Criterion(key, key, 1, rule="core.target_met", with_={"target": round(rate), "better": better}) for key, rate in rates.items()]
+    criteria = [
+        cr.Criterion(key, key, 1, rule="core.target_met", with_={"target": round(rate), "better": better})
+        for key, rate in rates.items()
+    ]
     measures = {key: cr.Measure(key, "percent", low=0, high=100, decimals=decimals) for key in rates}
     covenant = model.to_dict(cr.covenant_of("Covenant", criteria, measures=measures))
 
@@ -334,14 +389,18 @@ def test_wrong_rows_stop_at_a_hundred_errors():
 def test_unknown_keys_stop_at_a_hundred_errors(route):
     body = {f"key{number}": 1 for number in range(2000)} | PARTS
 
-    assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == ["E203"] * 100
+    assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == [
+        "E203"
+    ] * 100
 
 
 @pytest.mark.parametrize("route", ["/score", "/api/v1/score"])
 def test_a_million_rows_are_refused_unread(route):
     body = '{"rows": [' + "[]," * 10**6
 
-    assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == ["E108"]
+    assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == [
+        "E108"
+    ]
 
 
 @pytest.mark.parametrize("make", [varied_year, year_by_periods, year_with_stated_points])

@@ -42,7 +42,9 @@ def test_the_appraiser_types_no_to_withdraw_agreed_points(bloc):
     assert bloc.total("xa-c") == TOTAL
 
 
-@pytest.mark.parametrize(("row", "total"), [("agreed:1.1,no", TOTAL), ("points:1.1,không", TOTAL), ("rate,70", TOTAL + 15)])
+@pytest.mark.parametrize(
+    ("row", "total"), [("agreed:1.1,no", TOTAL), ("points:1.1,không", TOTAL), ("rate,70", TOTAL + 15)]
+)
 def test_a_file_withdraws_agreed_points_or_is_told_that_they_stay(bloc, row, total):
     appraiser = bloc.enter("@appraiser")
     appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")

@@ -56,7 +56,10 @@ def test_an_open_award_is_named_and_a_decided_class_counts(bloc):
     head = bloc.enter("@head")
     head.change("setup/classes", CLASSES)
     head.change("setup/awards", {"name": "Bằng khen", "passes": "> 50 %"})
-    head.submit("facts?section=decided", {"decided-unit": "xa-c", "decided-class": "loai-kem", "decided-authority": "UBND", "decided-because": "x"})
+    head.submit(
+        "facts?section=decided",
+        {"decided-unit": "xa-c", "decided-class": "loai-kem", "decided-authority": "UBND", "decided-because": "x"},
+    )
     assert "xem trước: Bằng khen" in head.approve("xa-a", "xa-b", "xa-c").text
     assert "facts?section=decided" in head.get().content.decode()
     assert "Xã C 45,00 Kém Còn chờ quyết định" in head.publish().text
@@ -83,7 +86,9 @@ def test_the_numbers_of_a_rule_are_changed_in_place(bloc):
 
 def test_classes_are_changed_and_removed(bloc):
     head = bloc.enter("@head")
-    assert "Chưa có quy định nào" in head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "Kỷ luật"}).text
+    assert (
+        "Chưa có quy định nào" in head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "Kỷ luật"}).text
+    )
     for wrong in ({"least-1": "10"}, {"least-0": ""}, {"least-0": "89.5"}, {"least-3": "5"}):
         assert head.submit("setup/classes", CLASSES | wrong).main.find_class("error")
     head.change("setup/classes", CLASSES | {"clean-2": "on"})
@@ -96,14 +101,25 @@ def test_classes_are_changed_and_removed(bloc):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("spec", [FOLDER, DECREE, DECREE.with_name("to-chuc"), ROOT / "specs/an-giang/cap-xa/2026-illustration"], ids=lambda spec: spec.name)
+@pytest.mark.parametrize(
+    "spec",
+    [FOLDER, DECREE, DECREE.with_name("to-chuc"), ROOT / "specs/an-giang/cap-xa/2026-illustration"],
+    ids=lambda spec: spec.name,
+)
 def test_an_untouched_form_changes_no_rule(any_database, database, spec):
     bloc = Bloc.from_folder(spec)
     head = bloc.enter("@head")
     rules = draft_of(bloc.year).rules
     unit = rules.bloc.registrations[0].unit
     content = rules.bloc.covenant.contents[0]
-    pages = ["classes", "ranking", f"units/{unit}", f"units/{unit}/merger", f"criteria/{content.id}", f"criteria/{content.criteria[0].id}"]
+    pages = [
+        "classes",
+        "ranking",
+        f"units/{unit}",
+        f"units/{unit}/merger",
+        f"criteria/{content.id}",
+        f"criteria/{content.criteria[0].id}",
+    ]
     pages += [f"awards/{award['id']}/edit" for award in rules.policy().get("awards", [])[:2]]
     for page in [*pages, *(["links", f"units/{unit}/staff"] if rules.own_sources else [])]:
         head.change(f"setup/{page}")
@@ -114,9 +130,13 @@ def test_an_award_asks_for_a_class_and_a_registration(bloc):
     head = bloc.enter("@head")
     head.change("setup/classes", CLASSES | {"least-0": "50", "least-2": "95"})
     assert "không ghi cả hai" in head.submit("setup/awards", {"name": "Khen", "percent": "50"}).text
-    head.change("setup/awards", {"name": "Khen", "places": "", "percent": "100", "class": "loai-tot", "registered": "on"})
+    head.change(
+        "setup/awards", {"name": "Khen", "places": "", "percent": "100", "class": "loai-tot", "registered": "on"}
+    )
     for unit, awarded in (("xa-c", set()), ("xa-b", {"xa-b"}), ("xa-a", {"xa-a", "xa-b"})):
-        head.submit("facts?section=registered", {"registered-award": "khen", "registered-unit": unit}, having="registered-unit")
+        head.submit(
+            "facts?section=registered", {"registered-award": "khen", "registered-unit": unit}, having="registered-unit"
+        )
         assert bloc.awards().keys() == awarded
     head.change("setup/awards/khen/edit", {"name": "Giấy khen", "quota:percent": "40"})
     assert bloc.awards() == {"xa-a": "khen"}
@@ -132,7 +152,10 @@ def test_merged_and_divided_units_keep_their_figures(bloc):
     bloc.enter("xa-c").fill("xa-c", {"trees": "500"})
     head.change("setup/units", {"names": "Xã Mới"})
     assert "Đánh dấu đơn vị này" in head.submit("setup/units/xa-moi/merger", {"share:xa-b": "50"}).text
-    head.change("setup/units/xa-moi/merger", {"former:xa-b": "on", "former:xa-c": "on", "merge:rate": "mean", "merge:trees": "sum"})
+    head.change(
+        "setup/units/xa-moi/merger",
+        {"former:xa-b": "on", "former:xa-c": "on", "merge:rate": "mean", "merge:trees": "sum"},
+    )
     bloc.enter("xa-moi").fill("xa-moi", {"plan": "có"})
     assert {result.unit: result.total for result in head.verified()} == {"xa-a": 95, "xa-moi": 37.5 + 40 + 10}
     head.change("setup/units/xa-moi/merger", {"share:xa-c": "25"})
@@ -147,9 +170,13 @@ def test_merged_and_divided_units_keep_their_figures(bloc):
 def test_a_unit_takes_the_profile_of_its_sector(any_database, database):
     bloc = Bloc.from_folder(FOLDER.with_name("2017"))
     head = bloc.enter("@head")
-    (profile, *_) = (name for name in head.get("setup/units").main.xpath(".//option/@value") if name.startswith("police."))
+    (profile, *_) = (
+        name for name in head.get("setup/units").main.xpath(".//option/@value") if name.startswith("police.")
+    )
     head.change("setup/units", {"names": "Công an B", "profile": profile})
-    assert any(name.startswith("value:police.") for name in bloc.enter("cong-an-b").get("units/cong-an-b").form("seen")[1])
+    assert any(
+        name.startswith("value:police.") for name in bloc.enter("cong-an-b").get("units/cong-an-b").form("seen")[1]
+    )
     head.change("setup/units/cong-an-b", {"profile": ""})
     assert not draft_of(bloc.year).rules.registrations["cong-an-b"].slots
 
@@ -159,7 +186,9 @@ def test_rounding_ties_and_missing_figures(database):
     head.change("setup/units", {"names": "A\nB"})
     for unit, scores in (("a", {"1.1": "30", "2.1": "10,4"}), ("b", {"1.1": "20", "2.1": "20"})):
         head.fill(unit, page=head.post(f"units/{unit}/upload", {"report": upload("a.docx", word_table(scores))}))
-    (second_content,) = head.get("setup/ranking").main.xpath(".//*[@name='tie-1']/option[.='Phong trào thi đua']/@value")
+    (second_content,) = head.get("setup/ranking").main.xpath(
+        ".//*[@name='tie-1']/option[.='Phong trào thi đua']/@value"
+    )
     head.change("setup/ranking", {"decimals": "0", "when_missing": "zero", "tie-1": second_content})
     assert [(result.unit, result.total, result.rank) for result in head.verified()] == [("b", 40, 1), ("a", 40, 2)]
     assert head.post("setup/remove").status == 409
@@ -185,7 +214,10 @@ def open_table(**typed):
 
 def test_a_table_is_scored_by_quarters_and_a_mistaken_year_removed(database):
     head, bloc = open_table(rhythm="q", rates_persons="on")
-    assert [(str(part), str(part.opens)) for part in bloc.round.parts.all()][1::2] == [("Quý 2", "2026-04-01"), ("Quý 4", "2026-10-01")]
+    assert [(str(part), str(part.opens)) for part in bloc.round.parts.all()][1::2] == [
+        ("Quý 2", "2026-04-01"),
+        ("Quý 4", "2026-10-01"),
+    ]
     assert bloc.year.rates_persons
     head.change("setup/upload", {"covenant": upload("b.docx", word_table(first=[("Giảm nghèo", 10)]))})
     assert "cùng tên" in head.submit("/years/new?starter=toan-tinh", {"title": "Cụm 1", "edition": "2026"}).text
@@ -221,7 +253,11 @@ def test_decree_335_needs_no_file(database):
 
 
 def test_levels_are_shown_in_words(database, folder):
-    edit(folder / "covenant.yaml", "measures:\n", "measures:\n  state: {title: Mức, unit: level, names: [chua_co, da-ban-hanh]}\n")
+    edit(
+        folder / "covenant.yaml",
+        "measures:\n",
+        "measures:\n  state: {title: Mức, unit: level, names: [chua_co, da-ban-hanh]}\n",
+    )
     edit(folder / "awards.yaml", "{passed: suy-ton}", '{passed: suy-ton}, {measure: {of: state, is: ">= 1"}}')
     clerk = Bloc.from_folder(folder).enter("xa-a")
     assert "Chua co" in clerk.get("units/xa-a").text

@@ -17,7 +17,13 @@ WORDS = "Mỗi báo cáo chậm trừ 2 điểm"
 UNREADABLE = "Chậm báo cáo thì bị trừ theo hướng dẫn của khối"
 PAGE = "setup/criteria/2.1"
 TABLE = "TT;Nội dung;Điểm\n1;Dự họp. Tùy mức độ vắng mà trừ từ 1 đến 3 điểm;40\n2;Báo cáo;60"
-EDITS = [{"line-0-with:each": "3"}, {"way": "percent"}, {"points": "30", "floor": "5"}, {"ceiling": "10"}, {"not_applicable": "full"}]
+EDITS = [
+    {"line-0-with:each": "3"},
+    {"way": "percent"},
+    {"points": "30", "floor": "5"},
+    {"ceiling": "10"},
+    {"not_applicable": "full"},
+]
 
 
 @pytest.fixture
@@ -55,8 +61,7 @@ def test_a_changed_rule_waits_for_its_words(head, wording):
 
 
 @pytest.mark.parametrize(
-    ("wording", "is_asked"),
-    [(WORDS, False), (UNREADABLE, False), (f"Đủ thì 40,0 điểm. {UNREADABLE}", True)],
+    ("wording", "is_asked"), [(WORDS, False), (UNREADABLE, False), (f"Đủ thì 40,0 điểm. {UNREADABLE}", True)]
 )
 def test_new_points_wait_only_for_words_that_state_them(head, wording, is_asked):
     open_worded(head, wording)

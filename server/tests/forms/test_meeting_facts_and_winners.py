@@ -79,7 +79,9 @@ def test_a_unit_reads_why_it_got_no_more_and_nothing_of_another(meeting):
 @pytest.mark.parametrize(("peers", "names_rival"), [("figures", True), ("nothing", False)])
 def test_a_broken_tie_is_told_only_to_those_who_may_read_the_rivals_figures(database, peers, names_rival):
     head = account("truong", (None, "board", ""))
-    bloc = head.open_year("Khối", covenant=upload("bang.csv", "TT;Nội dung;Điểm\nI;Một;60\n1;Thu;60\nII;Hai;40\n2;Chi;40"))
+    bloc = head.open_year(
+        "Khối", covenant=upload("bang.csv", "TT;Nội dung;Điểm\nI;Một;60\n1;Thu;60\nII;Hai;40\n2;Chi;40")
+    )
     head.change("setup/units", {"names": "Xã A\nXã B"})
     head.change("setup/ranking", {"tie-1": "3"})  # the points of the first content
     head.submit("setup/settings", {"peers": peers})

@@ -62,8 +62,16 @@ def test_from_the_table_to_the_papers(head, name):
         page = clerk.fill("a", page=clerk.post("units/a/upload", {"report": table(name)}), then="hand-in")
         assert bloc.total("a") == SELF_SCORES[name]
     else:
-        asked = [question for question in questionnaire(Snapshot.of(bloc.round), "a").by_key.values() if question.kind == "measure"]
-        page = clerk.fill("a", {question.key: question.choices[-1][0] if question.choices else "0" for question in asked}, then="hand-in")
+        asked = [
+            question
+            for question in questionnaire(Snapshot.of(bloc.round), "a").by_key.values()
+            if question.kind == "measure"
+        ]
+        page = clerk.fill(
+            "a",
+            {question.key: question.choices[-1][0] if question.choices else "0" for question in asked},
+            then="hand-in",
+        )
     assert "Đã nộp phiếu" in page.text
     head.approve("a")
     assert f"1 A {float(bloc.total('a')):g}".replace(".", ",") in head.publish().text
@@ -108,5 +116,12 @@ def test_a_printed_mean_is_settled_on_its_page(head):
     (content,) = draft_of(bloc.year).rules.bloc.covenant.contents
     head.change(f"setup/criteria/{content.id}", {"combine": "mean", "points": "100"})
     head.change("setup/open-rows", {"scale": "100", "row-0": "on"})
-    head.fill("a", {f"points:{criterion.id}": points for criterion, points in zip(content.criteria, ("90", "80", "100"), strict=True)}, "theo sổ")
+    head.fill(
+        "a",
+        {
+            f"points:{criterion.id}": points
+            for criterion, points in zip(content.criteria, ("90", "80", "100"), strict=True)
+        },
+        "theo sổ",
+    )
     assert bloc.total("a") == 90

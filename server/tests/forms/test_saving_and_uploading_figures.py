@@ -16,7 +16,13 @@ from ..people import Bloc, edit, upload
 
 @pytest.mark.parametrize(
     ("key", "typed", "total"),
-    [("rate", "95,5%", "97.75"), ("rate", "95,125", "97.56"), ("trees", "1.150", 95), ("trees", "999", 65), ("plan", "không", 85)],
+    [
+        ("rate", "95,5%", "97.75"),
+        ("rate", "95,125", "97.56"),
+        ("trees", "1.150", 95),
+        ("trees", "999", 65),
+        ("plan", "không", 85),
+    ],
 )
 def test_values_are_read_as_people_write_them(bloc, key, typed, total):
     clerk = bloc.enter("xa-a")
@@ -40,7 +46,9 @@ def test_a_wrong_figure_stays_in_its_field_and_the_others_are_saved(bloc):
     page = bloc.enter("xa-a").fill("xa-a", {"rate": "101", "points:1.3": "99", "trees": "5"}, "theo sổ", then="hand-in")
     assert "2 mục chưa lưu được" in page.text
     assert "Ghi số trong khoảng ấy" in page.text
-    assert page.form("seen")[1].items() >= {"value:rate": "101", "note:rate": "theo sổ", "value:points:1.3": "99"}.items()
+    assert (
+        page.form("seen")[1].items() >= {"value:rate": "101", "note:rate": "theo sổ", "value:points:1.3": "99"}.items()
+    )
     assert (bloc.total("xa-a"), bloc.progress("xa-a").status) == (65, "draft")
 
 
@@ -80,7 +88,11 @@ def test_what_is_sent_twice_is_kept_once(bloc):
 
 
 def test_spellings_of_version_0_1_survive_an_untouched_save(bloc):
-    for key, value, note in (("plan", "yes", "\uf02d số\u200b 12\n\nhai"), ("rate", "95.125", "x" * 5_000), ("trees", "1 500", "")):
+    for key, value, note in (
+        ("plan", "yes", "\uf02d số\u200b 12\n\nhai"),
+        ("rate", "95.125", "x" * 5_000),
+        ("trees", "1 500", ""),
+    ):
         Figure.objects.create(round=bloc.round, unit="xa-a", stage="self", measure=key, value=value, note=note)
     for member in ("xa-a", "@appraiser"):
         assert "Không có gì thay đổi" in bloc.enter(member).fill("xa-a").text
@@ -105,12 +117,18 @@ def test_what_no_browser_sends(bloc):
     page = clerk.get("units/xa-a")
     for value in ("9" * 500_000, "1e999999999", "0." + "3" * 3_000, "٣", "1/0", "nan", "<b>", "=1+1"):
         assert "1 mục chưa lưu được" in clerk.fill("xa-a", {"rate": value}, page=page).text
-    for typed in ({"x": "x" * 13 * 2**20}, {"note:rate": "\0"}, *({"seen": seen} for seen in ("", "-1", "1.5", "9" * 30))):
+    for typed in (
+        {"x": "x" * 13 * 2**20},
+        {"note:rate": "\0"},
+        *({"seen": seen} for seen in ("", "-1", "1.5", "9" * 30)),
+    ):
         assert clerk.submit(page, typed).status == 400
     assert not Figure.objects.exclude(by=None).exists()
 
 
-@pytest.mark.parametrize("note", ["=1+1", "- một\r\n- hai", "12", "\uf02d a\u200b\ufeff\u2028\x1b\uffffb", "<script>alert(1)</script>"])
+@pytest.mark.parametrize(
+    "note", ["=1+1", "- một\r\n- hai", "12", "\uf02d a\u200b\ufeff\u2028\x1b\uffffb", "<script>alert(1)</script>"]
+)
 def test_a_note_stays_text(bloc, note, tmp_path):
     bloc.enter("xa-a").fill("xa-a", {"rate": "60"}, note)
     head = bloc.enter("@head")
@@ -118,7 +136,9 @@ def test_a_note_stays_text(bloc, note, tmp_path):
         assert b"<script>alert" not in head.get(path).content
     head.export().extractall(tmp_path / "export")
     table = (tmp_path / "export/reports.csv").read_text("utf-8-sig")
-    assert not [cell for row in csv.reader(StringIO(table), delimiter=table[4]) for cell in row if cell.startswith(("=", "-"))]
+    assert not [
+        cell for row in csv.reader(StringIO(table), delimiter=table[4]) for cell in row if cell.startswith(("=", "-"))
+    ]
     assert cr.score(cr.load(tmp_path / "export"))["xa-a"].total == 80
     assert head.verified().bloc.at("final")["xa-a"].notes["rate"] == cr.read_value(note)
 
@@ -167,8 +187,13 @@ def test_an_upload_fills_the_form_and_saves_nothing(bloc):
     assert [bloc.total("xa-a"), bloc.total("xa-b")] == [Fraction("80.25"), 90]
     clerk.fill("xa-a", page=clerk.post("units/xa-a/upload", {"report": upload("phieu.xlsx", excel)}))
     assert bloc.total("xa-a") == 95
-    assert "không có số liệu nào" in bloc.enter("xa-b").post("units/xa-b/upload", {"report": upload("a.xlsx", excel)}).text
-    assert "sai.csv:2" in clerk.post("units/xa-a/upload", {"report": upload("sai.csv", table.replace("60,5", "nhiều"))}).text
+    assert (
+        "không có số liệu nào" in bloc.enter("xa-b").post("units/xa-b/upload", {"report": upload("a.xlsx", excel)}).text
+    )
+    assert (
+        "sai.csv:2"
+        in clerk.post("units/xa-a/upload", {"report": upload("sai.csv", table.replace("60,5", "nhiều"))}).text
+    )
 
 
 def test_a_figure_is_computed_and_a_part_is_held_to_its_whole(database, folder):
@@ -188,14 +213,19 @@ def test_a_figure_is_computed_and_a_part_is_held_to_its_whole(database, folder):
 
 
 def test_cross_scores_are_given_by_their_jurors_only(database, folder):
-    marks = "".join(f"  by_{name}: {{title: Xã {name} chấm, unit: percent, low: 0, high: 100, decimals: 0, juror: xa-{name}}}\n" for name in "abc")
+    marks = "".join(
+        f"  by_{name}: {{title: Xã {name} chấm, unit: percent, low: 0, high: 100, decimals: 0, juror: xa-{name}}}\n"
+        for name in "abc"
+    )
     edit(folder / "covenant.yaml", "measures:\n", f"measures:\n{marks}")
     edit(folder / "covenant.yaml", "{actual: rate}", "{actual: {mean: [by_a, by_b, by_c]}}")
     bloc = Bloc.from_folder(folder)
     assert "người chấm chéo" in bloc.enter("xa-a").fill("xa-a", {"by_b": "100", "not_applicable:by_c": "có"}, "x").text
     assert not Figure.objects.exclude(by=None).exists()
     bloc.enter("xa-a").fill("xa-a", then="hand-in")
-    page = bloc.enter("xa-b").submit("cross-scores", {"value:xa-a/by_b": "80", "value:xa-a/by_c": "1", "value:xa-c/by_b": "800"})
+    page = bloc.enter("xa-b").submit(
+        "cross-scores", {"value:xa-a/by_b": "80", "value:xa-a/by_c": "1", "value:xa-c/by_b": "800"}
+    )
     assert page.form()[1]["value:xa-c/by_b"] == "800"
     assert bloc.total("xa-a") is None
     bloc.enter("xa-c").submit("cross-scores", {"value:xa-a/by_c": "60"})

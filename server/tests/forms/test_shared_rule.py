@@ -73,7 +73,9 @@ def test_a_proposal_asks_only_for_directions_and_sums(database):
     assert draft_of(cluster.year).version == draft.version
 
 
-@pytest.mark.parametrize("remedy", [{"wording": "Đạt chỉ tiêu được giao: đủ điểm; không đạt: 0 điểm"}, {"words_hold": "on"}])
+@pytest.mark.parametrize(
+    "remedy", [{"wording": "Đạt chỉ tiêu được giao: đủ điểm; không đạt: 0 điểm"}, {"words_hold": "on"}]
+)
 def test_the_words_do_not_stay_behind_the_rule_unseen(database, remedy):
     head, cluster = open_cluster(WORDS)
     head.change(PAGE, ROWS)

@@ -186,6 +186,7 @@ def test_only_the_mid_year_excel_form_asks_for_the_same_months(database):
 
 # The page of targets says what a number counts, and doubts one in another unit when it is saved.
 
+
 @pytest.mark.parametrize("language", ["vi", "en"])
 def test_no_two_choices_of_a_sector_have_one_label(language):
     with override(language):
@@ -193,7 +194,9 @@ def test_no_two_choices_of_a_sector_have_one_label(language):
     assert len(set(labels)) == len(labels) > 80
 
 
-@pytest.mark.parametrize(("use", "slip", "sound"), [("military.drills", "4", "100"), ("police.clearance", "0,75", "0,75%")])
+@pytest.mark.parametrize(
+    ("use", "slip", "sound"), [("military.drills", "4", "100"), ("police.clearance", "0,75", "0,75%")]
+)
 def test_a_slip_is_doubted_on_saving(database, use, slip, sound):
     head, clerk, _ = year_with_slots()
     set_rule(head)

@@ -17,7 +17,13 @@ RATE = cr.Quantity("percent", low=0, decimals=2)
 
 @pytest.mark.parametrize(
     ("text", "quantity", "stored"),
-    [("2.000", cr.Quantity("count"), "2000"), ("1.200", MONEY, "1200"), ("4.000 triệu", MONEY, "4000"), ("4,5 tỷ", MONEY, "4500"), ("0,5 %", RATE, "0.5%")],
+    [
+        ("2.000", cr.Quantity("count"), "2000"),
+        ("1.200", MONEY, "1200"),
+        ("4.000 triệu", MONEY, "4000"),
+        ("4,5 tỷ", MONEY, "4500"),
+        ("0,5 %", RATE, "0.5%"),
+    ],
 )
 def test_a_vietnamese_page_reads_its_own_spelling(text, quantity, stored):
     with translation.override("vi"):
@@ -26,7 +32,14 @@ def test_a_vietnamese_page_reads_its_own_spelling(text, quantity, stored):
 
 @pytest.mark.parametrize(
     ("text", "quantity", "language"),
-    [("1.200", MONEY, "en"), ("1,200", MONEY, "vi"), ("1,200", cr.Quantity("number", decimals=3), "en"), ("1.200", RATE, "vi"), ("1.200 tỷ", MONEY, "vi"), ("1.200", cr.Quantity("number", decimals=3), "en")],
+    [
+        ("1.200", MONEY, "en"),
+        ("1,200", MONEY, "vi"),
+        ("1,200", cr.Quantity("number", decimals=3), "en"),
+        ("1.200", RATE, "vi"),
+        ("1.200 tỷ", MONEY, "vi"),
+        ("1.200", cr.Quantity("number", decimals=3), "en"),
+    ],
 )
 def test_what_may_be_a_decimal_is_not_guessed(text, quantity, language):
     with translation.override(language), pytest.raises(ValidationError, match="200"):

@@ -19,9 +19,13 @@ SCORES = {"1.1": "35,5", "1.2": "30", "2.1": "15", "2.2": "9,5"}
 @pytest.fixture
 def secretary(database):
     person = account("thu-ky", (None, "admin", ""))
-    person.submit("/years/new", {"title": "Cụm 1", "edition": "2026", "covenant": upload("Bảng điểm.docx", word_table())})
+    person.submit(
+        "/years/new", {"title": "Cụm 1", "edition": "2026", "covenant": upload("Bảng điểm.docx", word_table())}
+    )
     person.bloc = Bloc(Year.objects.get())
-    person.at(person.bloc.round).submit("setup/units", {"names": "1.\tXã Tân Thạnh\r\n\r\n2) Xã Tân Thành\r\n\uf02d Phường 3"})
+    person.at(person.bloc.round).submit(
+        "setup/units", {"names": "1.\tXã Tân Thạnh\r\n\r\n2) Xã Tân Thành\r\n\uf02d Phường 3"}
+    )
     return person
 
 
@@ -32,11 +36,17 @@ def hand_in_table(secretary, unit, scores):
 
 def test_pasted_units_are_scored_from_their_filled_tables(secretary):
     titles = Snapshot.of(secretary.bloc.round).rules.titles
-    assert {unit: title.vi for unit, title in titles.items()} == {"xa-tan-thanh": "Xã Tân Thạnh", "xa-tan-thanh-2": "Xã Tân Thành", "phuong-3": "Phường 3"}
+    assert {unit: title.vi for unit, title in titles.items()} == {
+        "xa-tan-thanh": "Xã Tân Thạnh",
+        "xa-tan-thanh-2": "Xã Tân Thành",
+        "phuong-3": "Phường 3",
+    }
     assert "có hai lần" in secretary.submit("setup/units", {"names": "phường 3"}).text
     assert "có hai lần" in secretary.submit("setup/units", {"names": "Xã Tân Hòa\nXã Tân Hoà"}).text
     hand_in_table(secretary, "phuong-3", SCORES)
-    secretary.submit(secretary.submit("setup/units/phuong-3", {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"}))
+    secretary.submit(
+        secretary.submit("setup/units/phuong-3", {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"})
+    )
     result = secretary.verified()["phuong-3"]
     assert (result.title.vi, result.total, result.status) == ("Phường Ba", 90, "excluded")
 
@@ -61,7 +71,9 @@ def test_ways_to_settle_a_criterion(secretary, typed, answer, points):
 
 
 def test_a_bonus_gives_no_standard_points_for_nothing(secretary):
-    assert secretary.submit("setup/criteria/2.2", {"way": "bonus", "each": "1", "at_most": "10"}).main.xpath(".//*[@id='id_points_error']")
+    assert secretary.submit("setup/criteria/2.2", {"way": "bonus", "each": "1", "at_most": "10"}).main.xpath(
+        ".//*[@id='id_points_error']"
+    )
 
 
 def test_an_edit_over_an_unseen_one_is_refused(secretary):
@@ -94,7 +106,11 @@ def test_a_count_that_keeps_its_id_and_title_but_not_its_unit_is_asked_about(blo
     old = Snapshot.of(bloc.round).rules
     parts = cr.definition(old.bloc)
     reported = set(Figure.objects.values_list("measure", flat=True))
-    name, measure = next((name, one) for name, one in parts["covenant"]["measures"].items() if one["unit"] == "count" and name in reported)
+    name, measure = next(
+        (name, one)
+        for name, one in parts["covenant"]["measures"].items()
+        if one["unit"] == "count" and name in reported
+    )
     measure["unit"] = "number"
 
     (doubt,) = doubts(bloc.year, old, old.replace(covenant=parts["covenant"]))
@@ -108,7 +124,9 @@ def test_a_later_covenant_with_task_lists_makes_the_year_one_of_persons(database
     Year.objects.update(audience=Audience.SUMMARY)
     assert Year.objects.get().shares_figures
 
-    head.at(Bloc(Year.objects.get()).round).change("setup/upload", {"covenant": upload("covenant.yaml", (DECREE / "covenant.yaml").read_text("utf-8"))})
+    head.at(Bloc(Year.objects.get()).round).change(
+        "setup/upload", {"covenant": upload("covenant.yaml", (DECREE / "covenant.yaml").read_text("utf-8"))}
+    )
 
     year = Year.objects.get()
     assert (year.rates_persons, year.shares_figures, year.audience) == (True, False, Audience.MEMBERS)
@@ -133,9 +151,13 @@ def test_awards_go_down_the_ranks(secretary):
     assert secretary.bloc.awards() == {"phuong-3": "bang-khen", "xa-tan-thanh": "bang-khen"}
 
 
-@pytest.mark.parametrize(("name", "content"), [("a.docx", "PK?"), ("a.xlsx", "x"), ("a.pdf", "%PDF-1.4"), ("a.yaml", str(SMALL))])
+@pytest.mark.parametrize(
+    ("name", "content"), [("a.docx", "PK?"), ("a.xlsx", "x"), ("a.pdf", "%PDF-1.4"), ("a.yaml", str(SMALL))]
+)
 def test_a_file_that_is_no_table_opens_no_year(database, name, content):
-    page = account("thu-ky", (None, "admin", "")).submit("/years/new", {"title": "Cụm 1", "covenant": upload(name, content)})
+    page = account("thu-ky", (None, "admin", "")).submit(
+        "/years/new", {"title": "Cụm 1", "covenant": upload(name, content)}
+    )
     assert page.main.find_class("error")
     assert (page.form()[1]["title"], Year.objects.count()) == ("Cụm 1", 0)
 
@@ -143,7 +165,9 @@ def test_a_file_that_is_no_table_opens_no_year(database, name, content):
 @pytest.mark.slow
 def test_the_workbook_of_a_year_is_taken(database, tmp_path):
     (tmp_path / "bang.docx").write_bytes(word_table())
-    subprocess.run([sys.executable, "-m", "covenant_rules", "import", "bang.docx", "--out", "."], cwd=tmp_path, check=True)
+    subprocess.run(
+        [sys.executable, "-m", "covenant_rules", "import", "bang.docx", "--out", "."], cwd=tmp_path, check=True
+    )
     workbook = upload("cua khoi.xlsx", (tmp_path / "covenant.xlsx").read_bytes())
     page = account("thu-ky", (None, "admin", "")).submit("/years/new", {"title": "Cụm 1", "covenant": workbook})
     assert "Cộng các nội dung: 100" in page.text
@@ -159,7 +183,11 @@ def test_next_year_has_the_people_and_dates_and_no_figure(bloc):
     assert [head.post("next-year").status for _ in range(2)] == [200, 409]
     successor = Bloc(Year.objects.get(edition="2027"))
     rules = Snapshot.of(successor.round).rules_with_facts.bloc
-    assert (str(successor.round.due), successor.year.peers, rules.covenant.year.first.year) == ("2029-02-28", "evidence", 2027)
+    assert (str(successor.round.due), successor.year.peers, rules.covenant.year.first.year) == (
+        "2029-02-28",
+        "evidence",
+        2027,
+    )
     assert not rules.awards.year.ballots
     assert not Figure.objects.filter(round__year=successor.year).exists()
     clerk.at(successor.round).fill("xa-a", {"rate": "60", "trees": "1", "plan": "có"})
@@ -168,7 +196,11 @@ def test_next_year_has_the_people_and_dates_and_no_figure(bloc):
 
 
 def test_last_year_is_the_baseline_of_the_year_end_only(database, folder):
-    edit(folder / "covenant.yaml", "  plan:", "  trees_before: {title: Số cây năm trước, unit: count, low: 0, high: 10000000}\n  plan:")
+    edit(
+        folder / "covenant.yaml",
+        "  plan:",
+        "  trees_before: {title: Số cây năm trước, unit: count, low: 0, high: 10000000}\n  plan:",
+    )
     edit(folder / "covenant.yaml", "value: trees", "value: trees_before")
     head = Bloc.from_folder(folder).enter("@head")
     head.post("next-year")
@@ -183,7 +215,9 @@ def test_last_year_is_the_baseline_of_the_year_end_only(database, folder):
 def test_columns_are_chosen_on_the_page(secretary):
     table = "Điểm;Nội dung;TT\n4;Dự họp;1\n6;Gửi báo cáo;2"
     assert "--" not in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table), "tables": "2"}).text
-    page = secretary.change("setup/upload", {"covenant": upload("bang.csv", table), "text_column": "2", "points_column": "1"})
+    page = secretary.change(
+        "setup/upload", {"covenant": upload("bang.csv", table), "text_column": "2", "points_column": "1"}
+    )
     assert "Cộng các nội dung: 10." in page.text
     assert page.main.find(".//h3/a").text.strip() == "Các tiêu chí"
 
@@ -205,15 +239,26 @@ def test_a_target_keeps_its_unit_of_measure_and_its_criterion_for_one_year(secre
     bloc = secretary.bloc
     secretary.change("setup/criteria/1.1", {"way": "registered"})
     secretary.at(bloc.year.rounds.get(kind="targets"))
-    secretary.fill("phuong-3", {"slot:1.1:title": "Thu (triệu đồng)", "slot:1.1:target": "1200 triệu", "slot:1.1:way": "proportional"}, "x")
-    assert "1.200.000" in secretary.fill("xa-tan-thanh", {"slot:1.1:target": "1200000"}, "x").text + secretary.get("history").text
+    secretary.fill(
+        "phuong-3",
+        {"slot:1.1:title": "Thu (triệu đồng)", "slot:1.1:target": "1200 triệu", "slot:1.1:way": "proportional"},
+        "x",
+    )
+    assert (
+        "1.200.000"
+        in secretary.fill("xa-tan-thanh", {"slot:1.1:target": "1200000"}, "x").text + secretary.get("history").text
+    )
     page = secretary.approve("phuong-3", "xa-tan-thanh", "xa-tan-thanh-2")
-    assert all(words in page.text for words in ("Thạnh, tiêu chí 1.1: ghi đủ", "Thành chưa ghi chỉ tiêu", "Đã phê duyệt: 1"))
+    assert all(
+        words in page.text for words in ("Thạnh, tiêu chí 1.1: ghi đủ", "Thành chưa ghi chỉ tiêu", "Đã phê duyệt: 1")
+    )
     assert "30 / 40" in secretary.at(bloc.round).fill("phuong-3", {"ket-qua-1.1": "900 triệu"}, "x").text
     assert bloc.figure("phuong-3", "ket-qua-1.1").value == "900"
     secretary.change("setup/upload", {"covenant": upload("moi.docx", word_table(first=[("Giảm nghèo", 20)]))})
     assert secretary.verified()["phuong-3"].card.criteria["1.2"].points.exact == 15
     secretary.change("setup/units/xa-tan-thanh", {"because": "mới lập"})
     assert "Vẫn không xếp hạng" in secretary.post("next-year").text
-    (line,) = Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.registrations["phuong-3"].slots["1.2"].lines
+    (line,) = (
+        Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.registrations["phuong-3"].slots["1.2"].lines
+    )
     assert (line.title.vi, "target" in line.settings) == ("Thu (triệu đồng)", False)

@@ -25,5 +25,7 @@ def test_the_board_opens_on_the_latest_year_in_which_a_form_was_handed_in(bloc):
     clerk.fill("xa-a", then="hand-in")
     bloc.enter("@head").post("next-year")
     assert board.get("/board").main.xpath(".//tbody//a/@href") == [clerk.base]
-    clerk.at(bloc.year.successors.get().final_round()).fill("xa-a", {"rate": "90", "trees": "5", "plan": "có"}, then="hand-in")
+    clerk.at(bloc.year.successors.get().final_round()).fill(
+        "xa-a", {"rate": "90", "trees": "5", "plan": "có"}, then="hand-in"
+    )
     assert board.get("/board").main.xpath(".//tbody//a/@href") == [clerk.base]

@@ -36,7 +36,9 @@ def test_an_invitation_serves_once_and_an_account_several_blocs(bloc, folder):
     assert (list(links), head.post("members", {"role": "units"}).secrets()) == (["Xã A", "Xã B", "Xã C"], {})
     assert links["Xã A"].rpartition("/")[2] not in str(list(Invitation.objects.values())) + head.get("history").text
     clerk = Person()
-    assert clerk.submit(links["Xã A"], {"full_name": "A", "name": "a", "password1": "12345678", "password2": "12345678"}).main.find_class("problem")
+    assert clerk.submit(
+        links["Xã A"], {"full_name": "A", "name": "a", "password1": "12345678", "password2": "12345678"}
+    ).main.find_class("problem")
     clerk.sign_up(links["Xã A"], "Can-Bo")
     assert "đã có người dùng" in Person().sign_up(links["Xã B"], "can-bo").text
     head.post("members", {"invitation": Invitation.objects.get(unit="xa-b").pk})

@@ -79,7 +79,9 @@ def test_violations_and_registrations_decide_awards_and_revoke_nothing(database,
     head.approve(*UNITS)
     head.submit("facts?section=registered", {"registered-award": "co", "registered-unit": "xa-a"})
     assert bloc.awards() == {"xa-a": "co"}
-    page = head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "Kỷ luật", "violations-note": "QĐ số 5: ai? {x}"})
+    page = head.submit(
+        "facts", {"violations-unit": "xa-a", "violations-kind": "Kỷ luật", "violations-note": "QĐ số 5: ai? {x}"}
+    )
     assert ("QĐ số 5: ai? {x}" in page.text, bloc.awards()) == (True, {})
     head.submit(page, {"remove": "0"})
     assert (bloc.awards(), bloc.statuses()) == ({"xa-a": "co"}, ["approved"] * 3)
@@ -111,7 +113,10 @@ def test_results_are_for_members_until_the_head_says_otherwise(bloc):
     assert (opened(stranger), opened(peer)) == ([""], [""])
     assert "1 Xã A 99,5" in stranger.get(url).text
     assert SECRET not in stranger.get(url).text
-    assert [peer.get(path).status for path in (f"{url}/units/xa-a", "papers?name=giao-uoc.docx", "papers?name=bien-ban.docx")] == [403, 200, 404]
+    assert [
+        peer.get(path).status
+        for path in (f"{url}/units/xa-a", "papers?name=giao-uoc.docx", "papers?name=bien-ban.docx")
+    ] == [403, 200, 404]
     assert "Hồ sơ" in peer.get(f"{url}/units/xa-b").text
     bloc.set(rates_persons="on")
     assert (opened(stranger), Publication.objects.get().audience) == ([], "members")
@@ -163,11 +168,16 @@ def test_papers_name_the_office(bloc):
 def test_the_log_has_pages_and_filters(bloc):
     head = bloc.enter("@head")
     head.approve("xa-b")
-    acts = (Figure(round=bloc.round, unit="xa-a", stage="self", measure="trees", value=str(n), note=f"lần {n}.") for n in range(150))
+    acts = (
+        Figure(round=bloc.round, unit="xa-a", stage="self", measure="trees", value=str(n), note=f"lần {n}.")
+        for n in range(150)
+    )
     Figure.objects.bulk_create(acts)
 
     def rows(query):
-        return [" ".join(row.text_content().split()) for row in head.get(f"history?{query}").main.xpath(".//tbody/tr/th")]
+        return [
+            " ".join(row.text_content().split()) for row in head.get(f"history?{query}").main.xpath(".//tbody/tr/th")
+        ]
 
     assert len({*rows("unit=xa-a"), *rows("unit=xa-a&page=2")}) == 153
     assert rows("kind=approve") == ["Phê duyệt (Tổng kết) Xã B"]

@@ -60,7 +60,11 @@ def test_a_spec_is_taken_whole(any_database, database, spec):
 
 
 @pytest.mark.parametrize("corrects", ["", "corrects: {final: self}\n"])
-@pytest.mark.parametrize("reports", [STAGES, "unit,bloc,rate,trees,plan\nxa-a,Bắc,1,1,no\nxa-b,Nam,2,2,no\nxa-c,Nam,3,3,no"], ids=["stages", "blocs"])
+@pytest.mark.parametrize(
+    "reports",
+    [STAGES, "unit,bloc,rate,trees,plan\nxa-a,Bắc,1,1,no\nxa-b,Nam,2,2,no\nxa-c,Nam,3,3,no"],
+    ids=["stages", "blocs"],
+)
 def test_stages_and_blocs_are_taken_whole(database, folder, reports, corrects):
     edit(folder / "covenant.yaml", "measures:", f"{corrects}measures:")
     (folder / "reports.csv").write_text(reports, "utf-8")
@@ -85,7 +89,11 @@ def test_later_reports_are_taken_or_named(database, folder):
 
 def test_harmless_changes_keep_approvals(bloc, folder):
     bloc.enter("@head").approve(*UNITS)
-    edit(folder / "covenant.yaml", "title: Có kế hoạch năm, unit: yes_no}", "title: Có kế hoạch không?, unit: yes_no}  # đã rà")
+    edit(
+        folder / "covenant.yaml",
+        "title: Có kế hoạch năm, unit: yes_no}",
+        "title: Có kế hoạch không?, unit: yes_no}  # đã rà",
+    )
     edit(folder / "registrations.yaml", "units:\n", "units:\n  - {unit: xa-d, title: Xã D}\n")
     for _ in range(2):
         assert Bloc.from_folder(folder).statuses() == ["draft", "approved", "approved", "approved"]

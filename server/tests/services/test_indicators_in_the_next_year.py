@@ -18,9 +18,21 @@ pytestmark = pytest.mark.slow
 @pytest.mark.parametrize(
     ("use", "figure", "steps"),
     [
-        ("police.fewer_offences", "police.offences", [(95, 100, "4"), (180, 200, "8"), (114, 95, "0"), (153, None, "6")]),
-        ("communes.fewer_poor_households", "communes.households_poor", [(95, 100, "4"), (90, 100, "8"), (85, 90, "2"), (75, None, "6")]),
-        ("districts.poverty_reduction", "districts.poverty_rate", [(45, 50, "4"), (40, 50, "8"), (35, 40, "2"), (25, None, "6")]),
+        (
+            "police.fewer_offences",
+            "police.offences",
+            [(95, 100, "4"), (180, 200, "8"), (114, 95, "0"), (153, None, "6")],
+        ),
+        (
+            "communes.fewer_poor_households",
+            "communes.households_poor",
+            [(95, 100, "4"), (90, 100, "8"), (85, 90, "2"), (75, None, "6")],
+        ),
+        (
+            "districts.poverty_reduction",
+            "districts.poverty_rate",
+            [(45, 50, "4"), (40, 50, "8"), (35, 40, "2"), (25, None, "6")],
+        ),
         ("courts.protests", "courts.protests", [(5, None, "4"), (10, None, "8"), (5, None, "2"), (15, None, "6")]),
     ],
 )

@@ -23,7 +23,12 @@ def test_a_province_ranks_the_units_of_its_blocs(board, tmp_path):
     province = board.open_year("Toàn tỉnh", starter="toan-tinh")
     board.change("setup/links/blocs", {"bloc:khoi-1": "on"})
     board.change("setup/links/blocs", {"bloc:khoi-2": "on"})
-    assert {title: float(total) for title, total in totals(board).items()} == {"Văn phòng": 80, "Sở A": 75, "Văn phòng (Khối 2 năm 2026)": 70.225, "Sở B": 60}
+    assert {title: float(total) for title, total in totals(board).items()} == {
+        "Văn phòng": 80,
+        "Sở A": 75,
+        "Văn phòng (Khối 2 năm 2026)": 70.225,
+        "Sở B": 60,
+    }
     board.change("setup/awards", {"name": "Cờ", "places": "", "group": "dan-dau"})
     assert province.awards() == {"van-phong": "co", "van-phong-khoi-2": "co"}
     assert "đến từ một khối khác" in board.submit("setup/units/so-a", {"remove": "on"}).text
@@ -53,10 +58,17 @@ def test_last_years_figures_and_awards_go_by_name(bloc, board, folder):
     head.submit("votes", {"xa-a:suy-ton": "5"})
     page = f"setup/links/new?source={publish(head, bloc)}"
     edit(folder / "covenant.yaml", "2026", "2027")
-    year = board.open_year("Khối mới", edition="2027", covenant=upload("covenant.yaml", (folder / "covenant.yaml").read_bytes()))
+    year = board.open_year(
+        "Khối mới", edition="2027", covenant=upload("covenant.yaml", (folder / "covenant.yaml").read_bytes())
+    )
     board.change("setup/units", {"names": "Xã Á\nXã A\nPhường C"})  # the first gets last year's id of the second
     assert [name for name in board.get(page).form()[1] if name.startswith("match:")] == ["match:xa-a", "match:phuong-c"]
-    for wrong in ({}, {"take": "points:"}, {"take": "points:", "into": "groups:"}, {"take": "figure:trees", "into": "figures:rate"}):
+    for wrong in (
+        {},
+        {"take": "points:"},
+        {"take": "points:", "into": "groups:"},
+        {"take": "figure:trees", "into": "figures:rate"},
+    ):
         assert board.submit(page, wrong).main.find_class("error")
     board.change(page, {"earlier": "on", "take": "figure:rate", "into": "figures:rate", "match:phuong-c": "xa-c"})
     for unit in ("xa-a", "xa-a-2", "phuong-c"):
@@ -149,8 +161,12 @@ def test_a_province_is_told_of_a_withdrawn_or_replaced_result(board):
 def test_the_classes_of_staff_count_at_the_year_end_only(database, folder):
     """Xã A gets the 10 points of its plan while Xã B is good."""
     classes = '[{id: tot, title: Tốt, points: ">= 50", when: [{not: {violation: any}}], otherwise: kem}, {id: kem, title: Kém, points: "< 50"}]'
-    (folder / "awards.yaml").write_text(f"covenant: khoi-thu\ncompare: rounded\nvetoed: none\nclasses: {classes}\nfacts: {{violations: []}}", "utf-8")
-    (folder / "links.yaml").write_text("sources: {duoi: {path: ., match: {xa-a: xa-b}}}\nfigures: {plan: {from: duoi, take: class, of: tot}}", "utf-8")
+    (folder / "awards.yaml").write_text(
+        f"covenant: khoi-thu\ncompare: rounded\nvetoed: none\nclasses: {classes}\nfacts: {{violations: []}}", "utf-8"
+    )
+    (folder / "links.yaml").write_text(
+        "sources: {duoi: {path: ., match: {xa-a: xa-b}}}\nfigures: {plan: {from: duoi, take: class, of: tot}}", "utf-8"
+    )
     (folder / "reports.csv").write_text("unit,rate,trees,plan\nxa-a,90,1500,\nxa-b,80,1500,yes", "utf-8")
     bloc = Bloc.from_folder(folder)
     head = bloc.enter("@head")

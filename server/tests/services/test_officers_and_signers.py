@@ -21,8 +21,7 @@ def standings_of(year):
 
 
 @pytest.mark.parametrize(
-    ("present", "elected", "is_copied"),
-    [("a", "a", True), ("a", None, True), ("a", "b", False), (None, "a", False)],
+    ("present", "elected", "is_copied"), [("a", "a", True), ("a", None, True), ("a", "b", False), (None, "a", False)]
 )
 def test_the_signers_stay_only_with_the_same_head(database, present, elected, is_copied):
     meeting = Meeting()

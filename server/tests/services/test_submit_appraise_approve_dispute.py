@@ -19,7 +19,9 @@ def test_submitting_locks_until_the_form_is_sent_back(bloc):
     clerk = bloc.enter("xa-c")
     appraiser = bloc.enter("@appraiser")
     clerk.fill("xa-c", then="hand-in")
-    page = clerk.submit("units/xa-c", {"value:trees": "5000", "note:trees": "bổ sung", "file:rate": upload("a.pdf", "x")})
+    page = clerk.submit(
+        "units/xa-c", {"value:trees": "5000", "note:trees": "bổ sung", "file:rate": upload("a.pdf", "x")}
+    )
     assert "Chưa lưu: 5000 · bổ sung" in page.text
     assert (bloc.total("xa-c"), Evidence.objects.count()) == (45, 0)
     appraiser.fill("xa-c", {"rate": "60"}, "đếm lại", then="appraise")
@@ -189,7 +191,10 @@ units:
     clerk.submit(page, {"done:tasks:work@t5:0": "8"})
     assert bloc.total("a") == Fraction("73.67")  # 20 + 70 x (80 % + 70 % + 80 %) / 3
     assert "Không có gì thay đổi" in clerk.fill("a").text
-    assert "Đã điền 0 mục" in clerk.post("units/a/upload", {"report": upload("a.xlsx", clerk.get("units/a/excel").content)}).text
+    assert (
+        "Đã điền 0 mục"
+        in clerk.post("units/a/upload", {"report": upload("a.xlsx", clerk.get("units/a/excel").content)}).text
+    )
     clerk.fill("a", then="hand-in")
     assert "ở đợt của kỳ đó" in bloc.enter("a").at(bloc.year.final_round()).fill("a", {"1.1@t5": "5"}).text
     colleague.fill("b", {"not_applicable:@t5": "có"}, "nghỉ ốm", then="hand-in")
@@ -208,7 +213,10 @@ units:
     assert [clerk.get(f"papers?name=mau-01-{unit}.docx").status for unit in "ab"] == [200, 404]
     assert head.post(published, {"audience": "summary"}).status == 400
     for outsider in (clerk, account("ban", (None, "board", "")).at(bloc.round)):
-        assert {outsider.get(path).status for path in ("units/b", "history", f"{published}/units/b", f"{published}/record", f"{published}/page")} == {403}
+        assert {
+            outsider.get(path).status
+            for path in ("units/b", "history", f"{published}/units/b", f"{published}/record", f"{published}/page")
+        } == {403}
     assert Person().get(published).status == 403
 
 

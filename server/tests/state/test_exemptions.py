@@ -40,7 +40,9 @@ def policy(condition):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("marks", [{"not_applicable:1.1": "có"}, {"not_applicable:1.1@t2": "có", "rate@t1": "90"}], ids=["year", "period"])
+@pytest.mark.parametrize(
+    "marks", [{"not_applicable:1.1": "có"}, {"not_applicable:1.1@t2": "có", "rate@t1": "90"}], ids=["year", "period"]
+)
 def test_an_exempt_unit_keeps_its_class(database, marks):
     year, clerk = open_year(definition(), policy({"points": {"of": "1.1", "is": "< 30"}}))
     clerk.at(year.final_round()).fill("a", {"failing@t1": "0", "failing@t2": "0", **marks}, "không có hồ sơ")

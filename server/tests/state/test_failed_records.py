@@ -18,7 +18,17 @@ pytestmark = pytest.mark.slow
 Count = Annotated[Number, Quantity("count", low=0, high=10_000_000)]
 
 NOTICE = "không kiểm chứng được"
-PAGES = ("", "setup", "setup/links", "setup/links/blocs", "setup/awards", "setup/settings", "setup/units", "history", "members")
+PAGES = (
+    "",
+    "setup",
+    "setup/links",
+    "setup/links/blocs",
+    "setup/awards",
+    "setup/settings",
+    "setup/units",
+    "history",
+    "members",
+)
 
 
 def changed(record):
@@ -142,7 +152,11 @@ def install_editions(monkeypatch, count):
 
 def test_the_overview_shows_what_was_published_and_blames_the_rule(database, folder, monkeypatch):
     install_editions(monkeypatch, 1)
-    edit(folder / "covenant.yaml", 'core.banded, with: {table: {"< 1000": 10, ">= 1000": 40}}, from: {value: trees}', "forest.planted, from: {trees: trees}")
+    edit(
+        folder / "covenant.yaml",
+        'core.banded, with: {table: {"< 1000": 10, ">= 1000": 40}}, from: {value: trees}',
+        "forest.planted, from: {trees: trees}",
+    )
     head = Bloc.from_folder(folder).enter("@head")
     head.approve(*UNITS)
     head.publish()

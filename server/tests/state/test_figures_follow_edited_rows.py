@@ -51,7 +51,9 @@ def test_the_result_of_one_target_is_not_that_of_the_next():
     head, bloc = open_table("Chỉ tiêu;100;", HOURS)
     head.change("setup/criteria/1", {"way": "registered"})
     targets = bloc.year.rounds.get(kind=Round.Kind.TARGETS)
-    head.at(targets).fill("xa-a", {"slot:1:title": "Tuần tra", "slot:1:target": "100", "slot:1:way": "higher"}, "đăng ký")
+    head.at(targets).fill(
+        "xa-a", {"slot:1:title": "Tuần tra", "slot:1:target": "100", "slot:1:way": "higher"}, "đăng ký"
+    )
     head.approve("xa-a")
     head.at(bloc.round).fill("xa-a", {"ket-qua-1": "120"}, "theo sổ")
     head.at(targets).post("units/xa-a/send-back", {"reason": "đổi"})
@@ -63,7 +65,11 @@ def test_the_result_of_one_target_is_not_that_of_the_next():
 
 @pytest.mark.parametrize(
     ("indicator", "typed", "question"),
-    [("Lúa", "Lương thực", "Lương thực (tấn)"), ("Lúa", "Thóc (tấn)", "Thóc (tấn)"), ("Sản lượng", "Thóc", "Sản lượng (tấn)")],
+    [
+        ("Lúa", "Lương thực", "Lương thực (tấn)"),
+        ("Lúa", "Thóc (tấn)", "Thóc (tấn)"),
+        ("Sản lượng", "Thóc", "Sản lượng (tấn)"),
+    ],
 )
 def test_a_corrected_title_reaches_the_question_that_repeated_it(indicator, typed, question):
     head, bloc = open_table("Lúa;100;", HOURS)
@@ -83,7 +89,9 @@ def test_a_row_without_points_revokes_no_approval():
     assert bloc.statuses() == ["approved"]
 
 
-@pytest.mark.parametrize(("heading", "is_kept"), [("Khối văn phòng (cấp xã)", True), ("Văn phòng", True), ("Khối trường học", False)])
+@pytest.mark.parametrize(
+    ("heading", "is_kept"), [("Khối văn phòng (cấp xã)", True), ("Văn phòng", True), ("Khối trường học", False)]
+)
 def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
     def table_with(second_heading):
         rows = ["TT;Nội dung;Điểm;Cách chấm", "I;Nhiệm vụ;60;"]
@@ -108,7 +116,14 @@ def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
 @pytest.mark.parametrize(("second_row", "waits"), [("Vi phạm", True), ("Trễ hạn", False)])
 def test_a_folder_waits_for_the_head_if_equal_rows_get_another_heading(tmp_path, second_row, waits):
     def content(name, heading, row):
-        criterion = {"id": f"{name}1", "title": row, "points": 10, "rule": "core.declining", "with": {"each": 1}, "from": {"count": name}}
+        criterion = {
+            "id": f"{name}1",
+            "title": row,
+            "points": 10,
+            "rule": "core.declining",
+            "with": {"each": 1},
+            "from": {"count": name},
+        }
         return {"id": name.upper(), "title": heading, "points": 10, "criteria": [criterion]}
 
     covenant = {

@@ -43,8 +43,13 @@ def test_a_bloc_that_follows_the_advice_counts_every_jurors_mark(database):
 @pytest.mark.slow
 def test_the_advice_goes_back_for_targets_and_asks_for_what_only_an_award_needs(any_database, database):
     terms = covenant("bloc")
-    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}]
-    terms["measures"] = {"rate": terms["measures"]["rate"], "ideas": {"title": "Số sáng kiến", "unit": "count", "low": 0, "high": 9}}
+    terms["contents"][1]["criteria"] = [
+        {"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}
+    ]
+    terms["measures"] = {
+        "rate": terms["measures"]["rate"],
+        "ideas": {"title": "Số sáng kiến", "unit": "count", "low": 0, "high": 9},
+    }
     policy = awards("bloc")
     policy["awards"][0]["when"].append({"measure": {"of": "ideas", "is": ">= 1"}})
     year, people = open_year(terms, policy, [Round.Kind.TARGETS])
@@ -77,7 +82,9 @@ def test_the_head_is_told_whom_to_invite_where_a_wait_would_never_end(database):
     sample = open_sample("bloc")
     head = sample.people["head"]
     give_marks(sample)
-    Membership.objects.create(member=Membership.objects.get(role="appraiser").member, year=sample.year, role="unit", unit="a")
+    Membership.objects.create(
+        member=Membership.objects.get(role="appraiser").member, year=sample.year, role="unit", unit="a"
+    )
     sample.people["a"].fill("a", {"rate": "90"}, then="hand-in")
     assert words(head) == "Phê duyệt 1 phiếu"  # nobody may appraise it
     sample.people["b"].submit("units/a", {"value:rate": "no", "note:rate": "sai"}, having="seen")
@@ -109,7 +116,10 @@ def test_the_head_is_asked_once_and_only_about_forms_on_which_others_owe_work(da
     sample.people["appraiser"].fill("a", then="appraise")
     asked = head.submit("", {"unit": list(UNITS), "pressed": ""}, having="approve")
     debts = [line.text for line in asked.main.xpath(".//div[@role='alert']//li")]
-    assert debts == ["Tên-Bình: chưa được thẩm định", "Tên-Chi: chưa nộp phiếu · còn thiếu số liệu · chưa được thẩm định"]
+    assert debts == [
+        "Tên-Bình: chưa được thẩm định",
+        "Tên-Chi: chưa nộp phiếu · còn thiếu số liệu · chưa được thẩm định",
+    ]
     approved = Signature.objects.filter(kind="approve").values_list("unit", flat=True)
     assert list(approved.all()) == ["a"]
     assert asked.main.xpath(".//input[@checked]/@value") == ["b", "c"]
@@ -136,7 +146,9 @@ def test_a_class_that_waits_for_a_fact_leads_to_the_facts(any_database, database
     terms = covenant("staff")
     del terms["periods"]
     waiting = {"id": "cho", "title": "Chờ xếp loại của tổ chức", "pending": True, "when": [{"group": "dung-dau"}]}
-    year, people = open_year(terms, awards("staff") | {"unclassified": [waiting], "facts": {"groups": {"dung-dau": ["b"]}}})
+    year, people = open_year(
+        terms, awards("staff") | {"unclassified": [waiting], "facts": {"groups": {"dung-dau": ["b"]}}}
+    )
     for unit in UNITS:
         people["appraiser"].fill(unit, {"rate": "90", "failing": "0"}, "theo sổ")
     people["head"].approve(*UNITS)
@@ -150,9 +162,16 @@ def test_a_class_that_waits_for_a_fact_leads_to_the_facts(any_database, database
 @pytest.mark.slow
 def test_a_slot_that_is_filled_lacks_only_its_own_target_and_may_be_filled_anew(any_database, database):
     terms = covenant("bloc")
-    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}]
+    terms["contents"][1]["criteria"] = [
+        {"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}
+    ]
     terms["measures"] = {"rate": terms["measures"]["rate"]}
-    line = {"id": "lop", "award": "core.target_met", "with": {"target": "registered", "better": "higher"}, "from": {"actual": "rate"}}
+    line = {
+        "id": "lop",
+        "award": "core.target_met",
+        "with": {"target": "registered", "better": "higher"},
+        "from": {"actual": "rate"},
+    }
     year, people = open_year(terms, None, [Round.Kind.TARGETS], slots={"2.1": {"title": "Hồ sơ", "lines": [line]}})
     clerk = people["a"].at(year.rounds.get(kind="targets"))
     (due,) = clerk.get("units/a").main.find_class("due")

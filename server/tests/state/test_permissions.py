@@ -31,7 +31,9 @@ INSIDE = f"owner assessor {OFFICE}"
 MEMBERS = f"{INSIDE} peer another's"
 DRAFT = Progress(Status.DRAFT, {}, {}, ())
 SUBMITTED = Progress(Status.SUBMITTED, {}, {}, ())
-FOR_MEMBERS, PUBLIC, WITHDRAWN, OPEN = (Publication(audience=name) for name in ("members", "summary", "withdrawn", "everything"))
+FOR_MEMBERS, PUBLIC, WITHDRAWN, OPEN = (
+    Publication(audience=name) for name in ("members", "summary", "withdrawn", "everything")
+)
 # A rule and its arguments; whom it lets in in a bloc, and in a year that rates persons.
 RULES = [
     ("is_head", None, "head", "head"),
@@ -58,7 +60,10 @@ RULES = [
 
 
 def let_in(year, rule, arguments):
-    answers = {name: getattr(Access(year, frozenset(roles), units, frozenset(assigned)), rule) for name, (roles, units, assigned) in PEOPLE.items()}
+    answers = {
+        name: getattr(Access(year, frozenset(roles), units, frozenset(assigned)), rule)
+        for name, (roles, units, assigned) in PEOPLE.items()
+    }
     return {name for name, answer in answers.items() if (answer if arguments is None else answer(*arguments))}
 
 
@@ -67,7 +72,9 @@ def test_each_rule_lets_in_whom_the_manual_says():
         assert let_in(Year(), rule, arguments) == set(in_bloc.split()), rule
         assert let_in(Year(rates_persons=True), rule, arguments) == set(of_persons.split()), rule
     assert let_in(Year(peers="nothing"), "is_peer", None) == set()
-    assert "peer" in let_in(Year(peers="evidence"), "reads_evidence", ("a", SUBMITTED)) - let_in(Year(peers="evidence"), "reads_evidence", ("a", DRAFT))
+    assert "peer" in let_in(Year(peers="evidence"), "reads_evidence", ("a", SUBMITTED)) - let_in(
+        Year(peers="evidence"), "reads_evidence", ("a", DRAFT)
+    )
 
 
 def publish(sample, period=""):
@@ -88,7 +95,12 @@ def test_the_board_gets_no_name_or_rating_of_a_person(database):
     assert "Tháng 2 (3)" in page.text
     assert "Tên-" not in page.text
     assert "Tháng 1" not in staff.people["board"].get("/results").text
-    assert [staff.people[who].get(f"{published}/units/b").status for who in ("b", "assessor", "c", "board")] == [200, 200, 403, 403]
+    assert [staff.people[who].get(f"{published}/units/b").status for who in ("b", "assessor", "c", "board")] == [
+        200,
+        200,
+        403,
+        403,
+    ]
     assert [name in staff.people["c"].get(published).text for name in NAMES.values()] == [False, False, True]
     everywhere = {"Authorization": f"Bearer {accounts.make_token(Actor(), None, 'x')}"}
     assert Person().client.get("/api/v1/results", headers=everywhere).json() == []
@@ -99,7 +111,10 @@ def test_a_token_opens_its_own_year_only(database):
     published, other = open_sample("bloc"), open_sample("bloc")
     publish(published)
     tokens = [accounts.make_token(Actor(), sample.year, "x") for sample in (published, other)]
-    assert [len(Person().client.get("/api/v1/results", headers={"Authorization": f"Bearer {token}"}).json()) for token in tokens] == [1, 0]
+    assert [
+        len(Person().client.get("/api/v1/results", headers={"Authorization": f"Bearer {token}"}).json())
+        for token in tokens
+    ] == [1, 0]
 
 
 @pytest.mark.slow
@@ -113,7 +128,10 @@ def test_an_assessor_sees_and_appraises_only_who_is_assigned(database):
     head.submit(f"members/{Membership.objects.latest('pk').pk}", {"person:c": "on"})
     assert [name in chief.get().text for name in NAMES.values()] == [False, False, True]
     assert [name in chief.get("papers").text for name in NAMES.values()][:2] == [False, False]
-    assert {chief.get(path).status for path in ("units/b", "units/b/excel", "history", "export", "preview", "votes", "facts")} == {403}
+    assert {
+        chief.get(path).status
+        for path in ("units/b", "units/b/excel", "history", "export", "preview", "votes", "facts")
+    } == {403}
     assert [chief.post(f"units/{unit}/send-back", {"reason": "x"}).status for unit in "bc"] == [403, 200]
     assert "Đã thẩm định xong" in chief.fill("c", {"rate@t1": "50"}, "theo sổ", then="appraise").text
 
@@ -131,7 +149,10 @@ def test_a_person_gets_no_paper_of_another(database):
     head.change("setup/units", {"names": "An\nBình", "post": "chuyen-mon"})
     own = "an"
     person = account("an", (bloc.year, "unit", own)).at(bloc.round)
-    assert [link.text_content() for link in person.get("papers").main.find_class("how")] == [f"mau-01-{own}.docx", f"mau-02-{own}.docx"]
+    assert [link.text_content() for link in person.get("papers").main.find_class("how")] == [
+        f"mau-01-{own}.docx",
+        f"mau-02-{own}.docx",
+    ]
 
 
 @pytest.mark.slow
@@ -147,7 +168,10 @@ def test_only_the_head_downloads_the_sources_and_only_their_readers_last_years_f
     later = Bloc(Year.objects.get(previous=sample.year))
     newcomer = account("moi", (later.year, "appraiser", "")).at(later.round)
     head.at(later.round)
-    assert [any(name.startswith("sources/") for name in who.export().namelist()) for who in (head, newcomer)] == [True, False]
+    assert [any(name.startswith("sources/") for name in who.export().namelist()) for who in (head, newcomer)] == [
+        True,
+        False,
+    ]
     marks = {"rate": "50", "mark-b": "40", "mark-c": "40"}
     newcomer.fill("a", marks, "x")
     reports = [text_of(who.get("papers?name=bao-cao-tong-ket.docx").content) for who in (head, newcomer)]
@@ -158,7 +182,9 @@ def test_only_overseers_see_ranks_and_the_points_of_drafts(database):
     sample = open_sample("bloc with months")
     owner, peer = sample.people["a"], sample.people["b"]
     owner.at(sample.rounds["t1"]).fill("a", {"rate@t1": "50"})
-    owner.at(sample.rounds[""]).post("units/a/hand-in", {"seen": str(Snapshot.of(sample.rounds[""]).version), "confirmed": ""})
+    owner.at(sample.rounds[""]).post(
+        "units/a/hand-in", {"seen": str(Snapshot.of(sample.rounds[""]).version), "confirmed": ""}
+    )
     form = peer.get("units/a")
     assert (form.status, form.main.findall(".//output"), "Tháng 1" in form.text) == (200, [], False)
     cells = peer.get().main.xpath(".//tr[contains(th, 'Tên-Anh')]/td[contains(@class, 'amount')]")
@@ -171,7 +197,12 @@ def test_a_file_is_removed_by_its_unit_in_a_draft_or_by_the_head(database):
     owner = sample.people["a"]
     owner.submit("units/a", {"value:rate": "9", "file:rate": upload("a.txt", "x")}, to="units/a/hand-in")
     address = f"/evidence/{Evidence.objects.get().pk}"
-    assert [sample.people[who].post(address, {"reason": "x"}).status for who in ("a", "b", "appraiser", "head")] == [403, 403, 403, 200]
+    assert [sample.people[who].post(address, {"reason": "x"}).status for who in ("a", "b", "appraiser", "head")] == [
+        403,
+        403,
+        403,
+        200,
+    ]
 
 
 def test_what_stands_beside_a_page_is_for_its_readers_only(bloc):
@@ -186,7 +217,10 @@ def test_what_stands_beside_a_page_is_for_its_readers_only(bloc):
     head.approve("xa-a", "xa-b", "xa-c")
     head.publish()
     assert ["Tổng kết" in who.get("/results").text for who in (peer, Person())] == [True, False]
-    assert [len(linkable_publications(member, None)) for member in (Member.objects.get(name="@head"), Member.objects.get(name="quan-tri"))] == [1, 0]
+    assert [
+        len(linkable_publications(member, None))
+        for member in (Member.objects.get(name="@head"), Member.objects.get(name="quan-tri"))
+    ] == [1, 0]
 
 
 @pytest.mark.slow

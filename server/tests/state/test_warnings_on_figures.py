@@ -37,7 +37,11 @@ def test_a_figure_is_compared_only_with_those_that_its_reader_may_see(bloc):
     for unit, rate in zip(UNITS, ("1", "95", "98"), strict=True):
         clerks[unit].fill(unit, {"rate": rate})
     assert warned(clerks["xa-a"].get("units/xa-a")) == ""
-    assert ["“Xã A”" in warned(bloc.enter("@head").get(path)) for path in ("units/xa-a", "", "units/xa-b")] == [True, True, False]
+    assert ["“Xã A”" in warned(bloc.enter("@head").get(path)) for path in ("units/xa-a", "", "units/xa-b")] == [
+        True,
+        True,
+        False,
+    ]
     for unit in UNITS[1:]:
         clerks[unit].fill(unit, then="hand-in")
     assert "“Xã A”" in warned(clerks["xa-a"].get("units/xa-a/review"))
@@ -88,7 +92,9 @@ def test_a_leaders_stated_points_give_way_to_the_staff_and_the_leader_is_named(d
 def test_stated_points_give_way_to_the_mean_of_the_bloc(database, folder):
     edit(folder / "covenant.yaml", "{actual: rate}", "{actual: {bloc: mean, of: rate}}")
     bloc = Bloc.from_folder(folder)
-    assert "Đã lưu 1 mục" in bloc.enter("xa-a").fill("xa-a", {"points:1.1": "40"}).text  # half the mean of 90, 80 and 70
+    assert (
+        "Đã lưu 1 mục" in bloc.enter("xa-a").fill("xa-a", {"points:1.1": "40"}).text
+    )  # half the mean of 90, 80 and 70
     bloc.enter("xa-b").fill("xa-b", {"rate": "20"})
     head = bloc.enter("@head")
     assert "Điểm ghi sẵn của Xã A không được tính" in warned(head.get())
@@ -99,7 +105,9 @@ def test_stated_points_give_way_to_the_mean_of_the_bloc(database, folder):
 def test_points_that_jurors_give_have_no_target_and_a_refused_count_no_decimal_example(database, bloc):
     assert re.findall(r"Chỉ tiêu[^:]*: \d+", open_sample("bloc").people["a"].get("units/a").text) == ["Chỉ tiêu: 100"]
     problem = bloc.enter("xa-a").fill("xa-a", {"trees": "nhiều"}).main.xpath(".//p[@data-problem='trees']/text()")
-    assert problem == ["“nhiều” không phải là số. Chỉ ghi số, không kèm lời giải thích; không có trường hợp nào thì ghi 0."]
+    assert problem == [
+        "“nhiều” không phải là số. Chỉ ghi số, không kèm lời giải thích; không có trường hợp nào thì ghi 0."
+    ]
 
 
 @pytest.mark.slow

@@ -47,8 +47,16 @@ RIGHTS = [
     ("preview history export", OVERSEERS, OVERSEERS),
     ("members assign", {"head", "admin"}, {"head", "admin"}),
     ("approve publish next_year remove_year", None, {"head"}),
-    ("add_election edit_election add_personal_award setup settings changes add_units add_award remove_award", {"head"}, {"head"}),
-    ("edit_targets edit_ranking edit_classes edit_award edit_merger edit_staff add_link edit_member_blocs", {"head"}, {"head"}),
+    (
+        "add_election edit_election add_personal_award setup settings changes add_units add_award remove_award",
+        {"head"},
+        {"head"},
+    ),
+    (
+        "edit_targets edit_ranking edit_classes edit_award edit_merger edit_staff add_link edit_member_blocs",
+        {"head"},
+        {"head"},
+    ),
     ("edit_upload edit_open_rows edit_criterion edit_unit edit_texts edit_links", {"head"}, {"head"}),
 ]
 ALLOWED = {name: {"get": get, "post": post} for names, get, post in RIGHTS for name in names.split()}
@@ -76,11 +84,24 @@ def test_every_address(bloc, folder, who, monkeypatch):
     year = other if who in STRANGERS else None if who in ("board", "admin") else bloc.year
     unit = {"owner": "xa-a", "other unit": "xa-a", "peer": "xa-b"}.get(who, "")
     person = Person() if who == "visitor" else account("ai-do", (year, "unit" if unit else who.split()[-1], unit))
-    fields = {"seen": str(Snapshot.of(bloc.round).version), "unit": "xa-a", "reason": "x", "audience": "summary", "role": "head"}
+    fields = {
+        "seen": str(Snapshot.of(bloc.round).version),
+        "unit": "xa-a",
+        "reason": "x",
+        "audience": "summary",
+        "role": "head",
+    }
     in_a_round = {name for name, route in routes() if "round_id" in route}
 
     for name, route in sorted(routes(), key=lambda entry: entry[0] == "sign_out"):
-        url = address(route, round_id=bloc.round.pk, unit="xa-a", number=number, key="guessed", name="1.1" if "criteria" in route else "xa-a")
+        url = address(
+            route,
+            round_id=bloc.round.pk,
+            unit="xa-a",
+            number=number,
+            key="guessed",
+            name="1.1" if "criteria" in route else "xa-a",
+        )
         for method, allowed in ALLOWED[name].items():
             with transaction.atomic(), CaptureQueriesContext(connection) as queries:
                 response = person.client.get(url) if method == "get" else person.client.post(url, fields)
@@ -126,7 +147,9 @@ def test_no_unit_reaches_another(bloc):
     assert "95" not in clerks["xa-b"].get().text
 
 
-@pytest.mark.parametrize(("peers", "statuses"), [("nothing", [403, 403]), ("figures", [200, 403]), ("evidence", [200, 200])])
+@pytest.mark.parametrize(
+    ("peers", "statuses"), [("nothing", [403, 403]), ("figures", [200, 403]), ("evidence", [200, 200])]
+)
 def test_each_bloc_chooses_what_peers_see(bloc, peers, statuses):
     bloc.set(peers=peers)
     bloc.enter("xa-a").submit("units/xa-a", {"file:rate": upload("rieng.pdf", "x")}, to="units/xa-a/hand-in")
@@ -148,5 +171,7 @@ def test_no_other_site_sends_a_form(bloc):
     head.client.handler.enforce_csrf_checks = True
     for name, route in routes():
         if ALLOWED[name]["post"] not in (ANYBODY, None) or name in ("welcome", "join", "invitation", "sign_out"):
-            page = head.post(address(route, round_id=bloc.round.pk, unit="xa-a", number=1, key="x", name="x"), {"unit": "xa-a"})
+            page = head.post(
+                address(route, round_id=bloc.round.pk, unit="xa-a", number=1, key="x", name="x"), {"unit": "xa-a"}
+            )
             assert (page.status, page.main.findall(".//form")) == (403, [])

@@ -47,10 +47,16 @@ def test_each_role_is_told_the_next_thing(database):
     assert next_step(sample.people["board"]) == "Xem các khối đã làm đến đâu"
     clerk.fill("a", {"rate": "90"}, then="hand-in")
     assert next_step(clerk) == "Chấm chéo cho 2 đơn vị"
-    assert next_step(appraiser) == "Đang chờ 2 đơn vị nộp phiếu. Phiếu đã nộp đang chờ điểm chấm chéo của Tên-Bình; Tên-Chi."
+    assert (
+        next_step(appraiser)
+        == "Đang chờ 2 đơn vị nộp phiếu. Phiếu đã nộp đang chờ điểm chấm chéo của Tên-Bình; Tên-Chi."
+    )
     for juror in "abc":
         sample.people[juror].submit("cross-scores", {f"value:{unit}/mark-{juror}": "30" for unit in "abc"})
-    assert [next_step(who) for who in (appraiser, head)] == ["Thẩm định 1 phiếu", "Đang chờ 2 đơn vị nộp phiếu. Đang chờ thẩm định 1 phiếu."]
+    assert [next_step(who) for who in (appraiser, head)] == [
+        "Thẩm định 1 phiếu",
+        "Đang chờ 2 đơn vị nộp phiếu. Đang chờ thẩm định 1 phiếu.",
+    ]
     assert "Đã trả lại phiếu" in appraiser.post("units/a/send-back", {"reason": "thiếu"}).text
     assert next_step(clerk) == "Sửa phiếu bị trả lại"
     appraiser.fill("a", then="appraise")
@@ -77,7 +83,9 @@ def test_a_year_opens_on_the_round_that_is_due(database):
         assert due_round(bloc.year).kind == kind
     head.change("setup/criteria/1.3", {"way": "registered"})
     targets = due_round(bloc.year)
-    head.at(targets).fill("xa-a", {"slot:1.3:title": "Số lớp", "slot:1.3:target": "4", "slot:1.3:way": "higher"}, "đã ký")
+    head.at(targets).fill(
+        "xa-a", {"slot:1.3:title": "Số lớp", "slot:1.3:target": "4", "slot:1.3:way": "higher"}, "đã ký"
+    )
     head.approve("xa-a")
     assert (targets.kind, due_round(bloc.year).kind) == ("targets", "midyear")
 
@@ -128,14 +136,22 @@ def test_facts_offer_only_those_for_whom_they_count_and_the_log_names_them(datab
   - {id: khen, title: Giấy khen, to: people, when: [], quota: {at_most: none}}
 """
     edit(folder / "awards.yaml", "awards:\n", awards)
-    edit(folder / "awards.yaml", "facts:\n", "facts:\n  people: []\n  proposed: {co: [xa-b]}\n  groups: {dan-dau: []}\n")
+    edit(
+        folder / "awards.yaml", "facts:\n", "facts:\n  people: []\n  proposed: {co: [xa-b]}\n  groups: {dan-dau: []}\n"
+    )
     head = Bloc.from_folder(folder).enter("@head")
 
     def offered(section, column):
-        return head.get(f"facts?section={section}").main.xpath(f".//select[@name='{section}-{column}']/option/@value")[1:]
+        return head.get(f"facts?section={section}").main.xpath(f".//select[@name='{section}-{column}']/option/@value")[
+            1:
+        ]
 
     def add(section, **row):
-        return head.submit(f"facts?section={section}", {f"{section}-{column}": text for column, text in row.items()}, having=f"{section}-unit")
+        return head.submit(
+            f"facts?section={section}",
+            {f"{section}-{column}": text for column, text in row.items()},
+            having=f"{section}-unit",
+        )
 
     add("people", title="Lê An", unit="xa-a")
     add("people", title="Lê Bình", unit="xa-a")
@@ -160,7 +176,10 @@ def test_a_unit_is_proposed_only_where_the_list_gives_the_order(database, folder
     edit(folder / "awards.yaml", "facts:\n", "facts:\n  people: []\n  proposed: {}\n")
     bloc = Bloc.from_folder(folder)
     head = bloc.enter("@head")
-    assert "chọn một người" in head.submit("facts?section=proposed", {"proposed-award": "khen", "proposed-unit": "xa-c"}).text
+    assert (
+        "chọn một người"
+        in head.submit("facts?section=proposed", {"proposed-award": "khen", "proposed-unit": "xa-c"}).text
+    )
     head.submit("facts?section=proposed", {"proposed-award": "bang", "proposed-unit": "xa-c"})
     assert bloc.awards()["xa-c"] == "bang"
 
@@ -197,13 +216,19 @@ def test_an_election_and_an_award_to_people_need_no_yaml(bloc):
     for name, unit in (("Lê An", "xa-a"), ("Lê Bình", "xa-a"), ("Lê Chi", "xa-b")):
         head.submit("facts?section=people", {"people-title": name, "people-unit": unit}, having="people-title")
     for person in ("le-binh", "le-an", "le-chi"):
-        head.submit("facts?section=proposed", {"proposed-award": "giay-khen", "proposed-unit": person}, having="proposed-unit")
+        head.submit(
+            "facts?section=proposed", {"proposed-award": "giay-khen", "proposed-unit": person}, having="proposed-unit"
+        )
     votes = {"@present:bau-khoi-truong": "3", "xa-b:bau-khoi-truong": "2", "xa-a:bau-khoi-truong": "1"}
     votes |= {"@present:bau-khoi-pho": "3", "xa-b:bau-khoi-pho": "2", "xa-c:bau-khoi-pho": "1"}
     assert "Đã ghi" in head.submit("votes", votes).text
 
     def decided():
-        return {(verdict.name, verdict.who) for verdict in cr.conclude(results.standings(Snapshot.of(bloc.round))).verdicts if verdict.state == "given"}
+        return {
+            (verdict.name, verdict.who)
+            for verdict in cr.conclude(results.standings(Snapshot.of(bloc.round))).verdicts
+            if verdict.state == "given"
+        }
 
     assert decided() == {("khoi-truong", "xa-b"), ("khoi-pho", "xa-c"), ("giay-khen", "le-binh")}
     head.change("setup/elections/khoi-truong", {"remove": "on"})
@@ -231,7 +256,13 @@ def test_no_advice_speaks_of_the_files(folder):
 
 def test_a_range_is_said_in_plain_numbers(bloc):
     assert "ngoài khoảng có thể 45." in bloc.enter("xa-a").fill("xa-a", {"points:1.1": "50"}).text
-    ranges = [cr.Diagnostic("E522", values={name: cr.Text.same(text) for name, text in {"node": "1", "value": "2", "range": ends}.items()}) for ends in ("7/15..22/15", "0.675..0.675")]
+    ranges = [
+        cr.Diagnostic(
+            "E522",
+            values={name: cr.Text.same(text) for name, text in {"node": "1", "value": "2", "range": ends}.items()},
+        )
+        for ends in ("7/15..22/15", "0.675..0.675")
+    ]
     assert re.findall(r"có thể (.*?)\. ", explain(ranges)) == ["từ ≈ 0,47 đến ≈ 1,47", "0,675"]
 
 
@@ -253,7 +284,9 @@ def test_own_points_go_when_a_criterion_becomes_cross_scored(database):
     clerk = account("xa-a", (bloc.year, "unit", "xa-a")).at(bloc.round)
     clerk.fill("xa-a", {"points:2.2": "10"})
     head.change("setup/criteria/2.2", {"way": "crossed"})
-    filled = clerk.post("units/xa-a/upload", {"report": upload("a.docx", word_table({"1.1": 40, "1.2": 30, "2.1": 20, "2.2": 10}))})
+    filled = clerk.post(
+        "units/xa-a/upload", {"report": upload("a.docx", word_table({"1.1": 40, "1.2": 30, "2.1": 20, "2.2": 10}))}
+    )
     clerk.submit(filled, having="seen")
     assert (bloc.total("xa-a"), bloc.figure("xa-a", "self_score:2.2").value) == (None, "10")
 
@@ -283,7 +316,9 @@ def test_warnings_stand_on_the_pages_of_results(bloc):
         assert ["có thể ảnh hưởng" in who.get(path).text for who in (head, bloc.enter("xa-b"))] == [True, False], path
     year = {"covenant": (SMALL / "covenant.yaml").read_text("utf-8"), "reports": "unit,rate\nxa-a,0.9"}
     for path, body in (("/score", year), ("/api/v1/score", year | {"reports": [year["reports"]]})):
-        assert [warning["code"] for warning in Person().client.post(path, body, "application/json").json()["warnings"]] == ["W503"]
+        assert [
+            warning["code"] for warning in Person().client.post(path, body, "application/json").json()["warnings"]
+        ] == ["W503"]
     assert Publication.objects.count() == 1
 
 
@@ -306,7 +341,18 @@ def test_a_year_of_persons_speaks_of_no_unit(database):
     assert "anh: Công chức" in head.get("history").text
     assert "khen thưởng cá nhân" not in head.get("setup").text
     assert "đơn vị" not in staff.people["a"].get("cross-scores").text
-    for path in ("", "units/a", "members", "history", "setup", "setup/units", "setup/units/a", "setup/settings", "setup/criteria/1.1", "/years"):
+    for path in (
+        "",
+        "units/a",
+        "members",
+        "history",
+        "setup",
+        "setup/units",
+        "setup/units/a",
+        "setup/settings",
+        "setup/criteria/1.1",
+        "/years",
+    ):
         assert not re.findall(".{0,20}(?:đơn vị(?! tính)|trưởng khối).{0,20}", head.get(path).text, re.IGNORECASE), path
     head.post("/language", {"language": "en"})
     assert "Approve the chosen civil servants" in head.get().text

@@ -109,7 +109,9 @@ def test_only_a_half_year_that_ranks_reminds_the_head_of_blanks(bloc, others, is
         bloc.enter(unit).fill(unit, figures, then="hand-in")
     head = bloc.enter("@head")
     assert ("còn thiếu 1 số liệu" in head.get().text) == is_asked
-    assert ("còn thiếu số liệu" in head.submit("", {"unit": ["xa-a"], "pressed": ""}, having="approve").text) == is_asked
+    assert (
+        "còn thiếu số liệu" in head.submit("", {"unit": ["xa-a"], "pressed": ""}, having="approve").text
+    ) == is_asked
 
 
 @pytest.mark.parametrize(("form", "has_ranks"), [(IN_PART, False), (IN_FULL, True)])

@@ -38,7 +38,11 @@ def test_only_the_numbers_of_worded_targets_are_grouped():
 
 def test_a_form_groups_its_target_and_reads_its_fields_back(database, folder):
     banded = 'core.banded, with: {table: {"< 1000": 10, ">= 1000": 40}}, from: {value: trees}'
-    edit(folder / "covenant.yaml", banded, "core.proportional, with: {target: 182000, exceed: stop}, from: {actual: trees}")
+    edit(
+        folder / "covenant.yaml",
+        banded,
+        "core.proportional, with: {target: 182000, exceed: stop}, from: {actual: trees}",
+    )
     bloc = Bloc.from_folder(folder)
     clerk = bloc.enter("xa-a")
     page = clerk.fill("xa-a", {"trees": "91.000"})

@@ -49,9 +49,7 @@ def test_a_sound_covenant_is_proved():
 
 
 def test_criteria_that_exceed_their_content_are_refuted_with_figures_that_evaluate_takes():
-    faulty = covenant(
-        [criterion(65, percentage("x")), criterion(40, percentage("y"))], XY, points=100
-    )
+    faulty = covenant([criterion(65, percentage("x")), criterion(40, percentage("y"))], XY, points=100)
 
     proof = cr.prove(faulty)
 
@@ -83,26 +81,10 @@ BONUS = per_case("bonus", "n", 1)
     [
         (criterion(10, percentage("x")), {}, {"at_most": 10}),
         (criterion(10, percentage("x"), BONUS), {}, {"without_bonus": 10}),
-        (
-            criterion(10, percentage("x"), BONUS | {"at_most": 2}),
-            {},
-            {"at_most": 12, "without_bonus": 10},
-        ),
-        (
-            criterion(10, percentage("x"), BONUS, limits={"bonus": 3}),
-            {},
-            {"at_most": 13, "without_bonus": 10},
-        ),
-        (
-            criterion(10, percentage("x"), BONUS, limits={"ceiling": 11}),
-            {},
-            {"at_most": 11, "without_bonus": 10},
-        ),
-        (
-            criterion(10, percentage("x"), BONUS),
-            {"limits": {"bonus": 4}},
-            {"at_most": 14, "without_bonus": 10},
-        ),
+        (criterion(10, percentage("x"), BONUS | {"at_most": 2}), {}, {"at_most": 12, "without_bonus": 10}),
+        (criterion(10, percentage("x"), BONUS, limits={"bonus": 3}), {}, {"at_most": 13, "without_bonus": 10}),
+        (criterion(10, percentage("x"), BONUS, limits={"ceiling": 11}), {}, {"at_most": 11, "without_bonus": 10}),
+        (criterion(10, percentage("x"), BONUS), {"limits": {"bonus": 4}}, {"at_most": 14, "without_bonus": 10}),
         (
             criterion(10, percentage("x"), BONUS),
             {"limits": {"ceiling": 12, "floor": 1}},
@@ -117,9 +99,7 @@ BONUS = per_case("bonus", "n", 1)
 def test_the_limits_that_a_covenant_states(item, more, limits):
     proof = cr.prove(covenant([item], XY, **more))
 
-    assert limits == {
-        one.question: one.limit for one in proof.answers if one.is_stated and not one.with_marks
-    }
+    assert limits == {one.question: one.limit for one in proof.answers if one.is_stated and not one.with_marks}
 
 
 def test_rounding_each_criterion_can_pass_the_standard_points():
@@ -156,10 +136,7 @@ def test_a_gap_between_bands_of_a_ratio_is_found_with_round_figures():
     ("criteria", "sentence"),
     [
         (EXCLUSIVE, "Lines disagree on:\n  “Rate” (x): more gains in 1.1/1, and loses in 1.2/1"),
-        (
-            [criterion(5, banded("x", {"40 .. 60": 5, "otherwise": 0}))],
-            "“Rate” (x): the points of 1.1/1 rise and fall",
-        ),
+        ([criterion(5, banded("x", {"40 .. 60": 5, "otherwise": 0}))], "“Rate” (x): the points of 1.1/1 rise and fall"),
     ],
 )
 def test_a_figure_that_the_rules_weigh_both_ways_is_named_and_not_refuted(criteria, sentence):
@@ -171,17 +148,12 @@ def test_a_figure_that_the_rules_weigh_both_ways_is_named_and_not_refuted(criter
 
 
 def test_a_loss_in_another_criterion_lowers_only_the_total():
-    fined = criterion(
-        5, percentage("y"), banded("x", {"47.3 ..< 47.5": 1, "otherwise": 0}, "penalty")
-    )
+    fined = criterion(5, percentage("y"), banded("x", {"47.3 ..< 47.5": 1, "otherwise": 0}, "penalty"))
 
     answer = only(cr.prove(covenant([criterion(5, percentage("x")), fined], XY)).refuted)
 
     assert answer.subject is None
-    assert [witness.figures["x"] for witness in answer.witnesses] == [
-        Fraction("47.2"),
-        Fraction("47.3"),
-    ]
+    assert [witness.figures["x"] for witness in answer.witnesses] == [Fraction("47.2"), Fraction("47.3")]
 
 
 def test_an_exemption_that_scales_up_an_open_award_breaks_the_limit():
@@ -195,9 +167,7 @@ def test_an_exemption_that_scales_up_an_open_award_breaks_the_limit():
     assert (answer.witnesses[0].points, answer.witnesses[0].marks) == (110, ("not_applicable:1.2",))
 
 
-@pytest.mark.parametrize(
-    ("key", "mark"), [("when_missing", "missing:x"), ("when_invalid", "invalid:x")]
-)
+@pytest.mark.parametrize(("key", "mark"), [("when_missing", "missing:x"), ("when_invalid", "invalid:x")])
 def test_a_figure_that_counts_as_nothing_breaks_a_lower_limit(key, mark):
     item = criterion(5, banded("x", {">= 50": 5, "< 50": 2}), **{key: "zero"})
 
@@ -211,9 +181,7 @@ def test_a_waiver_lifts_a_penalty_that_always_strikes():
 
     proof = cr.prove(covenant([criterion(5, percentage("x"), always)], XY), total=(None, 4))
 
-    assert [("waiver:fee",)] == [
-        one.witnesses[0].marks for one in asked(proof, "at_most") if one.witnesses
-    ]
+    assert [("waiver:fee",)] == [one.witnesses[0].marks for one in asked(proof, "at_most") if one.witnesses]
 
 
 def test_steps_of_days_late_as_a_penalty_favour_no_worse_result():
@@ -232,8 +200,7 @@ def test_a_core_rule_of_a_bare_amount_calls_no_side_better():
     amounts = [
         rule
         for rule in rules
-        if may_move_either_way(rule)
-        and "points" not in {parameter.name for parameter in rule.parameters}
+        if may_move_either_way(rule) and "points" not in {parameter.name for parameter in rule.parameters}
     ]
 
     assert {rule.better for rule in amounts} == {None}
@@ -244,9 +211,7 @@ def test_each_distinct_registration_has_its_answers():
     above = {"award": "core.stepped", "with": steps, "from": {"value": "n"}}
     definition = covenant([criterion(10, above)], XY)
     targets = {"a": 10, "b": 15, "c": 15}
-    signed = units(
-        *({"unit": unit, "targets": {"1.1/1": {"over": n}}} for unit, n in targets.items())
-    )
+    signed = units(*({"unit": unit, "targets": {"1.1/1": {"over": n}}} for unit, n in targets.items()))
 
     answer = only(cr.prove(cr.load(definition, registrations=signed)).refuted)
 
@@ -270,24 +235,16 @@ def test_a_class_between_the_totals_that_can_be_is_out_of_reach():
     classes = [{"id": name, "title": name, "points": band} for name, band in bands.items()]
     awards = {"covenant": "own", "compare": "rounded", "classes": classes}
 
-    proof = cr.prove(
-        cr.load(covenant([steps], XY), registrations=units({"unit": "a"}), awards=awards)
-    )
+    proof = cr.prove(cr.load(covenant([steps], XY), registrations=units({"unit": "a"}), awards=awards))
 
     assert only(proof.refuted).subject == "good"
     assert only(asked(proof, "class", "fair")).witnesses[0].points == 60
 
 
 def test_a_comparison_with_the_best_of_the_bloc_is_decided():
-    to_best = {
-        "ratio": {"of": "n", "to": {"bloc": "maximum", "of": "n"}, "if_zero": 0},
-        "low": 0,
-        "high": 1000,
-    }
+    to_best = {"ratio": {"of": "n", "to": {"bloc": "maximum", "of": "n"}, "if_zero": 0}, "low": 0, "high": 1000}
 
-    proof = cr.prove(
-        covenant([criterion(10, proportional(to_best, 100, "continue"))], XY), total=(0, 10)
-    )
+    proof = cr.prove(covenant([criterion(10, proportional(to_best, 100, "continue"))], XY), total=(0, 10))
 
     assert proof.totals.high == 10
     assert {one.verdict for one in asked(proof, "at_most")} == {"proved"}
@@ -295,32 +252,19 @@ def test_a_comparison_with_the_best_of_the_bloc_is_decided():
 
 
 def test_a_witness_names_what_the_other_units_report():
-    to_mean = {
-        "ratio": {"of": "n", "to": {"bloc": "mean", "of": "n"}, "if_zero": 0},
-        "low": 0,
-        "high": 1000,
-    }
+    to_mean = {"ratio": {"of": "n", "to": {"bloc": "mean", "of": "n"}, "if_zero": 0}, "low": 0, "high": 1000}
     definition = covenant([criterion(10, proportional(to_mean, 100, "continue"))], XY)
     signed = units({"unit": "a"}, {"unit": "b"})
 
-    witness = only(
-        cr.prove(cr.load(definition, registrations=signed), total=(0, 15)).refuted
-    ).witnesses[0]
+    witness = only(cr.prove(cr.load(definition, registrations=signed), total=(0, 15)).refuted).witnesses[0]
 
     rows = [{"unit": "a", "n": witness.figures["n"]}, {"unit": "b", "n": witness.others["n"]}]
-    assert (
-        cr.score(cr.load(definition, registrations=signed, reports=rows))["a"].total
-        == witness.points
-        > 15
-    )
+    assert cr.score(cr.load(definition, registrations=signed, reports=rows))["a"].total == witness.points > 15
 
 
 def test_a_fault_in_one_post_and_period_is_found():
     gated = (percentage("x"), per_case("penalty", "n", 1, only_if="full"))
-    items = [
-        criterion(5, percentage("y"), not_applicable="drop"),
-        criterion(5, *gated, not_applicable="drop"),
-    ]
+    items = [criterion(5, percentage("y"), not_applicable="drop"), criterion(5, *gated, not_applicable="drop")]
     periods = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
     definition = covenant(items, XY, periods=periods, posts={"clerk": ["1.1"], "head": ["1.2"]})
 
@@ -337,11 +281,7 @@ def test_levels_answers_and_dates_are_witnessed_as_people_report_them():
         "sent": {"title": "Sent", "unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
     }
     lines = [
-        {
-            "award": "core.levels",
-            "with": {"levels": {"poor": 0, "good": 2}},
-            "from": {"level": "grade"},
-        },
+        {"award": "core.levels", "with": {"levels": {"poor": 0, "good": 2}}, "from": {"level": "grade"}},
         {"award": "core.yes_no", "with": {"yes": 2, "no": 0}, "from": {"met": "met"}},
         banded("sent", {"<= 2026-06-30": 2, "otherwise": 0}),
     ]
@@ -355,10 +295,7 @@ def test_levels_answers_and_dates_are_witnessed_as_people_report_them():
 
 
 def test_the_contents_of_a_mean_are_held_to_their_mean():
-    contents = [
-        content("1", [criterion(10, percentage("x"))]),
-        content("2", [criterion(20, percentage("y"))]),
-    ]
+    contents = [content("1", [criterion(10, percentage("x"))]), content("2", [criterion(20, percentage("y"))])]
 
     proof = cr.prove(covenant([], XY, contents=contents, combine="mean"))
 
@@ -388,9 +325,7 @@ def test_an_operator_without_a_translation_is_undecided(monkeypatch):
 
 
 def test_a_solution_that_the_exact_engine_denies_refutes_nothing(monkeypatch):
-    monkeypatch.setattr(
-        solver.Solver, "_ask", lambda _, script, *__: [Fraction(600)] * len(script.symbols)
-    )
+    monkeypatch.setattr(solver.Solver, "_ask", lambda _, script, *__: [Fraction(600)] * len(script.symbols))
 
     assert cr.prove(covenant(EXCLUSIVE, XY), total=(0, 5)).verdict == "undecided"
 

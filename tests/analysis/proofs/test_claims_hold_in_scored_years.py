@@ -35,7 +35,13 @@ def with_twins(year, count):
     def copied(rows):
         return [*rows, *(row | {"unit": name} for name in names for row in rows if row["unit"] == last["unit"])]
 
-    return evolve(year, registrations=year.registrations | {"units": units}, rows=copied(year.rows), tasks=copied(year.tasks), awards=None)
+    return evolve(
+        year,
+        registrations=year.registrations | {"units": units},
+        rows=copied(year.rows),
+        tasks=copied(year.tasks),
+        awards=None,
+    )
 
 
 def comparison(kind, tape):
@@ -61,7 +67,13 @@ def with_comparison(year, kind, tape):
             name = "compared" if period is None else f"compared@{period['id']}"
             if period is not None and not is_present(year, unit, period):
                 continue
-            rows.append(report_row(unit["unit"], name, str(tape.below(21) if kind.startswith("rank") or unit["unit"] == "unit-1" else tape.below(2))))
+            rows.append(
+                report_row(
+                    unit["unit"],
+                    name,
+                    str(tape.below(21) if kind.startswith("rank") or unit["unit"] == "unit-1" else tape.below(2)),
+                )
+            )
             if treatments["when_invalid"] == "zero" and tape.one_in(4):
                 rows.append(report_row(unit["unit"], f"invalid:{name}", "yes", "no evidence"))
     return evolve(year, covenant=covenant, rows=rows, awards=None)
@@ -97,7 +109,9 @@ def report_of(result, bloc):
 
 def has_marks(result, bloc):
     report = report_of(result, bloc)
-    return bool(report.not_applicable or report.waivers or report.invalid or result.card.missing or is_forfeiting(result, bloc))
+    return bool(
+        report.not_applicable or report.waivers or report.invalid or result.card.missing or is_forfeiting(result, bloc)
+    )
 
 
 def is_forfeiting(result, bloc):
@@ -130,7 +144,9 @@ def loses_by_doing_better(answer, result, bloc):
     better = evolve(report, values={**report.values, answer.figure: best})
     reports = [better if one is report else one for one in bloc.reports]
     after = cr.score_unit(evolve(bloc, reports=reports), result.unit)
-    before, after = (card.total if answer.subject is None else card.score(answer.subject).points for card in (result.card, after))
+    before, after = (
+        card.total if answer.subject is None else card.score(answer.subject).points for card in (result.card, after)
+    )
     return None not in (before.exact, after.exact) and after.exact < before.exact
 
 
@@ -138,7 +154,9 @@ def denials(seed):
     """Yield a note for each result of one drawn year that a proof speaks of, with the answers that it denies."""
     tape = seeded_tape(seed)
     is_linked = seed % 6 == 3
-    year = draw_year(tape, cr.Registry.of(), units=1 + tape.below(2), complete=seed % 3 > 0, largest=1, linked=is_linked)
+    year = draw_year(
+        tape, cr.Registry.of(), units=1 + tape.below(2), complete=seed % 3 > 0, largest=1, linked=is_linked
+    )
     if not is_linked:
         year = with_twins(year, tape.of(TWINS))
     if seed % 2 == 0:

@@ -33,12 +33,7 @@ def written(folder, definition):
         (TOO_MANY, "en", 1, "these figures give 105 points, and the covenant allows 100"),
         (TOO_MANY, "vi", 1, "các số liệu này cho 105 điểm, mà giao ước chỉ cho phép 100"),
         (GATED, "vi", 1, "từ 99,9% thành 100% là tốt hơn, nhưng mất 0,995 điểm ở 1.1"),
-        (
-            OUT_OF_REACH,
-            "en",
-            1,
-            "no report earns the full 5 points of 1.1 “Item”; none gets more than 4",
-        ),
+        (OUT_OF_REACH, "en", 1, "no report earns the full 5 points of 1.1 “Item”; none gets more than 4"),
         (SOUND | {"rounding": None}, "en", 1, "Nothing was proved"),
     ],
 )
@@ -171,9 +166,4 @@ cr.evaluate(sys.argv[1], {"x": 5}).text()
 run(["check", sys.argv[1]])
 sys.exit("z3" in sys.modules)
 """
-    assert (
-        subprocess.run(
-            [sys.executable, "-c", program, written(tmp_path, SOUND)], check=False
-        ).returncode
-        == 0
-    )
+    assert subprocess.run([sys.executable, "-c", program, written(tmp_path, SOUND)], check=False).returncode == 0

@@ -55,17 +55,13 @@ def test_a_claim_that_fails_somewhere_is_not_told_as_proved():
 
 
 def test_a_limit_that_holds_for_some_units_names_them():
-    definition = covenant(
-        [criterion(10, proportional("n", "registered", "continue"))], {"n": COUNT}
-    )
+    definition = covenant([criterion(10, proportional("n", "registered", "continue"))], {"n": COUNT})
     units = [
         {"unit": unit, "title": unit.upper(), "targets": {"1.1/1": {"target": target}}}
         for unit, target in (("a", 10), ("b", 20))
     ]
 
-    proof = cr.prove(
-        cr.load(definition, registrations={"covenant": "own", "units": units}), total=(None, 10)
-    )
+    proof = cr.prove(cr.load(definition, registrations={"covenant": "own", "units": units}), total=(None, 10))
 
     assert "Proved:\n  the total is at most 10 (for B)\n" in proof.text("en")
 
@@ -86,11 +82,7 @@ LEVEL = {"title": "Grade", "unit": "level", "names": ["first", "second"]}
         ),
         (
             ANSWER,
-            lambda low, high: {
-                "award": "core.yes_no",
-                "with": {"no": low, "yes": high},
-                "from": {"met": "m"},
-            },
+            lambda low, high: {"award": "core.yes_no", "with": {"no": low, "yes": high}, "from": {"met": "m"}},
             ("“Yes”", "“No”"),
         ),
         (
@@ -137,11 +129,7 @@ def test_every_directed_or_disputed_figure_is_named_however_many_there_are():
         (criterion(10, FULL, banded("n", {"< 5": 0, ">= 5": 3}, "bonus")), {}, set()),
         (criterion(10, proportional("n", 10, "continue")), {}, {"greatest"}),
         (criterion(10, proportional("n", 10)), {}, set()),
-        (
-            criterion(10, {"award": "core.per_case", "with": {"each": 1}, "from": {"count": "n"}}),
-            {},
-            {"greatest"},
-        ),
+        (criterion(10, {"award": "core.per_case", "with": {"each": 1}, "from": {"count": "n"}}), {}, {"greatest"}),
     ],
 )
 def test_a_total_is_said_to_rest_on_a_limit_if_a_wider_limit_moves_it(item, more, ended):
@@ -152,9 +140,7 @@ def test_a_total_is_said_to_rest_on_a_limit_if_a_wider_limit_moves_it(item, more
 
     assert bool(ended) == (wider != cr.evaluate(definition, {"n": 20}).points)
     assert {one.question for one in proof.answers if one.ended_by} == ended
-    assert bool(ended) == (
-        "only the limit of this figure:\n    “Cases” (n): 20\n" in proof.text("en")
-    )
+    assert bool(ended) == ("only the limit of this figure:\n    “Cases” (n): 20\n" in proof.text("en"))
 
 
 def test_a_whole_that_ends_its_part_is_no_limit_of_a_form():
@@ -173,13 +159,8 @@ def test_figures_are_grouped_and_one_point_is_singular():
 
     proof = cr.prove(definition, total=(None, 0.99))
 
-    assert "give 1 point, and `total` allows 0.99.\n  “Revenue” (m): 1,500,000,000\n" in proof.text(
-        "en"
-    )
-    assert (
-        "cho 1 điểm, mà `total` chỉ cho phép 0,99.\n  “Revenue” (m): 1.500.000.000\n"
-        in proof.text("vi")
-    )
+    assert "give 1 point, and `total` allows 0.99.\n  “Revenue” (m): 1,500,000,000\n" in proof.text("en")
+    assert "cho 1 điểm, mà `total` chỉ cho phép 0,99.\n  “Revenue” (m): 1.500.000.000\n" in proof.text("vi")
 
 
 def test_a_supposed_target_is_printed_with_its_unit():
@@ -198,9 +179,7 @@ def test_the_stand_in_for_no_limit_is_never_printed(effect, side):
         cr.model.Line(**{effect: "core.per_case"}, with_={"each": 4}, from_={"count": "n"}),
     ]
 
-    proof = cr.prove(
-        cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 100, lines=lines)]), total=(0, 110)
-    )
+    proof = cr.prove(cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 100, lines=lines)]), total=(0, 110))
 
     assert proof.refuted
     assert f"The total has no {side} limit.\n  Nothing caps the effect of" in proof.text("en")
@@ -209,11 +188,7 @@ def test_the_stand_in_for_no_limit_is_never_printed(effect, side):
 
 def test_the_opening_shows_the_warning_of_a_table_in_short_numbers():
     task = cr.Criterion(
-        "1",
-        "Task",
-        10,
-        rule="core.banded",
-        with_={"table": {"90 .. 100": 10, "70 ..< 90": 6, "otherwise": 0}},
+        "1", "Task", 10, rule="core.banded", with_={"table": {"90 .. 100": 10, "70 ..< 90": 6, "otherwise": 0}}
     )
 
     verdict, warning, *_ = cr.prove(cr.covenant_of("Covenant", [task])).text("en").splitlines()

@@ -3,15 +3,7 @@
 from fractions import Fraction
 
 import pytest
-from tests.support.small_covenants import (
-    COUNT,
-    SHARE,
-    banded,
-    covenant,
-    criterion,
-    percentage,
-    proportional,
-)
+from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, percentage, proportional
 
 import covenant_rules as cr
 
@@ -34,7 +26,11 @@ def rows(*cells):
 
 
 def verdicts(proof, question, *, with_marks=False):
-    return {one.verdict for one in proof.answers if (one.question, one.with_marks) == (question, with_marks) and not one.is_stated}
+    return {
+        one.verdict
+        for one in proof.answers
+        if (one.question, one.with_marks) == (question, with_marks) and not one.is_stated
+    }
 
 
 @pytest.mark.parametrize("reports", [None, TWELVE[:2]], ids=["nobody", "two have reported"])
@@ -79,7 +75,11 @@ def test_the_other_units_of_a_witness_bring_about_the_mean_that_it_needs():
     """Only a mean of 7 with an own figure of 10 gives the points, so the two other units must share 11."""
     measures = {"n": {**SHARE, "high": 20}}
     table = [{"when": {"own": "10", "mean": "7"}, "points": 5}, {"otherwise": 0}]
-    line = {"award": "core.decision", "with": {"rows": table}, "from": {"own": "n", "mean": {"bloc": "mean", "of": "n"}}}
+    line = {
+        "award": "core.decision",
+        "with": {"rows": table},
+        "from": {"own": "n", "mean": {"bloc": "mean", "of": "n"}},
+    }
 
     proof = cr.prove(cr.load(covenant([criterion(5, line)], measures), registrations=signed(3)))
 
@@ -109,7 +109,9 @@ SUMMED = BOTH | {"sum": {"title": "Sum", "from": {"sum": {"n": 1, "m": 1}}}, "m"
             id="missing beside a comparison",
         ),
         pytest.param(
-            covenant([criterion(5, FROM_HALF, when_missing="zero"), criterion(5, FROM_HALF, not_applicable="drop")], BOTH),
+            covenant(
+                [criterion(5, FROM_HALF, when_missing="zero"), criterion(5, FROM_HALF, not_applicable="drop")], BOTH
+            ),
             [("u0", "not_applicable:1.2", "yes")],
             0,
             id="missing where the line that would wait is exempt",
@@ -117,7 +119,9 @@ SUMMED = BOTH | {"sum": {"title": "Sum", "from": {"sum": {"n": 1, "m": 1}}}, "m"
         pytest.param(
             covenant(
                 [
-                    criterion(5, banded({"bloc": "maximum", "of": "sum"}, {">= 10": 5, "< 10": 0}), when_invalid="zero"),
+                    criterion(
+                        5, banded({"bloc": "maximum", "of": "sum"}, {">= 10": 5, "< 10": 0}), when_invalid="zero"
+                    ),
                     criterion(5, banded("m", {">= 10": 0, "< 10": 5})),
                 ],
                 SUMMED,

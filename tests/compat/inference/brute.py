@@ -94,12 +94,7 @@ def fire(rule, patterns, facts):
         follow = [
             (
                 then.kind,
-                tuple(
-                    sorted(
-                        (name, bound[s[0]][s[1]] if isinstance(s, tuple) else s)
-                        for name, s in then.fields
-                    )
-                ),
+                tuple(sorted((name, bound[s[0]][s[1]] if isinstance(s, tuple) else s) for name, s in then.fields)),
                 None,
             )
             for then in rule.then
@@ -134,9 +129,7 @@ def told(conclusions):
         fact = conclusions.derived.get(no)
         return no if fact is None else (fact.kind, tuple(sorted(fact.fields.items())))
 
-    findings = {
-        (f.rule, tuple((alias, name(no)) for alias, no in f.facts)) for f in conclusions.findings
-    }
+    findings = {(f.rule, tuple((alias, name(no)) for alias, no in f.facts)) for f in conclusions.findings}
     blocked = {
         (rule, tuple(map(name, binding))): set(map(name, blockers))
         for rule, of_rule in conclusions.blocked.items()

@@ -5,17 +5,7 @@ from __future__ import annotations
 from random import Random
 
 from covenant_rules.compat.inference.checks import check
-from covenant_rules.compat.inference.language import (
-    Field,
-    Join,
-    Kind,
-    Or,
-    Pattern,
-    Program,
-    Rule,
-    Test,
-    Then,
-)
+from covenant_rules.compat.inference.language import Field, Join, Kind, Or, Pattern, Program, Rule, Test, Then
 
 LARGEST = 2**53
 NUMBERS = (-1, 0, 1, 2, 3, LARGEST - 1, LARGEST, -LARGEST)
@@ -38,14 +28,11 @@ def _drawn(random: Random) -> Program:
     kinds = []
     for name in ("k0", "k1", "k2")[: random.randint(1, 3)]:
         fields = random.sample(sorted(FIELDS), random.randint(1, 4))
-        kinds.append(
-            Kind(name, tuple(Field(f, FIELDS[f], optional=random.random() < 0.2) for f in fields))
-        )
+        kinds.append(Kind(name, tuple(Field(f, FIELDS[f], optional=random.random() < 0.2) for f in fields)))
     known = {k.name: [f.name for f in k.fields] for k in kinds}
     # what a derived kind holds is drawn first, so that rules may recur
     derived = {
-        name: random.sample(sorted(FIELDS), random.randint(0, 2))
-        for name in ("d0", "d1", "d2")[: random.randint(0, 3)]
+        name: random.sample(sorted(FIELDS), random.randint(0, 2)) for name in ("d0", "d1", "d2")[: random.randint(0, 3)]
     }
     rules = []
     for number in range(random.randint(1, 6)):
@@ -100,12 +87,7 @@ def _pattern(random, alias, fields, bound, negated):
             tests.append(Test(name, op, random.choice(TEXTS if text else NUMBERS[:6])))
     for _ in range(random.choice((0, 1, 1, 2)) if bound else 0):
         other = random.choice(sorted(bound))
-        pairs = [
-            (own, its)
-            for own in fields[kind]
-            for its in fields[bound[other]]
-            if FIELDS[own] is FIELDS[its]
-        ]
+        pairs = [(own, its) for own in fields[kind] for its in fields[bound[other]] if FIELDS[own] is FIELDS[its]]
         if pairs:
             own, its = random.choice(pairs)
             text = FIELDS[own] is str
@@ -116,9 +98,7 @@ def _pattern(random, alias, fields, bound, negated):
 
 
 def _source(random, name, bound, fields):
-    same = [
-        (alias, f) for alias, kind in bound.items() for f in fields[kind] if FIELDS[f] is FIELDS[name]
-    ]
+    same = [(alias, f) for alias, kind in bound.items() for f in fields[kind] if FIELDS[f] is FIELDS[name]]
     if same and random.random() < 0.85:
         return random.choice(same)
     return random.choice(TEXTS if FIELDS[name] is str else NUMBERS)

@@ -7,17 +7,7 @@ from random import Random
 import pytest
 
 from covenant_rules.compat.inference.explain import why
-from covenant_rules.compat.inference.language import (
-    Field,
-    Join,
-    Kind,
-    Or,
-    Pattern,
-    Program,
-    Rule,
-    Test,
-    Then,
-)
+from covenant_rules.compat.inference.language import Field, Join, Kind, Or, Pattern, Program, Rule, Test, Then
 from covenant_rules.compat.inference.misses import Barred, Failed, Missing, near_misses
 from covenant_rules.compat.inference.session import open_session
 from covenant_rules.compat.inference.structure import branches

@@ -9,17 +9,7 @@ import pytest
 from covenant_rules.compat.inference import checks
 from covenant_rules.compat.inference.checks import check
 from covenant_rules.compat.inference.facts import LARGEST_NUMBER, LONGEST_TEXT
-from covenant_rules.compat.inference.language import (
-    Field,
-    Join,
-    Kind,
-    Or,
-    Pattern,
-    Program,
-    Rule,
-    Test,
-    Then,
-)
+from covenant_rules.compat.inference.language import Field, Join, Kind, Or, Pattern, Program, Rule, Test, Then
 from covenant_rules.compat.inference.session import open_session
 from covenant_rules.text.diagnostics import InferenceError, Span, catalogue
 
@@ -246,11 +236,7 @@ def test_all_faults_at_once():
     """A reader mends a file in one go: every fault of a kind is told, not only the first."""
     found = check(
         Program(
-            KINDS,
-            (
-                Rule("a", (unit(Test("rnk", "==", 1), Test("uid", "==", 1)),)),
-                Rule("b", (Pattern("x", "unti"),)),
-            ),
+            KINDS, (Rule("a", (unit(Test("rnk", "==", 1), Test("uid", "==", 1)),)), Rule("b", (Pattern("x", "unti"),)))
         )
     )
     assert [d.code for d in found] == ["E852", "E853", "E851"]

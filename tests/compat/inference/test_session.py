@@ -119,8 +119,7 @@ def test_all_that_is_wrong_with_a_fact_is_told(session):
 
 
 @pytest.mark.parametrize(
-    ("kind", "fields", "code"),
-    [("unti", {}, "E851"), ("nomination", {"unit": "a"}, "E860"), ("violation", {}, "E866")],
+    ("kind", "fields", "code"), [("unti", {}, "E851"), ("nomination", {"unit": "a"}, "E860"), ("violation", {}, "E866")]
 )
 def test_a_kind_that_is_not_asserted_is_refused(session, kind, fields, code):
     """Only declared kinds are asserted; what rules derive is not."""

@@ -2,16 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.compat.inference.language import (
-    Field,
-    Join,
-    Kind,
-    Pattern,
-    Program,
-    Rule,
-    Test,
-    Then,
-)
+from covenant_rules.compat.inference.language import Field, Join, Kind, Pattern, Program, Rule, Test, Then
 
 UNIT = Kind("unit", (Field("uid", str), Field("rank", int), Field("points", int)))
 REGISTRATION = Kind("registration", (Field("unit", str), Field("title", str)))
@@ -19,20 +10,13 @@ VIOLATION = Kind("violation", (Field("unit", str), Field("note", str, optional=T
 KINDS = (UNIT, REGISTRATION, VIOLATION)
 
 CLEAN = Pattern("v", "violation", (), (Join("unit", "==", "u", "uid"),), negated=True)
-REGISTERED = Pattern(
-    "g", "registration", (Test("title", "==", "cờ thi đua"),), (Join("unit", "==", "u", "uid"),)
-)
+REGISTERED = Pattern("g", "registration", (Test("title", "==", "cờ thi đua"),), (Join("unit", "==", "u", "uid"),))
 FIRST = Pattern("u", "unit", (Test("rank", "==", 1), Test("points", ">=", 900_000)))
 
-ELIGIBLE = Rule(
-    "eligible", (FIRST, REGISTERED, CLEAN), (Then("nomination", (("unit", ("u", "uid")),)),)
-)
+ELIGIBLE = Rule("eligible", (FIRST, REGISTERED, CLEAN), (Then("nomination", (("unit", ("u", "uid")),)),))
 SOLE = Rule(
     "sole",
-    (
-        Pattern("n", "nomination"),
-        Pattern("other", "nomination", (), (Join("unit", "!=", "n", "unit"),), negated=True),
-    ),
+    (Pattern("n", "nomination"), Pattern("other", "nomination", (), (Join("unit", "!=", "n", "unit"),), negated=True)),
     (Then("flag", (("unit", ("n", "unit")), ("title", "cờ thi đua"))),),
 )
 AWARDS = Program(KINDS, (ELIGIBLE, SOLE))

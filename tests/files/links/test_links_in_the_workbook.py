@@ -11,11 +11,7 @@ from attrs import evolve
 import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
-from covenant_rules.office.covenant_xlsx.cell_syntax import (
-    cell_value,
-    facts_from_lines,
-    words_to_ids,
-)
+from covenant_rules.office.covenant_xlsx.cell_syntax import cell_value, facts_from_lines, words_to_ids
 from covenant_rules.office.covenant_xlsx.links import COLUMNS
 
 from .years import award, write
@@ -45,7 +41,14 @@ def typed(tmp_path, *rows):
 
 def test_rows_in_words(tmp_path):
     match = {"kind": "Ghép đơn vị", "from": "Năm trước", "name": "c", "of": "a, b"}
-    group = {"kind": "Lập nhóm", "from": "Năm trước", "name": "Dẫn đầu", "take": "điểm", "is": "từ 89,5 trở lên", "over": "thấp nhất"}
+    group = {
+        "kind": "Lập nhóm",
+        "from": "Năm trước",
+        "name": "Dẫn đầu",
+        "take": "điểm",
+        "is": "từ 89,5 trở lên",
+        "over": "thấp nhất",
+    }
     file = typed(tmp_path, FIGURE | {"over": "bình quân"}, match, SOURCE, group)
     bloc = cr.load(file.parent)
     assert {result.unit: result.total for result in cr.score(bloc)} == {"a": 90, "c": 65}
@@ -107,12 +110,17 @@ def test_next_year_says_that_this_one_has_no_reports(tmp_path, capsys):
 def test_one_column_holds_the_target_of_all_lines_of_a_criterion(tmp_path):
     line = {"with": {"target": "registered", "exceed": "stop"}, "from": {"actual": "x"}}
     lines = [{"award": "core.proportional", **line}, {"bonus": "core.proportional", "points": 5, **line}]
-    criteria = [{"id": "1.1", "title": "Thu", "points": 50, "lines": lines}, {"id": "1.10", "title": "Chi", "points": 50, "like": "1.1"}]
+    criteria = [
+        {"id": "1.1", "title": "Thu", "points": 50, "lines": lines},
+        {"id": "1.10", "title": "Chi", "points": 50, "like": "1.1"},
+    ]
     contents = [{"id": "1", "title": "Một", "points": 100, "criteria": criteria}]
     file = as_workbook(write(tmp_path / "2025", {"a": 40}, contents=contents), "--lang", "vi")
     book = openpyxl.load_workbook(file)
     units = book["Đơn vị"]
-    assert [units["B2"].value, units["C2"].value] == [f"Chỉ tiêu {criterion}: Tỷ lệ, tính bằng %, tối thiểu" for criterion in ("1.1", "1.10")]
+    assert [units["B2"].value, units["C2"].value] == [
+        f"Chỉ tiêu {criterion}: Tỷ lệ, tính bằng %, tối thiểu" for criterion in ("1.1", "1.10")
+    ]
     for cell, value in {"B3": 80, "C2": "chi tieu 1.10 (%)", "C3": "62,5", "O2": "Chỉ tiêu 9", "O3": 1}.items():
         units[cell] = value
     book.save(file)
@@ -125,12 +133,24 @@ def test_one_column_holds_the_target_of_all_lines_of_a_criterion(tmp_path):
     ("key", "text", "expected"),
     [
         ("with", "chỉ tiêu: Đăng kí", {"target": "registered"}),
-        ("ranking.tie_breakers", "Điểm nội dung A\nít điểm trừ hơn\nnhiều điểm trừ hơn", [{"points": "A"}, "penalty", "nhiều điểm trừ hơn"]),
+        (
+            "ranking.tie_breakers",
+            "Điểm nội dung A\nít điểm trừ hơn\nnhiều điểm trừ hơn",
+            [{"points": "A"}, "penalty", "nhiều điểm trừ hơn"],
+        ),
         ("more", "tỷ lệ thông qua: trên 50%\ntỷ lệ dự họp: ít nhất 2/3", {"passes": "> 50%", "quorum/share": ">= 2/3"}),
         ("when", "đã được các năm trước: Cờ, 2 năm liền", [{"earlier": {"award": "Cờ", "running": "2"}}]),
-        ("when", "không phải: đã được các năm trước: Cờ 3 lần trong 5 năm", [{"not": {"earlier": {"award": "Cờ", "times": "3", "within": "5"}}}]),
+        (
+            "when",
+            "không phải: đã được các năm trước: Cờ 3 lần trong 5 năm",
+            [{"not": {"earlier": {"award": "Cờ", "times": "3", "within": "5"}}}],
+        ),
         ("groups", "Văn phòng: A, B\nTrống: không có", {"Văn phòng": ["A", "B"], "Trống": []}),
-        ("ballots", "có mặt: 9 người\na: 3 phiếu\nb: 6/9\nc: 1/2", {"present": "9", "votes": {"a": "3", "b": "6", "c": "1/2"}}),
+        (
+            "ballots",
+            "có mặt: 9 người\na: 3 phiếu\nb: 6/9\nc: 1/2",
+            {"present": "9", "votes": {"a": "3", "b": "6", "c": "1/2"}},
+        ),
     ],
 )
 def test_cells_as_officials_word_them(key, text, expected):
@@ -140,7 +160,9 @@ def test_cells_as_officials_word_them(key, text, expected):
 
 def test_next_year_says_that_history_needs_dates(tmp_path, capsys):
     covenant = write(tmp_path / "2025", {"a": 1}) / "covenant.yaml"
-    covenant.write_text(model.to_yaml(evolve(model.read(model.Covenant, covenant), year=model.Dates())), encoding="utf-8")
+    covenant.write_text(
+        model.to_yaml(evolve(model.read(model.Covenant, covenant), year=model.Dates())), encoding="utf-8"
+    )
     assert run(["next-year", str(covenant), "--out", str(tmp_path / "2026")]) == 0
     assert "W457" in capsys.readouterr().err
 
@@ -158,4 +180,8 @@ def test_posts_and_groups_stand_beside_each_person(tmp_path):
     nam, lan = bloc.registrations[-2:]
     assert (nam.posts["t3"], nam.posts["t4"], lan.posts["t1"]) == ("chuyen-mon", "lanh-dao", "lanh-dao")
     groups = bloc.awards.year.groups
-    assert (groups["van-phong"][-1], groups["om-dau-thai-san"], groups["Tổ mới"]) == ("anh-nam", ("b6", "anh-nam"), ("chi-lan",))
+    assert (groups["van-phong"][-1], groups["om-dau-thai-san"], groups["Tổ mới"]) == (
+        "anh-nam",
+        ("b6", "anh-nam"),
+        ("chi-lan",),
+    )

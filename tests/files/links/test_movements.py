@@ -76,7 +76,9 @@ def test_a_workbook_keeps_the_key(root, language):
 )
 def test_the_next_year_keeps_only_a_running_movement(root, capsys, days, runs_on, in_excel):
     replace(root / "dot-2026/covenant.yaml", DAYS, days)
-    replace(root / "2026/links.yaml", "figures:", "groups:\n  best: {from: dot, take: award, of: certificate}\nfigures:")
+    replace(
+        root / "2026/links.yaml", "figures:", "groups:\n  best: {from: dot, take: award, of: certificate}\nfigures:"
+    )
     replace(root / "2026/awards.yaml", "{rank: 1}", "{rank: 1}, {group: best}")
     if in_excel:
         as_workbook(root / "2026")

@@ -18,7 +18,12 @@ from covenant_rules.text.language import words
 
 from .years import parts, titled, totals, warned
 
-FILLING = {"title": "Đúng hạn năm 2025", "rule": "core.target_met", "with": {"target": 75, "better": "higher"}, "from": {"actual": "x"}}
+FILLING = {
+    "title": "Đúng hạn năm 2025",
+    "rule": "core.target_met",
+    "with": {"target": 75, "better": "higher"},
+    "from": {"actual": "x"},
+}
 
 
 @pytest.fixture
@@ -26,7 +31,9 @@ def old():
     """A year with a slot, a newcomer, a guest, and a commune that ends."""
     facts = {"groups": {"north": ["An Bình", "Cẩm Sơn"]}, "staff": {"Cẩm Sơn": 9, "a": 5}}
     values = parts({"a": 90, "new": 80, "guest": 70, "gone": 60}, facts=facts)
-    values["path"]["contents"][0]["criteria"] = [{"id": "1.1", "title": "X", "points": 100, "registered": {"unfilled": "pending"}}]
+    values["path"]["contents"][0]["criteria"] = [
+        {"id": "1.1", "title": "X", "points": 100, "registered": {"unfilled": "pending"}}
+    ]
     for unit in values["registrations"]["units"]:
         unit["slots"] = {"1.1": FILLING}
     return titled(
@@ -57,7 +64,9 @@ def test_what_belongs_to_one_year_stays_behind(old):
     assert warned(bloc) == ["W410", "W410"]
 
 
-@pytest.mark.parametrize(("year", "last_day", "due", "end"), [(2027, 28, "2028-02-28", "2028-02-29"), (2028, 29, "2029-02-28", "2029-02-28")])
+@pytest.mark.parametrize(
+    ("year", "last_day", "due", "end"), [(2027, 28, "2028-02-28", "2028-02-29"), (2028, 29, "2029-02-28", "2029-02-28")]
+)
 def test_a_deadline_keeps_its_day_and_a_year_its_last_month(year, last_day, due, end):
     day = f"{year}-02-{last_day}"
     values = parts({"a": 1}, year=year, registration_due=day)
@@ -108,10 +117,7 @@ def test_the_target_of_a_ready_criterion_is_registered_anew(ready, setting, othe
     new = cr.next_year(source)
     left_behind, kept = listed(source, new)
 
-    assert new["registrations"]["units"][0]["slots"]["1.1"]["with"] == {
-        setting: "registered",
-        **others,
-    }
+    assert new["registrations"]["units"][0]["slots"]["1.1"]["with"] == {setting: "registered", **others}
     assert "targets in slots: a" in left_behind
     assert "targets in slots" not in kept
     covenant = new.pop("covenant")
@@ -123,43 +129,23 @@ def test_the_target_of_a_ready_criterion_is_registered_anew(ready, setting, othe
 def test_a_target_that_cannot_be_left_open_is_kept_and_listed():
     """A share of nothing counts as the target here, and that must be a number."""
     sector = Sector("thu", vi="Thử", en="Trial", api=1)
-    share = {
-        "ratio": {"of": "x", "to": "x", "if_zero": "$target"},
-        "low": 0,
-        "high": 100,
-        "capped": True,
-    }
-    line = {
-        "award": "core.target_met",
-        "with": {"target": "$target", "better": "higher"},
-        "from": {"actual": share},
-    }
-    sector.criterion(
-        "share", vi="Tỷ lệ", en="Share", source=Citation("Quyết định 1", read="text"), lines=[line]
-    )
+    share = {"ratio": {"of": "x", "to": "x", "if_zero": "$target"}, "low": 0, "high": 100, "capped": True}
+    line = {"award": "core.target_met", "with": {"target": "$target", "better": "higher"}, "from": {"actual": share}}
+    sector.criterion("share", vi="Tỷ lệ", en="Share", source=Citation("Quyết định 1", read="text"), lines=[line])
     registry = cr.Registry.of(sector)
     source = with_slot({"use": "thu.share", "with": {"target": 80}}, registry)
     new = cr.next_year(source)
 
     assert "targets in slots: a" in listed(source, new)[1]
     bloc = cr.load(
-        new.pop("covenant"),
-        **new,
-        registry=registry,
-        reports=[{"unit": "a", "x": 0}],
-        sources={"last-year": source},
+        new.pop("covenant"), **new, registry=registry, reports=[{"unit": "a", "x": 0}], sources={"last-year": source}
     )
     assert totals(bloc) == {"a": 100}
 
 
 @pytest.mark.parametrize(
     ("stages", "is_clear"),
-    [
-        ("self appraised", True),
-        ("head self council", True),
-        ("half_year self", True),
-        ("head second", False),
-    ],
+    [("self appraised", True), ("head self council", True), ("half_year self", True), ("head second", False)],
 )
 def test_the_new_folder_loads_after_several_stages(tmp_path, stages, is_clear):
     values = parts({"a": 90})
@@ -191,15 +177,31 @@ def test_a_kept_target_is_listed_whatever_its_setting_is_called():
 def titles_of_next_year(award, ballot):
     """Return the titles in the copy of a year 2025 that has a vote on an award, a report and an election."""
     values = parts({"a": 90, "b": 80})
-    vote = {"members": 2, "denominator": "members", "passes": "> 1/2", "manner": "secret", "written": False, "quorum": {"share": "none"}}
+    vote = {
+        "members": 2,
+        "denominator": "members",
+        "passes": "> 1/2",
+        "manner": "secret",
+        "written": False,
+        "quorum": {"share": "none"},
+    }
     values["awards"] |= {
         "awards": [{"id": "co", "title": award, "when": [{"passed": "xet"}], "quota": {"at_most": "none"}}],
-        "elections": [{"id": "truong", "title": "Khối trưởng năm 2026", "ballot": "bau", "seats": 1, "ties": "undecided"}],
-        "ballots": [{"id": "xet", "title": ballot, **vote}, {"id": "bau", "title": {"vi": "Bầu Khối trưởng năm 2026", "en": "Vote for 2026"}, **vote}],
+        "elections": [
+            {"id": "truong", "title": "Khối trưởng năm 2026", "ballot": "bau", "seats": 1, "ties": "undecided"}
+        ],
+        "ballots": [
+            {"id": "xet", "title": ballot, **vote},
+            {"id": "bau", "title": {"vi": "Bầu Khối trưởng năm 2026", "en": "Vote for 2026"}, **vote},
+        ],
         "reports": [{"id": "bc", "title": "Báo cáo năm 2025", "due": "2025-12-10"}],
     }
     awards = cr.next_year(cr.load(**values))["awards"]
-    return {entry["id"]: entry["title"] for section in ("awards", "elections", "ballots", "reports") for entry in awards[section]}
+    return {
+        entry["id"]: entry["title"]
+        for section in ("awards", "elections", "ballots", "reports")
+        for entry in awards[section]
+    }
 
 
 def test_next_years_ballots_have_next_years_titles():
@@ -212,7 +214,9 @@ def test_next_years_ballots_have_next_years_titles():
     }
 
 
-@pytest.mark.parametrize("title", ["Cờ giai đoạn 2021-2025", "Cờ theo Luật năm 2025", "Cờ theo Nghị định 152/2025", "Cờ"])
+@pytest.mark.parametrize(
+    "title", ["Cờ giai đoạn 2021-2025", "Cờ theo Luật năm 2025", "Cờ theo Nghị định 152/2025", "Cờ"]
+)
 def test_a_title_keeps_the_year_of_a_law_or_of_a_longer_span(title):
     titles = titles_of_next_year(title, f"Bình xét {title}")
 

@@ -31,11 +31,21 @@ def write_year(folder, elected=None, facts=None, **covenant_keys):
     ballots = {f"vote-{office}": {"present": 4, "votes": {unit: 4}} for office, unit in (elected or {}).items()}
     values = parts(dict.fromkeys(UNITS, 50), facts={"ballots": ballots, **(facts or {})}, **covenant_keys)
     values["registrations"]["units"] = [{"unit": unit, "title": title} for unit, title in UNITS.items()]
-    vote = {"members": 4, "denominator": "members", "passes": "> 50 %", "manner": "open", "written": False, "quorum": {"share": "none"}}
+    vote = {
+        "members": 4,
+        "denominator": "members",
+        "passes": "> 50 %",
+        "manner": "open",
+        "written": False,
+        "quorum": {"share": "none"},
+    }
     titles = {"head": "Khối trưởng năm 2026", "deputy": "Khối phó năm sau"}
-    values["awards"]["ballots"] = [{"id": f"vote-{office}", "title": f"Bầu {title}", **vote} for office, title in titles.items()]
+    values["awards"]["ballots"] = [
+        {"id": f"vote-{office}", "title": f"Bầu {title}", **vote} for office, title in titles.items()
+    ]
     values["awards"]["elections"] = [
-        {"id": office, "title": title, "ballot": f"vote-{office}", "seats": 1, "ties": "undecided"} for office, title in titles.items()
+        {"id": office, "title": title, "ballot": f"vote-{office}", "seats": 1, "ties": "undecided"}
+        for office, title in titles.items()
     ]
     folder.mkdir()
     for name, key in {"covenant": "path", "registrations": "registrations", "awards": "awards"}.items():
@@ -137,7 +147,9 @@ def test_the_signers_stay_only_with_the_same_officers(tmp_path, capsys, elected,
     assert (read_office(new).signer.name is not None) == is_copied
 
 
-@pytest.mark.parametrize("name", [" An", " 'An'", " {vi: An, en: An}", "\n    vi: An\n    en: An", " >\n    An\n    Bình", ""])
+@pytest.mark.parametrize(
+    "name", [" An", " 'An'", " {vi: An, en: An}", "\n    vi: An\n    en: An", " >\n    An\n    Bình", ""]
+)
 @pytest.mark.parametrize("line_end", ["\n", "\r\n"])
 def test_a_name_is_emptied_however_it_is_written(tmp_path, name, line_end):
     text = f"\ufeffname: Khối 1\nsigner:\n  name:{name}\n  title: Trưởng\nplace: Huế\n".replace("\n", line_end)
@@ -150,7 +162,10 @@ def test_a_name_is_emptied_however_it_is_written(tmp_path, name, line_end):
     [
         ("signer:\n  name: An\t# since May\n", 'signer:\n  name: ""\t# since May\n'),
         ("place: Huế\t\nsigner:\n  name:\tAn\n", 'place: Huế\t\nsigner:\n  name:\t""\n'),
-        ("signer:\n  name:\n    vi: An\n    en: An\n# seat\nplace: Huế\n", 'signer:\n  name:\n    ""\n# seat\nplace: Huế\n'),
+        (
+            "signer:\n  name:\n    vi: An\n    en: An\n# seat\nplace: Huế\n",
+            'signer:\n  name:\n    ""\n# seat\nplace: Huế\n',
+        ),
     ],
 )
 def test_tabs_and_comments_stay_beside_an_emptied_name(text, emptied):

@@ -25,19 +25,33 @@ SECOND_YEAR = {
     # 500 is a rise from 400; 771 is 11.07 % below 867, against a target of 11 %.
     "police.fewer_offences": [({"offences": 500, "offences_before": 400}, 0), ({"offences": 771}, 10)],
     # The target is 10 households fewer than 44.
-    "communes.fewer_poor_households": [({"households_poor": 41, "households_poor_before": 44}, 3), ({"households_poor": 36}, 8)],
+    "communes.fewer_poor_households": [
+        ({"households_poor": 41, "households_poor_before": 44}, 3),
+        ({"households_poor": 36}, 8),
+    ],
     # The target is 2 points below 7 %.
-    "districts.poverty_reduction": [({"poverty_rate": "6.6", "poverty_rate_before": 7}, 2), ({"poverty_rate": "5.2"}, 9)],
+    "districts.poverty_reduction": [
+        ({"poverty_rate": "6.6", "poverty_rate_before": 7}, 2),
+        ({"poverty_rate": "5.2"}, 9),
+    ],
     "communes.traffic": TRAFFIC,
     "districts.traffic": TRAFFIC,
 }
 
 
 def bloc_of(fillings, points=10, rule=None):
-    slot = {"id": "1.1", "title": "Chỉ tiêu", "points": str(points), "registered": {"unfilled": "pending", **(rule or {})}}
+    slot = {
+        "id": "1.1",
+        "title": "Chỉ tiêu",
+        "points": str(points),
+        "registered": {"unfilled": "pending", **(rule or {})},
+    }
     content = {"id": "1", "title": "Nhiệm vụ", "points": str(points), "criteria": [slot]}
     units = [{"unit": unit, "title": unit, "slots": {"1.1": filling}} for unit, filling in fillings.items()]
-    return {"covenant": COVENANT | {"edition": "2025", "contents": [content]}, "registrations": {"covenant": "case", "units": units}}
+    return {
+        "covenant": COVENANT | {"edition": "2025", "contents": [content]},
+        "registrations": {"covenant": "case", "units": units},
+    }
 
 
 def load(parts, **more):
@@ -85,7 +99,10 @@ def second_year(**police):
     following = cr.next_year(first)
     if police:
         return following
-    return following | {"registrations": bloc_of({"a": OFFENCES, "b": OFFENCES})["registrations"], "sources": {"last-year": first}}
+    return following | {
+        "registrations": bloc_of({"a": OFFENCES, "b": OFFENCES})["registrations"],
+        "sources": {"last-year": first},
+    }
 
 
 def asked(bloc, unit, stage):
@@ -112,7 +129,9 @@ def test_the_link_of_an_ended_unit_is_left_behind():
     assert [unit.unit for unit in following.registrations] == ["b"]
 
 
-@pytest.mark.parametrize(("stages", "stage", "warns"), [([], "Sơ kết", True), ([], "final", False), (["half_year"], "half_year", False)])
+@pytest.mark.parametrize(
+    ("stages", "stage", "warns"), [([], "Sơ kết", True), ([], "final", False), (["half_year"], "half_year", False)]
+)
 def test_a_written_link_keeps_its_result_and_warns(stages, stage, warns):
     parts = second_year()
     parts["links"]["figures"]["police.offences_before"]["stages"] = stages

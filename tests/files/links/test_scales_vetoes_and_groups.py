@@ -45,7 +45,9 @@ def test_a_figure_is_converted_or_doubted(there, here, total, codes):
 def test_a_limit_is_not_converted():
     source = cr.load(**with_money("Thu (tỷ đồng)", "0.05", target=2, year=2024))
     links = {"sources": {"s": {}}, "groups": {"leaders": {"from": "s", "take": "figure", "of": "x", "is": "> 40"}}}
-    assert warned(cr.load(**with_money("Thu (triệu đồng)", 1, target=2, awards=[CUP]), links=links, sources={"s": source})) == ["W492"]
+    assert warned(
+        cr.load(**with_money("Thu (triệu đồng)", 1, target=2, awards=[CUP]), links=links, sources={"s": source})
+    ) == ["W492"]
 
 
 @pytest.mark.parametrize(
@@ -81,7 +83,10 @@ def bloc_with(bar, **options):
     return values
 
 
-@pytest.mark.parametrize(("bar", "expected", "reason"), [("veto", "refused", "Bị kỷ luật"), ("disqualified", "refused", "gian lận"), ("open", "open", "Bị kỷ luật")])
+@pytest.mark.parametrize(
+    ("bar", "expected", "reason"),
+    [("veto", "refused", "Bị kỷ luật"), ("disqualified", "refused", "gian lận"), ("open", "open", "Bị kỷ luật")],
+)
 def test_a_bar_follows_a_unit_into_its_province_and_its_record(bar, expected, reason):
     sources = {"s": cr.load(**bloc_with(bar))}
     province = year({}, links=links_to() | {"units": "s"}, sources=sources)
@@ -132,7 +137,9 @@ def test_a_group_needs_awards_to_use_it():
 
 
 def test_the_doubts_of_a_source_are_told(tmp_path):
-    write(tmp_path / "bloc", {"a": 90}).joinpath("reports.csv").write_text("unit,x,Nộp chậm\na,90,3\n", encoding="utf-8")
+    write(tmp_path / "bloc", {"a": 90}).joinpath("reports.csv").write_text(
+        "unit,x,Nộp chậm\na,90,3\n", encoding="utf-8"
+    )
     province = cr.load(write(tmp_path / "province", {}, links_to({"path": "../bloc"}) | {"units": "s"}))
     (warning,) = [warning for warning in province.warnings if warning.affects_results]
     assert (warning.code, "Nộp chậm" in warning.message("en")) == ("W495", True)
@@ -173,10 +180,14 @@ def test_the_report_compares_the_same_units_in_the_same_multiplier(title, figure
     now = with_money("Thu (nghìn đồng)", 50)
     for values, ids in ((before, "ab"), (now, "ba")):
         names = ("Xã An Bình", "Xã Bình Minh")
-        values["registrations"]["units"] = [{"unit": unit, "title": name} for unit, name in zip(ids, names, strict=True)]
+        values["registrations"]["units"] = [
+            {"unit": unit, "title": name} for unit, name in zip(ids, names, strict=True)
+        ]
         values["reports"] = [values["reports"][0] | {"unit": ids[0]}, {"unit": ids[1], "x": 0}]
     papers = cr.papers(cr.score(cr.load(**now)), previous=cr.score(cr.load(**before)), language="en")
-    text = "".join(ElementTree.fromstring(ZipFile(BytesIO(papers["bao-cao-tong-ket.docx"])).read("word/document.xml")).itertext())
+    text = "".join(
+        ElementTree.fromstring(ZipFile(BytesIO(papers["bao-cao-tong-ket.docx"])).read("word/document.xml")).itertext()
+    )
     assert "+49.96" in text
     assert ("last year" in text and "(40)" in text) == growth, text
 

@@ -34,27 +34,13 @@ def award_counts(province):
 def test_the_demo(tmp_path, capsys):
     assert run(["demo", "province", "--lang", "en", "--out", str(tmp_path / "demo.html")]) == 0
     printed = " ".join(capsys.readouterr().out.split())
-    for text in (
-        "made up",
-        "986.25",
-        "892.5",
-        "98.63",
-        "flag of the Government",
-        "two years running",
-        "is taken from",
-    ):
+    for text in ("made up", "986.25", "892.5", "98.63", "flag of the Government", "two years running", "is taken from"):
         assert text in printed
 
 
 def test_one_figure_reaches_the_province_and_verify_notices(province, capsys):
     before = cr.score(cr.load(province / COUNCIL))
-    assert [award.unit for award in cr.conclude(before).awards] == [
-        "cong-an-tinh",
-        "p1",
-        "p2",
-        "p3",
-        "p4",
-    ]
+    assert [award.unit for award in cr.conclude(before).awards] == ["cong-an-tinh", "p1", "p2", "p3", "p4"]
     assert award_counts(province) == {"collectives": 4, "people": 4, "non_leaders": 3}
     assert cr.papers(before)["tong-hop.docx"].startswith(b"PK")
     record = province / "record.json"
@@ -77,9 +63,7 @@ def test_next_year_takes_its_baseline_from_the_folder_or_its_record(province, ca
     new = province / "cum-1/2018"
     assert run(["next-year", str(old), "--out", str(new)]) == 0
     from_folder = cr.load(new).links
-    assert from_folder.figures["an-bien"]["districts.poverty_rate_before"].value.exact == Fraction(
-        "6.95"
-    )
+    assert from_folder.figures["an-bien"]["districts.poverty_rate_before"].value.exact == Fraction("6.95")
     (new / "2017.json").write_bytes(cr.record(cr.load(old)))
     edit(new / "links.yaml", "../2017-illustration", "2017.json")
     assert cr.load(new).links == from_folder
@@ -96,9 +80,7 @@ def test_a_workbook_holds_the_links(province):
     assert cr.conclude(cr.score(bloc)).of("an-bien") == ("emulation_flag", "leader_again")
 
 
-@pytest.mark.parametrize(
-    ("results", "expected"), [("65", "hoan-thanh-tot"), ("30", "hoan-thanh"), ("", None)]
-)
+@pytest.mark.parametrize(("results", "expected"), [("65", "hoan-thanh-tot"), ("30", "hoan-thanh"), ("", None)])
 def test_a_head_follows_the_class_of_the_body(tmp_path, results, expected):
     """Decree 335/2025, Article 20.6."""
     decree = copytree(SPECS / "nghi-dinh-335/2026", tmp_path / "2026")
@@ -109,9 +91,7 @@ def test_a_head_follows_the_class_of_the_body(tmp_path, results, expected):
 def test_next_year_never_keeps_the_path_of_an_old_source(tmp_path):
     decree = copytree(SPECS / "nghi-dinh-335/2026", tmp_path / "2026")
     assert run(["next-year", str(decree / "cong-chuc"), "--out", str(decree / "new")]) == 0
-    assert [
-        problem.code for problem in cr.check(decree / "new") if problem.code.startswith("E")
-    ] == ["E451"]
+    assert [problem.code for problem in cr.check(decree / "new") if problem.code.startswith("E")] == ["E451"]
     for name in ("to-chuc", "cong-chuc"):
         assert run(["next-year", str(decree / name), "--out", str(tmp_path / "2027" / name)]) == 0
     assert cr.load(tmp_path / "2027/cong-chuc").sources["to-chuc"].covenant.edition == "2027"

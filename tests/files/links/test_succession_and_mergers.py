@@ -44,7 +44,18 @@ def holders(bloc, name):
         ({"a": AN_BINH}, {BINH_MINH: []}, {"a": 60}, []),
         ({"a": AN_BINH, "c": BINH_MINH, "d": BINH_MINH}, {}, {"a": 60, "c": None, "d": None}, ["W452", "W486"]),
     ],
-    ids=["spelt anew", "swapped", "swapped and promoted", "confirmed", "shifted", "renamed", "rename confirmed", "gone", "ended", "namesakes"],
+    ids=[
+        "spelt anew",
+        "swapped",
+        "swapped and promoted",
+        "confirmed",
+        "shifted",
+        "renamed",
+        "rename confirmed",
+        "gone",
+        "ended",
+        "namesakes",
+    ],
 )
 def test_figures_follow_the_unit(titles, match, expected, codes):
     bloc = this_year(links_to({"match": match}), titles)
@@ -56,7 +67,10 @@ def test_groups_and_history_follow_the_same_table():
     titles = {"a": CAM_SON, "b": AN_BINH, "c": BINH_MINH}
     bloc = this_year(links, titles, figure=50, awards=[AGAIN, award("member", {"group": "best"})])
     assert holders(bloc, "again") == holders(bloc, "member") == ["b"]
-    assert sorted(warning.span.path for warning in bloc.warnings if warning.code == "W452") == ["earlier", "groups.best"]
+    assert sorted(warning.span.path for warning in bloc.warnings if warning.code == "W452") == [
+        "earlier",
+        "groups.best",
+    ]
 
 
 def test_a_namesake_in_another_bloc_is_not_taken():
@@ -89,7 +103,9 @@ def test_a_unit_cannot_both_go_on_and_be_absorbed():
     assert "W490" in warned(this_year(links_to({"mergers": True}, take="figure", of="x"), titles, measures=SUMMED))
 
 
-@pytest.mark.parametrize(("match", "again", "codes"), [({}, [], ["W488"]), ({"b": "b"}, [], []), ({"b": ["a", "b"]}, ["b"], [])])
+@pytest.mark.parametrize(
+    ("match", "again", "codes"), [({}, [], ["W488"]), ({"b": "b"}, [], []), ({"b": ["a", "b"]}, ["b"], [])]
+)
 def test_the_awards_of_an_absorbed_unit_pass_on_only_by_match(match, again, codes):
     links = {"sources": {"s": {"match": match}}, "earlier": "s"}
     bloc = this_year(links, {"b": {"title": BINH_MINH, "merged_from": ["a"]}}, figure=50, awards=[AGAIN])
@@ -122,7 +138,9 @@ def test_renumbered_people_keep_their_awards():
     merit = award("merit", {"not": {"leader": True}}, to="people")
     again = award("again", {"earlier": {"award": "merit", "within": 1}}, to="people")
     source = last_year(awards=[merit, again], facts=facts("Lê An", "Vũ Bình") | {"earlier": []})
-    bloc = this_year(HISTORY, {"a": AN_BINH, "b": BINH_MINH}, source, 50, awards=[merit, again], facts=facts("Vũ Bình", "Lê An"))
+    bloc = this_year(
+        HISTORY, {"a": AN_BINH, "b": BINH_MINH}, source, 50, awards=[merit, again], facts=facts("Vũ Bình", "Lê An")
+    )
     assert (holders(bloc, "again"), warned(bloc)) == (["p1"], ["W484"])
 
 
@@ -175,7 +193,9 @@ def test_history_follows_a_unit_through_a_new_name_and_a_merger():
     merged = {"unit": "cd", "title": "CD", "merged_from": ["c", "d"]}
     years = [year({"a": 90, "b": 80, "c": 70, "d": 60}, awards=awards, facts={"earlier": []})]
     years.append(following(years[-1], {"new-a": 90, "b": 60, "c": 80, "d": 70}, list(units.values()), {"new-a": "a"}))
-    years.append(following(years[-1], {"new-a": 80, "b": 60, "cd": 90}, [units["new-a"], units["b"], merged], {"cd": ["c", "d"]}))
+    years.append(
+        following(years[-1], {"new-a": 80, "b": 60, "cd": 90}, [units["new-a"], units["b"], merged], {"cd": ["c", "d"]})
+    )
     years.append(following(years[-1], {"new-a": 90, "b": 60, "cd": 80}))
     years.append(following(years[-1], {"new-a": 60, "b": 90, "cd": 80}))
     assert [{award.name: award.unit for award in cr.conclude(cr.score(bloc)).awards} for bloc in years] == [
@@ -210,7 +230,11 @@ def test_a_dissolved_commune_joins_no_province_and_lowers_no_share():
     sources = {"s": cr.load(**source)}
     links = links_to({"match": {"body": "all"}}, take="class", of="good", over="percent") | {"units": "s"}
     record = cr.record(year({"body": None}, links=links, sources=sources))
-    assert {result.unit: result.total for result in cr.verify(record, sources=sources).standings} == {"a": 100, "body": 50, "b": 0}
+    assert {result.unit: result.total for result in cr.verify(record, sources=sources).standings} == {
+        "a": 100,
+        "body": 50,
+        "b": 0,
+    }
 
 
 def test_a_unit_that_its_bloc_does_not_rank_keeps_no_rank_open():

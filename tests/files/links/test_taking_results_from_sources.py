@@ -119,7 +119,9 @@ GROUP = {"sources": {"s": {}}, "groups": {"g": {"from": "s", "take": "award", "o
 )
 def test_mistakes_are_named(source, code, links, options):
     standings = cr.score(source)
-    problems = cr.check(**parts(**{"figures": {"b": None}, **options}), links=links, sources={"s": standings, "t": standings})
+    problems = cr.check(
+        **parts(**{"figures": {"b": None}, **options}), links=links, sources={"s": standings, "t": standings}
+    )
     problem = next(problem for problem in problems if problem.code == code)
     assert problem.span is not None
     assert "{" not in problem.message("vi") + problem.help("en")
@@ -144,9 +146,14 @@ def test_the_share_of_non_leaders_is_computed_and_checked(source):
     share = {"title": "Tỷ lệ", "from": {"ratio": {"of": "part", "to": "whole", "if_zero": 0}, "low": 0, "high": 100}}
 
     def province(**among):
-        figures = {name: {"from": "s", "take": "award", "of": "medal", "among": who, "over": "sum"} for name, who in among.items()}
+        figures = {
+            name: {"from": "s", "take": "award", "of": "medal", "among": who, "over": "sum"}
+            for name, who in among.items()
+        }
         links = {"sources": {"s": ALL}, "figures": figures}
-        return year({"b": None}, links=links, sources={"s": source}, measures={"part": count, "whole": count, "x": share})
+        return year(
+            {"b": None}, links=links, sources={"s": source}, measures={"part": count, "whole": count, "x": share}
+        )
 
     assert cr.score(province(part="non_leaders", whole="people"))["b"].total == Fraction("66.67")
     assert "W650" in {warning.code for warning in province(part="people", whole="leaders").warnings}
@@ -166,9 +173,18 @@ def test_missing_sources_and_cycles(tmp_path):
 
 def test_a_body_takes_the_points_of_people_who_take_its_class(tmp_path):
     write(tmp_path / "body", {"b": None}, links_to({"path": "../people", **ALL}, over="mean"))
-    links = {"sources": {"s": {"path": "../body", "match": {"head": "b"}}}, "groups": {"g": {"from": "s", "take": "class", "of": "good"}}}
+    links = {
+        "sources": {"s": {"path": "../body", "match": {"head": "b"}}},
+        "groups": {"g": {"from": "s", "take": "class", "of": "good"}},
+    }
     for clerk, expected in ((10, "given"), (9, "refused"), (None, "open")):
-        people = write(tmp_path / "people", {"head": 90, "clerk": clerk}, links, awards=[award("q", {"group": "g"})], facts={"groups": {"g": []}})
+        people = write(
+            tmp_path / "people",
+            {"head": 90, "clerk": clerk},
+            links,
+            awards=[award("q", {"group": "g"})],
+            facts={"groups": {"g": []}},
+        )
         assert state(cr.load(people), "q", "head") == expected
     body = cr.load(tmp_path / "body")
     assert not cr.verify(cr.record(body), sources={"s": cr.record(body.sources["s"].bloc)}).warnings
@@ -202,7 +218,11 @@ def test_next_year_moves_dates_and_leaves_the_year_behind():
     old["registrations"]["units"][0]["signed"] = "2027-01-05"
     old["registrations"]["units"][1]["active"] = {"to": "2027-06-30"}
     new = cr.next_year(cr.load(**old))
-    assert [new["covenant"][key] for key in ("edition", "title", "registration_due")] == ["2028", "Khối 2028", "2028-02-28"]
+    assert [new["covenant"][key] for key in ("edition", "title", "registration_due")] == [
+        "2028",
+        "Khối 2028",
+        "2028-02-28",
+    ]
     assert new["registrations"]["units"] == [{"unit": "a", "title": "a"}]
     assert new["awards"]["facts"] == {"people": [], "proposed": {}}
     with pytest.raises(cr.SpecError, match="E476"):

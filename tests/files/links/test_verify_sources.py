@@ -62,7 +62,9 @@ def test_a_source_with_errors_is_not_compared(verify):
     assert (status, "has errors" in printed, "W453" in printed) == (0, True, True)
 
 
-@pytest.mark.parametrize(("figures", "expected"), [({"a": 70}, "the same as"), ({"a": 71}, "E474"), ({"z": 70}, "W453")])
+@pytest.mark.parametrize(
+    ("figures", "expected"), [({"a": 70}, "the same as"), ({"a": 71}, "E474"), ({"z": 70}, "W453")]
+)
 def test_an_auditor_has_only_records(verify, monkeypatch, figures, expected):
     Path("far/audit").mkdir(parents=True)
     monkeypatch.chdir("far/audit")

@@ -43,7 +43,11 @@ def test_a_sum_over_several_levels_is_refused_and_not_cut(other):
 
 def test_they_follow_the_reports_of_each_stage():
     bloc = year(dict.fromkeys(("head", "a", "b")), links=own({"head": "all"}, over="mean"))
-    rows = [{"unit": "a", "stage": "self", "x": 90}, {"unit": "b", "stage": "self", "x": 70}, {"unit": "a", "stage": "final", "x": 50}]
+    rows = [
+        {"unit": "a", "stage": "self", "x": 90},
+        {"unit": "b", "stage": "self", "x": 70},
+        {"unit": "a", "stage": "final", "x": 50},
+    ]
     bloc = cr.with_frame(bloc, rows)
     assert cr.score_unit(bloc, "head", stage="self").total.exact == 80
     assert cr.score_unit(bloc, "head").total == cr.Interval.of(25, 75)

@@ -1,6 +1,5 @@
 """Small years whose total is their one figure `x`, so that expected values can be read off."""
 
-
 from tests.support.years import core
 
 import covenant_rules as cr
@@ -51,12 +50,19 @@ def links_to(source=None, **link):
 def write(folder, figures, links=None, **options):
     values = parts(figures, **options)
     folder.mkdir(exist_ok=True)
-    files = {"covenant": values["path"], "registrations": values["registrations"], "awards": values["awards"], "links": links}
+    files = {
+        "covenant": values["path"],
+        "registrations": values["registrations"],
+        "awards": values["awards"],
+        "links": links,
+    }
     for name, content in files.items():
         if content:
             (folder / f"{name}.yaml").write_text(to_yaml_text(content), encoding="utf-8")
     if values["reports"]:
-        (folder / "reports.csv").write_text("unit,x\n" + "".join("{unit},{x}\n".format(**row) for row in values["reports"]))
+        (folder / "reports.csv").write_text(
+            "unit,x\n" + "".join("{unit},{x}\n".format(**row) for row in values["reports"])
+        )
     return folder
 
 

@@ -17,7 +17,9 @@ def covenant(decimals=3, high=50_000):
         "lanes": model.Measure("Km ngõ", "number", low=0, high=100, decimals=1),
     }
     contents = [model.Content("1", "Nhiệm vụ", 20, [roads, lanes])]
-    return model.Covenant("k", "2026", "Khối", contents=contents, measures=measures, when_missing="pending", **model.USUAL)
+    return model.Covenant(
+        "k", "2026", "Khối", contents=contents, measures=measures, when_missing="pending", **model.USUAL
+    )
 
 
 def about_marks(warnings):

@@ -17,7 +17,9 @@ SKIPPED = "W614"
 
 
 def load(reports=None):
-    return cr.load(office.COVENANT.encode(), registrations=office.REGISTRATIONS.encode(), reports=reports, registry=CORE)
+    return cr.load(
+        office.COVENANT.encode(), registrations=office.REGISTRATIONS.encode(), reports=reports, registry=CORE
+    )
 
 
 def draw(seed, folder):
@@ -40,7 +42,11 @@ def codes(result):
 def test_files_mappings_and_frames_give_the_clean_reports(seed, tmp_path):
     clean, path, mappings = draw(seed, tmp_path)
     empty = load()
-    for bloc in (load(path), cr.with_frame(empty, mappings), cr.with_frame(empty, pandas.DataFrame(mappings, dtype=object))):
+    for bloc in (
+        load(path),
+        cr.with_frame(empty, mappings),
+        cr.with_frame(empty, pandas.DataFrame(mappings, dtype=object)),
+    ):
         assert bloc.at("final") == clean.at("final")
         assert codes(bloc) == codes(clean)
 

@@ -44,8 +44,7 @@ def load_workbook(covenant, *rows, sheet="Sheet1"):
 def columns(bloc):
     """Return the unit and the stage that each column was read as, from the left."""
     by_total = {
-        cr.score(bloc, stage=report.stage)[report.unit].total: (report.unit, report.stage)
-        for report in bloc.reports
+        cr.score(bloc, stage=report.stage)[report.unit].total: (report.unit, report.stage) for report in bloc.reports
     }
     return [by_total[10 * number] for number in range(1, len(by_total) + 1)]
 
@@ -57,11 +56,7 @@ def columns(bloc):
         ("Xã An Bình", ["Thống nhất"], [(AN_BINH, "agreed")]),
         ("Xã An Bình", ["THỐNG NHẤT"], [(AN_BINH, "agreed")]),
         ("Xã An Bình", ["Tự chấm", "Thống nhất"], [(AN_BINH, "self"), (AN_BINH, "agreed")]),
-        (
-            "Xã Thống Nhất",
-            ["Tự Chấm", "Thống Nhất"],
-            [(THONG_NHAT, "self"), (THONG_NHAT, "agreed")],
-        ),
+        ("Xã Thống Nhất", ["Tự Chấm", "Thống Nhất"], [(THONG_NHAT, "self"), (THONG_NHAT, "agreed")]),
         ("Xã Thống Nhất", ["Thống nhất"], [(THONG_NHAT, "agreed")]),
         ("Xã Thống Nhất", ["Thống Nhất"], [(THONG_NHAT, "final")]),
         ("Xã An Bình", ["An Bình", "Thống Nhất"], [(AN_BINH, "final"), (THONG_NHAT, "final")]),
@@ -77,9 +72,7 @@ def test_one_header_may_have_both(table):
     names = ["An Bình", "", "Thống Nhất", ""]
     bloc = load_workbook(*table("Bảng tổng hợp", names, ["Tự chấm", "Thống nhất"] * 2))
 
-    assert columns(bloc) == [
-        (unit, stage) for unit in (AN_BINH, THONG_NHAT) for stage in ("self", "agreed")
-    ]
+    assert columns(bloc) == [(unit, stage) for unit in (AN_BINH, THONG_NHAT) for stage in ("self", "agreed")]
 
 
 @pytest.mark.parametrize(
@@ -121,6 +114,4 @@ def test_two_columns_of_results_are_both_named():
 def test_a_special_zone_has_a_short_name_unless_another_place_has_it(name, unit):
     titles = {"a": "UBND đặc khu Phú Quốc", "b": "Đặc khu Cô Tô", "c": "Xã Cô Tô"}
 
-    assert UnitNames({key: cr.Text.same(title) for key, title in titles.items()}).matches(name) == (
-        unit,
-    )
+    assert UnitNames({key: cr.Text.same(title) for key, title in titles.items()}).matches(name) == (unit,)

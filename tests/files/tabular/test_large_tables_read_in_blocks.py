@@ -18,7 +18,10 @@ from covenant_rules.files.tabular.cells import Bundle
 from covenant_rules.text.diagnostics import in_file_order
 
 DECREE = Path("specs/nghi-dinh-335/2026/cong-chuc/covenant.yaml")
-UNITS = [{"unit": f"u{n}", "title": f"Nguyễn Văn {name}", "post": "chuyen-mon"} for n, name in enumerate(["An", "Bình", "Cường", "Dũng"])]
+UNITS = [
+    {"unit": f"u{n}", "title": f"Nguyễn Văn {name}", "post": "chuyen-mon"}
+    for n, name in enumerate(["An", "Bình", "Cường", "Dũng"])
+]
 TASK_HEAD = "unit,period,task,coefficient,assigned,done,defects,late"
 
 
@@ -51,7 +54,12 @@ def read_both_ways(monkeypatch):
 
 
 def tasks():
-    return [f"u{unit},t{month},Việc {task},1.5,{10 + unit},9,{task},1" for unit in range(4) for month in (1, 2) for task in range(3)]
+    return [
+        f"u{unit},t{month},Việc {task},1.5,{10 + unit},9,{task},1"
+        for unit in range(4)
+        for month in (1, 2)
+        for task in range(3)
+    ]
 
 
 def marks():
@@ -106,7 +114,17 @@ def test_an_odd_task_is_read_as_ever(line, signed, read_both_ways, tmp_path):
 
 @pytest.mark.parametrize(
     "line",
-    ["u2,1.1@t1,2", "u2,1.4@t1,9", "u2,1.4@t1,2.1", "u2,1.4@t1,", "u2,1.44@t1,2", "u2,1.4@t1,2.000", "u2,work.done@t1,3", "unit,value,measure", "Tổng cộng,,"],
+    [
+        "u2,1.1@t1,2",
+        "u2,1.4@t1,9",
+        "u2,1.4@t1,2.1",
+        "u2,1.4@t1,",
+        "u2,1.44@t1,2",
+        "u2,1.4@t1,2.000",
+        "u2,work.done@t1,3",
+        "unit,value,measure",
+        "Tổng cộng,,",
+    ],
 )
 def test_an_odd_figure_is_read_as_ever(line, signed, read_both_ways, tmp_path):
     lines = marks()
@@ -117,8 +135,21 @@ def test_an_odd_figure_is_read_as_ever(line, signed, read_both_ways, tmp_path):
 @pytest.mark.parametrize(
     "lines",
     [
-        [TASK_HEAD, "u0,t3,Việc 0,1,1,1,0,0", "u2,t1,Việc 0,1,1,1,0,0", "u3,t1,Việc mới,1,1,1,0,0", "u1,t3,Việc 0,1,1,1,0,0"],
-        ["unit,stage,measure,value,note", "u0,,1.4@t1,1,", "u1,self,1.1@t1,1,", "u2,self,1.1@t1,2,minh họa", "u3,,1.4@t1,1,25", "u2,,1.1@t1,1,"],
+        [
+            TASK_HEAD,
+            "u0,t3,Việc 0,1,1,1,0,0",
+            "u2,t1,Việc 0,1,1,1,0,0",
+            "u3,t1,Việc mới,1,1,1,0,0",
+            "u1,t3,Việc 0,1,1,1,0,0",
+        ],
+        [
+            "unit,stage,measure,value,note",
+            "u0,,1.4@t1,1,",
+            "u1,self,1.1@t1,1,",
+            "u2,self,1.1@t1,2,minh họa",
+            "u3,,1.4@t1,1,25",
+            "u2,,1.1@t1,1,",
+        ],
         ["DANH SÁCH NHIỆM VỤ", "STT;Họ và tên;Tháng;Nhiệm vụ;Hệ số;Được giao;Hoàn thành;Sai sót;Trễ hạn;Điện thoại"]
         + [f"{n};{unit['title']};3;Việc;1,5;4;3;0;0;091" for n, unit in enumerate(UNITS, 1)],
     ],
@@ -130,7 +161,9 @@ def test_a_further_file_is_read_as_ever(lines, signed, read_both_ways, tmp_path)
 
 @pytest.mark.parametrize("place", [0, 3, 8], ids=["first", "inner", "last"])
 @pytest.mark.parametrize("filled", [(), (14,), (14, 20)])
-def test_a_column_without_a_name_is_named_and_costs_only_the_units_that_show_it(place, filled, signed, read_both_ways, tmp_path):
+def test_a_column_without_a_name_is_named_and_costs_only_the_units_that_show_it(
+    place, filled, signed, read_both_ways, tmp_path
+):
     rows = [line.split(",") for line in [TASK_HEAD, *tasks()]]
     for number, row in enumerate(rows):
         row.insert(place, "xem lại" if number in filled else "")
@@ -171,8 +204,12 @@ def test_rows_may_stand_in_any_order(registered, signed, read_both_ways, tmp_pat
 @pytest.mark.parametrize("kind", [pl.Float64, pl.Float32, pl.Decimal(9, 3), pl.String])
 @pytest.mark.parametrize("done", ["9", "5.125", None])
 def test_a_frame_of_tasks_is_read_as_ever(kind, done, signed, read_both_ways):
-    frame = pl.read_csv("\n".join([TASK_HEAD, *tasks(), f"u2,t1,Việc 9,2.125,9,{done or ''},0,0"]).encode(), infer_schema=False)
-    frame = frame.with_columns(pl.col("coefficient", "done").cast(kind), pl.col("late").cast(pl.Int8), pl.col("period").cast(pl.Categorical))
+    frame = pl.read_csv(
+        "\n".join([TASK_HEAD, *tasks(), f"u2,t1,Việc 9,2.125,9,{done or ''},0,0"]).encode(), infer_schema=False
+    )
+    frame = frame.with_columns(
+        pl.col("coefficient", "done").cast(kind), pl.col("late").cast(pl.Int8), pl.col("period").cast(pl.Categorical)
+    )
     assert read_both_ways(signed, Given("frame", frame))[1] >= 2
 
 
@@ -187,10 +224,14 @@ def test_batch_sums_more_tasks_than_a_table_may_have_cells(suffix, signed, tmp_p
     monkeypatch.setattr(readers, "LARGE_CSV_BYTES", 0)
     monkeypatch.setattr(readers, "LARGE_FRAME_ROWS", 0)
 
-    assert pl.read_parquet(cr.batch(signed, tmp_path / f"tasks.{suffix}", tmp_path / "out.parquet").out).equals(expected)
+    assert pl.read_parquet(cr.batch(signed, tmp_path / f"tasks.{suffix}", tmp_path / "out.parquet").out).equals(
+        expected
+    )
 
 
-@pytest.mark.parametrize(("module", "limit", "code"), [(long_tables, "MAX_PLAIN_LINES", "E108"), (csv_blocks, "MAX_PLAIN_BYTES", "E106")])
+@pytest.mark.parametrize(
+    ("module", "limit", "code"), [(long_tables, "MAX_PLAIN_LINES", "E108"), (csv_blocks, "MAX_PLAIN_BYTES", "E106")]
+)
 def test_a_file_beyond_the_limits_is_refused(module, limit, code, signed, tmp_path, monkeypatch):
     monkeypatch.setattr(readers, "LARGE_CSV_BYTES", 0)
     monkeypatch.setattr(module, limit, 10)
@@ -210,8 +251,21 @@ def test_years_of_the_shared_strategy_are_read_as_ever(read_both_ways, tmp_path)
     assert bundles > 10
 
 
-@pytest.mark.parametrize(("note", "is_made_up"), [("minh họa", True), ("Minh hoạ: số tạm", True), ("MINH  HOẠ", True), ("Illustrative", True), ("minh chứng", False)])
+@pytest.mark.parametrize(
+    ("note", "is_made_up"),
+    [
+        ("minh họa", True),
+        ("Minh hoạ: số tạm", True),
+        ("MINH  HOẠ", True),
+        ("Illustrative", True),
+        ("minh chứng", False),
+    ],
+)
 def test_a_note_marks_a_figure_as_made_up_in_any_spelling(note, is_made_up):
-    bloc = cr.load(DECREE.read_bytes(), registrations={"covenant": "nghi-dinh-335", "units": UNITS}, reports=[{"unit": "u0", "measure": "1.4@t1", "value": 1, "note": note}])
+    bloc = cr.load(
+        DECREE.read_bytes(),
+        registrations={"covenant": "nghi-dinh-335", "units": UNITS},
+        reports=[{"unit": "u0", "measure": "1.4@t1", "value": 1, "note": note}],
+    )
 
     assert bloc.illustrative is is_made_up

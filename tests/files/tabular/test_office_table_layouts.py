@@ -61,7 +61,10 @@ def errors(reports, more=""):
         ("Tên xã;Chỉ tiêu;Đơn vị;Kết quả\na;thu;Triệu đồng;2", {"thu": 2 * 10**6}),
         ("Đơn vị;Thu ngân sách\nĐVT;Triệu đồng\na;2", {"thu": 2 * 10**6}),
         (f"ĐVT: triệu đồng\nĐơn vị;Thu ngân sách;{CASES}\na;2;3", {"thu": 2 * 10**6, "vu": 3}),
-        ("Đơn vị:;Xã Tân Thạnh\nNội dung;Đơn vị;Chỉ tiêu;Thực hiện\nThu ngân sách;Triệu đồng;9;2\nDiện tích lúa;ha;1;1", {"thu": 2 * 10**6}),
+        (
+            "Đơn vị:;Xã Tân Thạnh\nNội dung;Đơn vị;Chỉ tiêu;Thực hiện\nThu ngân sách;Triệu đồng;9;2\nDiện tích lúa;ha;1;1",
+            {"thu": 2 * 10**6},
+        ),
         (f"ỦY BAN NHÂN DÂN\nXÃ TÂN THẠNH\nChỉ tiêu;Số liệu\n{CASES};3", {"vu": 3}),
         (f"Chỉ tiêu;Xã Tân Thạnh;;Tổng\n;Kế hoạch;Kết quả;\n{CASES};9;3;3", {"vu": 3}),
         ("Đơn vị;vu\na;3\n\nBảng 2\nĐơn vị;thu\na;7", {"vu": 3, "thu": 7}),
@@ -91,7 +94,14 @@ def test_a_table_with_one_meaning_is_read(table, expected):
         (as_xlsx([["unit", "vu"], ["a", 3], ["b"]], ["B2:B3"]), "E919 Sheet1!B3"),
         (as_xlsx([["unit", "vu"], ["a", "=1+2"]]), "E917 Sheet1!B2"),
         (as_xlsx([["unit", "vu"], ["a", ("0", 2.5)]]), "E157 Sheet1!B2"),
-        (zipped({"content.xml": '<table><table-row number-rows-repeated="999999999"><table-cell><p>x</p></table-cell></table-row></table>'}), "E904 1:1"),
+        (
+            zipped(
+                {
+                    "content.xml": '<table><table-row number-rows-repeated="999999999"><table-cell><p>x</p></table-cell></table-row></table>'
+                }
+            ),
+            "E904 1:1",
+        ),
     ],
     ids=lambda value: value if isinstance(value, str) else "file",
 )
@@ -125,7 +135,11 @@ def test_stages_are_matched_by_title():
 
 @pytest.mark.parametrize(
     ("cell", "expected", "warnings"),
-    [(("0.0_%", 9.5), "9.5", []), (("General", "=191/2", 95.5), "95.5", []), (("0.00%", "=796/867", 796 / 867), "91.81", ["W163"])],
+    [
+        (("0.0_%", 9.5), "9.5", []),
+        (("General", "=191/2", 95.5), "95.5", []),
+        (("0.00%", "=796/867", 796 / 867), "91.81", ["W163"]),
+    ],
 )
 def test_a_number_cell_counts_as_it_shows(cell, expected, warnings):
     bloc = load(as_xlsx([["unit", "ho_so", "note"], ["a", cell, "\uf02d một\r\nhai"]]))
@@ -193,7 +207,12 @@ def test_a_generator_is_not_read_twice():
 def test_mistakes_of_all_files_come_at_once_and_nothing_is_written(tmp_path, capsys):
     (tmp_path / "covenant.yaml").write_text(COVENANT, "utf-8")
     (tmp_path / "reports").mkdir()
-    files = {"a.xlsx": b"damaged", "b.xlsx": as_xlsx([["unit", "vu"], ["b", "ba"]]), "c.csv": b"unit,vu\nc,-1", "d.csv": b"unit,vu\nd,1"}
+    files = {
+        "a.xlsx": b"damaged",
+        "b.xlsx": as_xlsx([["unit", "vu"], ["b", "ba"]]),
+        "c.csv": b"unit,vu\nc,-1",
+        "d.csv": b"unit,vu\nd,1",
+    }
     for name, data in files.items():
         (tmp_path / "reports" / name).write_bytes(data)
     assert run(["score", str(tmp_path), "--out", str(tmp_path / "out.xlsx")]) == 1
@@ -222,7 +241,12 @@ def test_a_word_table_goes_on_over_pages(pages, registered):
 
 @pytest.mark.parametrize(
     ("between", "rest", "units"),
-    [("(tiếp theo)", "b|4", ["a", "b"]), ("Số liệu năm trước", "b|4", ["a"]), ("", "b|4|5", ["a"]), ("", "Thôn|2025\nĐông|4", ["a"])],
+    [
+        ("(tiếp theo)", "b|4", ["a", "b"]),
+        ("Số liệu năm trước", "b|4", ["a"]),
+        ("", "b|4|5", ["a"]),
+        ("", "Thôn|2025\nĐông|4", ["a"]),
+    ],
 )
 def test_another_word_table_is_no_further_page(between, rest, units):
     bloc = load(as_docx(rows_of("Đơn vị|vu\na|3"), between, rows_of(rest)), registered=False)

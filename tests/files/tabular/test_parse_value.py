@@ -17,7 +17,7 @@ from covenant_rules.text.diagnostics import NumberError
 COUNT = Quantity("count", 0, 5000)
 PERCENT = Quantity("percent", 0, 100, decimals=1)
 MONEY = Quantity("money", 0, 10**13)
-AMOUNT = Quantity("number", -10**6, 10**6, decimals=2)
+AMOUNT = Quantity("number", -(10**6), 10**6, decimals=2)
 FINE = Quantity("number", 0, 10**6, decimals=3)
 DATE = Quantity("date")
 
@@ -66,7 +66,13 @@ def test_a_value_is_read_only_if_it_has_one_meaning(text, quantity, decimal_mark
 
 @pytest.mark.parametrize(
     ("title", "expected"),
-    [("Thu", 3 * 10**9), ("Thu (triệu đồng)", 3000), ("Thu, tỷ đồng", 3), ("Thu (1.000 đồng)", 3 * 10**6), ("Thu (tỷ lệ cao)", 3 * 10**9)],
+    [
+        ("Thu", 3 * 10**9),
+        ("Thu (triệu đồng)", 3000),
+        ("Thu, tỷ đồng", 3),
+        ("Thu (1.000 đồng)", 3 * 10**6),
+        ("Thu (tỷ lệ cao)", 3 * 10**9),
+    ],
 )
 def test_the_title_says_in_what_money_is_counted(title, expected):
     assert read("3 tỷ", MONEY, title=title) == expected
@@ -92,7 +98,11 @@ def test_decimals_and_booleans_of_a_database_are_plain():
 
 @pytest.mark.parametrize(
     ("mark", "yes", "no"),
-    [("invalid", "Không hợp lệ", "Hợp lệ"), ("not_applicable", "không thuộc diện", "áp dụng"), ("waiver", "UBND tỉnh", "không miễn")],
+    [
+        ("invalid", "Không hợp lệ", "Hợp lệ"),
+        ("not_applicable", "không thuộc diện", "áp dụng"),
+        ("waiver", "UBND tỉnh", "không miễn"),
+    ],
 )
 def test_a_word_is_not_taken_for_its_opposite(mark, yes, no):
     assert row_holds(mark, yes)

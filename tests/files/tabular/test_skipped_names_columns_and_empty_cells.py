@@ -26,9 +26,7 @@ LIKE_HEADERS = [
 
 def points(names, **more):
     header = ["STT", "Tiêu chí", "Điểm chuẩn", *names]
-    return load(
-        GRADED, header, [1, "Tài chính", 60, 58, 54, 50], [2, "Một cửa", 40, 39, 36, 33], **more
-    )
+    return load(GRADED, header, [1, "Tài chính", 60, 58, 54, 50], [2, "Một cửa", 40, 39, 36, 33], **more)
 
 
 def figures(names, **more):
@@ -91,9 +89,7 @@ def test_capitalised_standard_points_are_no_unit(standard):
     assert totals(bloc) == [97, 90]
 
 
-@pytest.mark.parametrize(
-    "column", [{1: 50, 2: 80}, Counter({1: 50, 2: 80}), {50, 80}, "90", b"90"], ids=repr
-)
+@pytest.mark.parametrize("column", [{1: 50, 2: 80}, Counter({1: 50, 2: 80}), {50, 80}, "90", b"90"], ids=repr)
 def test_a_column_that_is_no_list_is_refused(column):
     columns = {"unit": [1, 2], "rate": column, "revenue": [10, 20]}
 
@@ -111,9 +107,7 @@ def test_the_keys_and_values_of_a_dict_are_columns():
     assert totals(cr.load(FIGURES, reports=columns)) == [56, Fraction(34)]
 
 
-@pytest.mark.parametrize(
-    ("rule", "settings"), [("core.none_allowed", {}), ("core.declining", {"each": 2})]
-)
+@pytest.mark.parametrize(("rule", "settings"), [("core.none_allowed", {}), ("core.declining", {"each": 2})])
 def test_every_unit_that_loses_points_for_an_empty_cell_is_named_or_counted(rule, settings):
     faults = cr.Criterion("faults", "Vi phạm", 40, rule=rule, with_=settings)
     covenant = cr.covenant_of("Cụm", [RATE, faults], source="Mẫu", when_missing="zero")

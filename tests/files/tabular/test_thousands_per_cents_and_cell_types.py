@@ -150,8 +150,14 @@ def test_a_number_cell_of_a_workbook_is_no_text(folder):
         ("points: 300", "points: 1.000"),
         ("at_most: 7", "at_most: 1.000"),
         ("high: 100000", "high: 100.000"),
-        ("rule: core.percentage, from: {value: share}", 'rule: core.banded, with: {table: {">= 2.000": 5, "< 2.000": 0}}, from: {value: files}'),
-        ("rule: core.percentage, from: {value: share}", 'rule: core.banded, with: {table: {">= 5": 1.000, "< 5": 0}}, from: {value: files}'),
+        (
+            "rule: core.percentage, from: {value: share}",
+            'rule: core.banded, with: {table: {">= 2.000": 5, "< 2.000": 0}}, from: {value: files}',
+        ),
+        (
+            "rule: core.percentage, from: {value: share}",
+            'rule: core.banded, with: {table: {">= 5": 1.000, "< 5": 0}}, from: {value: files}',
+        ),
     ],
     ids=["setting", "standard", "cap", "limit", "band", "points of a band"],
 )
@@ -195,10 +201,10 @@ def test_a_decimal_comma_parts_no_number(folder, door, text):
 @pytest.mark.slow
 @every_door
 @both_forms
+@pytest.mark.parametrize(("mark", "held"), [("not_applicable:1.2", 243), ("invalid:fine", 143), ("waiver:late", 200)])
 @pytest.mark.parametrize(
-    ("mark", "held"), [("not_applicable:1.2", 243), ("invalid:fine", 143), ("waiver:late", 200)]
+    "text", ["", "không", "khong", "K", "-", "0", "có", "x", "9", "không áp dụng", "không chấp nhận"]
 )
-@pytest.mark.parametrize("text", ["", "không", "khong", "K", "-", "0", "có", "x", "9", "không áp dụng", "không chấp nhận"])
 def test_a_mark_holds_where_its_cell_says_so(folder, door, form, mark, held, text):
     """Blank and no are no, in both forms; yes and a word are yes; another number is neither, nor is what no begins.
 
@@ -225,8 +231,7 @@ def shown(folder, table, name):
 
 @every_door
 @pytest.mark.parametrize(
-    ("cell", "wanted"),
-    [(57.999999999999993, 201), (0.1 + 0.2, 143.3), ("50%", 193), ("50 %", 193), (1 / 3, ["E157"])],
+    ("cell", "wanted"), [(57.999999999999993, 201), (0.1 + 0.2, 143.3), ("50%", 193), ("50 %", 193), (1 / 3, ["E157"])]
 )
 def test_a_number_of_a_spreadsheet_is_what_it_shows(folder, door, cell, wanted):
     """Excel shows 15 digits, and the next two are traces of its sums. Model-calculated: 100 + share + 50 - 7."""
@@ -256,14 +261,18 @@ def test_each_cell_of_rows_keeps_its_kind(folder):
     assert pyarrow.table(scores)["total"].to_pylist()[-1] == Decimal("193.5")
     said = {"share": 50.5, "fine": Decimal(50), "files": 2000}
     for more, codes in (({}, []), ({"files": True}, ["E151"]), ({"files": date(2026, 1, 2)}, ["E151"])):
-        found = cr.score(covenant, [{"unit": "a", "measure": name, "value": cell} for name, cell in (said | more).items()])
+        found = cr.score(
+            covenant, [{"unit": "a", "measure": name, "value": cell} for name, cell in (said | more).items()]
+        )
         assert [one.found.code for one in found.bad] == codes
 
 
 def test_a_column_of_pandas_may_hold_several_kinds(folder):
     """So `read_excel` gives a table in long form. Model-calculated: 100 + 50.5 + 50 - 7; nothing is known of the mark."""
     cells = {"files": 2000, "share": 50.5, "fine": "50%", "waiver:late": None, "not_applicable:1.2": "không"}
-    frame = pandas.DataFrame({"unit": "a", "measure": [*cells], "value": pandas.Series([*cells.values()], dtype=object)})
+    frame = pandas.DataFrame(
+        {"unit": "a", "measure": [*cells], "value": pandas.Series([*cells.values()], dtype=object)}
+    )
     bloc = load(folder, registry=CORE)
     (result,) = cr.score(cr.with_frame(bloc, frame))
     assert float(result.card.total.exact) == 193.5
@@ -275,7 +284,10 @@ def test_scalars_of_numpy_are_plain_values(folder):
     row = {"unit": "a", "files": np.int16(2000), "share": np.float32(95.1), "fine": np.float64(50)}
     (result,) = cr.score(cr.with_frame(load(folder, registry=CORE), [row]))
     assert float(result.card.total.exact) == 238.1
-    assert [to_python_scalar(np.bool_(1)), to_python_scalar(np.datetime64("2026-01-02", "ns"))] == [True, datetime(2026, 1, 2)]
+    assert [to_python_scalar(np.bool_(1)), to_python_scalar(np.datetime64("2026-01-02", "ns"))] == [
+        True,
+        datetime(2026, 1, 2),
+    ]
 
 
 @pytest.mark.parametrize(
@@ -328,14 +340,18 @@ def test_per_cents_held_as_fractions(folder, shares, codes):
     assert [one.span.within for one in done.warnings] == ["2:4" for _ in codes]
 
 
-@pytest.mark.parametrize(("signed", "codes"), [(("0.95", "90"), ["W504"]), (("0.95%", "90"), []), (("0.9", "0.95"), ["W503", "W503"])])
+@pytest.mark.parametrize(
+    ("signed", "codes"), [(("0.95", "90"), ["W504"]), (("0.95%", "90"), []), (("0.9", "0.95"), ["W503", "W503"])]
+)
 def test_targets_held_as_fractions(folder, signed, codes):
     """Whoever signs 0.95 for 95 % has all points for nothing."""
     rule = "rule: core.percentage, from: {value: share}"
     assert rule in SHEET
     free = "rule: core.proportional, with: {target: registered, exceed: stop}, from: {actual: share}"
     (folder / "covenant.yaml").write_text(HEAD + SHEET.replace(rule, free), encoding="utf-8")
-    units = [f"{{unit: {u}, title: {u}, targets: {{'1.2': {{target: {t}}}}}}}" for u, t in zip("ab", signed, strict=True)]
+    units = [
+        f"{{unit: {u}, title: {u}, targets: {{'1.2': {{target: {t}}}}}}}" for u, t in zip("ab", signed, strict=True)
+    ]
     (folder / "registrations.yaml").write_text(f"covenant: thu\nunits: [{', '.join(units)}]\n", encoding="utf-8")
     assert [one.code for one in load(folder, registry=CORE).warnings if one.code.startswith("W5")] == codes
 

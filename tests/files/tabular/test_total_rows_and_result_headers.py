@@ -15,12 +15,23 @@ RATE = "Tỷ lệ đúng hạn"
 
 def covenant():
     """Return a covenant that gives half a point for each visit and each per cent."""
-    measures = {"x": m.Measure(VISITS, "count", low=0, high=100_000), "r": m.Measure(RATE, "percent", low=0, high=100, decimals=2)}
+    measures = {
+        "x": m.Measure(VISITS, "count", low=0, high=100_000),
+        "r": m.Measure(RATE, "percent", low=0, high=100, decimals=2),
+    }
     criteria = [
         m.Criterion("1.1", VISITS, 50, rule="core.achievement", with_={"target": 100}, from_={"actual": "x"}),
         m.Criterion("1.2", RATE, 50, rule="core.achievement", with_={"target": 100}, from_={"actual": "r"}),
     ]
-    return m.Covenant("k", "2026", "K", contents=[m.Content("1", "Chung", 100, criteria)], measures=measures, when_missing="pending", **m.USUAL)
+    return m.Covenant(
+        "k",
+        "2026",
+        "K",
+        contents=[m.Content("1", "Chung", 100, criteria)],
+        measures=measures,
+        when_missing="pending",
+        **m.USUAL,
+    )
 
 
 def csv(*rows):
@@ -83,7 +94,9 @@ def test_a_table_that_is_read_in_bulk_compares_all_its_rows(visits, units):
 
 @pytest.mark.parametrize("figures", [(5, 7, 9), (8, 8, 8), (5, None, 9)])
 def test_a_middling_tied_or_late_department_is_scored_and_named(figures):
-    bloc = load([{"unit": unit, "x": x} for unit, x in zip(("Hành chính", "Tổng hợp", "Kế toán"), figures, strict=True)])
+    bloc = load(
+        [{"unit": unit, "x": x} for unit, x in zip(("Hành chính", "Tổng hợp", "Kế toán"), figures, strict=True)]
+    )
 
     assert "Tổng hợp" in totals(bloc)
     assert "W778" in codes(bloc)
@@ -100,7 +113,9 @@ def report(first, second):
 
 
 @pytest.mark.parametrize("other", ["Kế hoạch", "TH 2025", "Thực hiện cùng kỳ", "TH/KH"])
-@pytest.mark.parametrize("header", ["Ước thực hiện", "TH 2026", "ƯTH cả năm", "Kết quả thực hiện năm 2026", "Thực hiện đến 31/12/2026"])
+@pytest.mark.parametrize(
+    "header", ["Ước thực hiện", "TH 2026", "ƯTH cả năm", "Kết quả thực hiện năm 2026", "Thực hiện đến 31/12/2026"]
+)
 def test_a_header_of_results_is_no_unit(header, other):
     assert totals(load(report(other, header))) == {"Xã Một": 85}
 
@@ -130,7 +145,11 @@ def workbook(*worksheets):
 
 
 def test_only_unread_figures_get_a_warning():
-    letterhead = [["UBND XÃ MỘT", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"], ["Số:", 12], ["6 tháng đầu năm, tại thời điểm báo cáo"]]
+    letterhead = [
+        ["UBND XÃ MỘT", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"],
+        ["Số:", 12],
+        ["6 tháng đầu năm, tại thời điểm báo cáo"],
+    ]
     table = [["Đơn vị: Xã Một"], ["Chỉ tiêu", "Kết quả"], [VISITS, 80], [RATE, 30]]
     signatures = [["Người lập biểu", "CHỦ TỊCH"], ["(Đã ký)", "(Ký, đóng dấu)"]]
 
@@ -147,7 +166,12 @@ def test_a_rate_with_its_sign_is_not_taken_for_points(header, is_doubted):
 
 @pytest.mark.parametrize("header", ["Thực hiện", "Ước thực hiện năm 2026"])
 def test_results_beside_self_scores_are_named_with_a_remedy_that_works(header):
-    rows = [["Đơn vị: Xã Một"], ["STT", "Chỉ tiêu", header, "Điểm chuẩn", "Điểm tự chấm"], ["1.1", VISITS, 80, 50, 50], ["1.2", RATE, 90, 50, 50]]
+    rows = [
+        ["Đơn vị: Xã Một"],
+        ["STT", "Chỉ tiêu", header, "Điểm chuẩn", "Điểm tự chấm"],
+        ["1.1", VISITS, 80, 50, 50],
+        ["1.2", RATE, 90, 50, 50],
+    ]
     bloc = load(workbook(rows))
 
     assert (totals(bloc), codes(bloc)) == ({"Xã Một": 100}, {"W959"})

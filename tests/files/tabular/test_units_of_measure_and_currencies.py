@@ -27,13 +27,9 @@ def workbook(*rows, merged=()):
 
 
 def covenant(title):
-    criterion = cr.Criterion(
-        "x", "Việc được giao", 100, rule="core.achievement", with_={"target": 50}
-    )
+    criterion = cr.Criterion("x", "Việc được giao", 100, rule="core.achievement", with_={"target": 50})
     return cr.covenant_of(
-        "Giao ước",
-        [criterion],
-        measures={"x": cr.Measure(title, "number", low=0, high=10**6, decimals=2)},
+        "Giao ước", [criterion], measures={"x": cr.Measure(title, "number", low=0, high=10**6, decimals=2)}
     )
 
 
@@ -68,10 +64,7 @@ def test_a_name_is_found_with_its_unit(unit):
 )
 def test_another_unit_is_told_and_not_converted(own, written, codes):
     title = f"Sản lượng ({own})"
-    for file in (
-        workbook(HEADER, [AN, title, written, 40]),
-        workbook(["Đơn vị", "ĐVT", title], [AN, written, 40]),
-    ):
+    for file in (workbook(HEADER, [AN, title, written, 40]), workbook(["Đơn vị", "ĐVT", title], [AN, written, 40])):
         assert outcome(cr.load(covenant(title), reports=file)) == ({AN: 80}, codes)
 
 
@@ -93,33 +86,21 @@ def test_a_short_name_in_another_unit_is_not_read():
     ],
 )
 def test_the_workbook_takes_any_unit(tmp_path, name, unit, target, title):
-    slot = cr.Criterion(
-        "1", "Việc được giao", 100, registered=m.Slot("pending", with_={"below": "proportion"})
-    )
-    (tmp_path / "covenant.yaml").write_text(
-        m.to_yaml(cr.covenant_of("Giao ước", [slot])), encoding="utf-8"
-    )
+    slot = cr.Criterion("1", "Việc được giao", 100, registered=m.Slot("pending", with_={"below": "proportion"}))
+    (tmp_path / "covenant.yaml").write_text(m.to_yaml(cr.covenant_of("Giao ước", [slot])), encoding="utf-8")
     (tmp_path / "registrations.yaml").write_text(
-        json.dumps({"covenant": "covenant", "units": [{"unit": "a", "title": AN}]}),
-        encoding="utf-8",
+        json.dumps({"covenant": "covenant", "units": [{"unit": "a", "title": AN}]}), encoding="utf-8"
     )
     assert run(["sheet", str(tmp_path), "--out", str(tmp_path / "empty.xlsx"), "--lang", "vi"]) == 0
     book = openpyxl.load_workbook(tmp_path / "empty.xlsx")
     sheet = book["Chỉ tiêu đăng ký"]
-    typed = {
-        "slot.indicator": name,
-        "slot.unit": unit,
-        "slot.better": "càng cao càng tốt",
-        "slot.target": target,
-    }
+    typed = {"slot.indicator": name, "slot.unit": unit, "slot.better": "càng cao càng tốt", "slot.target": target}
     for key in sheet[1]:
         if key.value in typed:
             sheet.cell(3, key.column, typed[key.value])
     book.save(tmp_path / "filled.xlsx")
 
-    bloc = cr.load(
-        (tmp_path / "filled.xlsx").read_bytes(), reports=workbook(HEADER, [AN, name, unit, 37.5])
-    )
+    bloc = cr.load((tmp_path / "filled.xlsx").read_bytes(), reports=workbook(HEADER, [AN, name, unit, 37.5]))
 
     assert outcome(bloc) == ({"a": 75}, [])
     assert [measure.title.vi for measure in bloc.covenant.measures.values()] == [title]
@@ -132,9 +113,7 @@ def test_a_label_merged_across_the_numbers_is_no_unit(first, label, place):
     rows = [[first, "Đơn vị", "Sản lượng"], [1, AN, 45], [2, BINH, 40]]
     rows.insert(place, [label, None, 49])
 
-    bloc = cr.load(
-        covenant("Sản lượng"), reports=workbook(*rows, merged=[f"A{place + 1}:B{place + 1}"])
-    )
+    bloc = cr.load(covenant("Sản lượng"), reports=workbook(*rows, merged=[f"A{place + 1}:B{place + 1}"]))
 
     assert outcome(bloc) == ({AN: 90, BINH: 80}, ["W614"])
     assert any(label in warning.message("vi") for warning in bloc.warnings)
@@ -143,10 +122,7 @@ def test_a_label_merged_across_the_numbers_is_no_unit(first, label, place):
 def test_a_unit_stays_without_its_number_or_in_a_wide_column():
     unnumbered = workbook(["STT", "Đơn vị", "Sản lượng"], [1, AN, 45], [None, BINH, 40])
     wide = workbook(
-        ["STT", "Đơn vị", None, "Sản lượng"],
-        [1, AN, None, 45],
-        [2, BINH, None, 40],
-        merged=["B1:C1", "B2:C2", "B3:C3"],
+        ["STT", "Đơn vị", None, "Sản lượng"], [1, AN, None, 45], [2, BINH, None, 40], merged=["B1:C1", "B2:C2", "B3:C3"]
     )
 
     for file in (unnumbered, wide):
@@ -176,7 +152,16 @@ def reported(tmp_path, caption, title):
                 "id": "1",
                 "title": "Thu",
                 "points": 10,
-                "criteria": [{"id": "1.1", "title": "Thu", "points": 10, "rule": "core.proportional", "with": {"target": 5, "exceed": "stop"}, "from": {"actual": "rev"}}],
+                "criteria": [
+                    {
+                        "id": "1.1",
+                        "title": "Thu",
+                        "points": 10,
+                        "rule": "core.proportional",
+                        "with": {"target": 5, "exceed": "stop"},
+                        "from": {"actual": "rev"},
+                    }
+                ],
             }
         ],
     }

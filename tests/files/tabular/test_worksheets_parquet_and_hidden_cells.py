@@ -99,11 +99,7 @@ def test_parquet_in_wide_form_is_the_csv(folder, number):
     """Floats, decimals and text of a Parquet file are the numbers of the CSV."""
     value = {"double": 95.5, "string": "95.5"}.get(str(number), Decimal("95.5"))
     table = pyarrow.table(
-        {
-            "unit": ["so-noi-vu"],
-            "ho_so": pyarrow.array([value], number),
-            "ngay_nop": pyarrow.array([date(2026, 1, 31)]),
-        }
+        {"unit": ["so-noi-vu"], "ho_so": pyarrow.array([value], number), "ngay_nop": pyarrow.array([date(2026, 1, 31)])}
     )
     pyarrow.parquet.write_table(table, folder / "a.parquet")
     csv = "unit,ho_so,ngay_nop\nso-noi-vu,95.5,2026-01-31\n"

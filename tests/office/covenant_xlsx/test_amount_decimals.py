@@ -17,7 +17,10 @@ SENTENCE = "Hỏi “Thu ({})”, càng cao càng tốt: đạt chỉ tiêu thì
 TABLE = "STT,Tiêu chí,Điểm chuẩn\nI,Kinh tế,100\n1,Ngân sách,100\n1.1,Thu,60\n1.2,Tự chọn,40\n"
 
 
-@pytest.mark.parametrize(("unit", "decimals"), [("tỷ đồng", 3), ("Tỉ đồng/năm", 3), ("ha", 3), ("Km", 3), ("triệu đồng", 2), ("tạ/ha", 2), ("tỷ lệ", 2)])
+@pytest.mark.parametrize(
+    ("unit", "decimals"),
+    [("tỷ đồng", 3), ("Tỉ đồng/năm", 3), ("ha", 3), ("Km", 3), ("triệu đồng", 2), ("tạ/ha", 2), ("tỷ lệ", 2)],
+)
 def test_a_new_indicator_gets_the_decimals_of_its_unit(unit, decimals):
     covenant = cr.apply_wording({"contents": [{"id": "1", "points": 10}]}, "1", SENTENCE.format(unit))
     assert [int(measure["decimals"]) for measure in covenant["measures"].values()] == [decimals]
@@ -48,7 +51,18 @@ def test_a_stored_workbook_still_reads_two_shown_decimals(tmp_path, is_stored, f
     type_into(book, row, {"review.correction": SENTENCE.format("tỷ đồng")})
     type_into(book, 3, {"title.vi": "Xã An", "merged_from": None})
     type_into(book, 3, {"slot.criterion": "1.2", "slot.below": "proportion"})
-    type_into(book, 3, {"slot.body": "Xã An", "slot.criterion": "1.2", "slot.indicator": "Rừng", "slot.unit": "ha", "slot.better": "higher", "slot.target": 200})
+    type_into(
+        book,
+        3,
+        {
+            "slot.body": "Xã An",
+            "slot.criterion": "1.2",
+            "slot.indicator": "Rừng",
+            "slot.unit": "ha",
+            "slot.better": "higher",
+            "slot.target": 200,
+        },
+    )
     if is_stored:  # 0.10.0 wrote no such row
         book["General"].delete_rows(book["General"].max_row)
     path = tmp_path / "year/covenant.xlsx"

@@ -29,10 +29,7 @@ AWARDS = {
     "vetoed": "none",
     "withdrawal": "move_up",
     "disqualification": "move_up",
-    "classes": [
-        {"id": "tot", "title": "Tốt", "points": ">= 50"},
-        {"id": "kha", "title": "Khá", "points": "< 50"},
-    ],
+    "classes": [{"id": "tot", "title": "Tốt", "points": ">= 50"}, {"id": "kha", "title": "Khá", "points": "< 50"}],
     "awards": [
         {"id": "co", "title": FLAG, "when": CLEAN, "quota": QUOTA},
         {"id": "khen", "title": PRAISE, "when": [*CLEAN, {"not": {"award": "co"}}], "quota": QUOTA},

@@ -14,7 +14,11 @@ from covenant_rules.text.language import words
     ("key", "stored", "meaning"),
     [
         ("when", {"it is not that": {"has a violation": "any of"}}, {"not": {"violation": "any"}}),
-        ("more", {"votes in writing": "is not so", "the manner": "in secret"}, {"written": "false", "manner": "secret"}),
+        (
+            "more",
+            {"votes in writing": "is not so", "the manner": "in secret"},
+            {"written": "false", "manner": "secret"},
+        ),
         ("with", {"above the target": "stop there"}, {"exceed": "stop"}),
         ("when_missing", "wait for it", "pending"),
         ("when_missing", "no points", "zero"),
@@ -40,6 +44,7 @@ def test_an_id_that_resembles_a_keyword_is_kept():
 
 
 # The workbook names a correcting stage in words.
+
 
 @pytest.mark.slow
 @pytest.mark.parametrize(

@@ -188,7 +188,9 @@ def test_names_alone_make_units_and_awards(folder):
         {"Tên đơn vị": "Xã Tân Hòa", "Có từ ngày": "01/07/2026", "Sáp nhập từ": "Xã Hòa Bình, Xã Hòa An"},
     ]
     person.type_rows(folder / "covenant.xlsx", "Đơn vị", units)
-    person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot("import.md"), award("xếp loại: Tốt")])
+    person.type_rows(
+        folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot("import.md"), award("xếp loại: Tốt")]
+    )
     (missing,) = check(folder, registry=CORE)
     assert (missing.code, missing.span.sheet.name) == ("E878", "Quy định chung")
     general(folder)
@@ -204,7 +206,11 @@ def test_names_alone_make_units_and_awards(folder):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("page", "classes"), [("vi/nhap-bang-diem.md", {"Hoàn thành xuất sắc": "Tốt"}), ("import.md", {"Excellent": "Tốt", "Nomination": "Suy tôn"})]
+    ("page", "classes"),
+    [
+        ("vi/nhap-bang-diem.md", {"Hoàn thành xuất sắc": "Tốt"}),
+        ("import.md", {"Excellent": "Tốt", "Nomination": "Suy tôn"}),
+    ],
 )
 def test_the_conditions_that_a_page_shows_are_read(folder, page, classes):
     """Each stands as it is written there; the names are those of this workbook."""
@@ -213,7 +219,9 @@ def test_the_conditions_that_a_page_shows_are_read(folder, page, classes):
     text = "\n".join(shown)
     for name, own in classes.items():
         text = text.replace(name, own)
-    person.type_rows(folder / "covenant.xlsx", "Đơn vị", [{"Tên đơn vị": f"Xã {one}"} for one in ("Tân Hòa", "An Bình")])
+    person.type_rows(
+        folder / "covenant.xlsx", "Đơn vị", [{"Tên đơn vị": f"Xã {one}"} for one in ("Tân Hòa", "An Bình")]
+    )
     person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot(page), award(text)])
     general(folder, **{"awards.facts.violations": "không có"})
     assert inspect_files(Files.of(folder), CORE).require_bloc().awards.awards[0].when == (

@@ -7,15 +7,7 @@ import docx
 import openpyxl
 import pytest
 from tests.office.rule_text.drawn_rules import CORE
-from tests.properties.edits.workbook import (
-    CRITERIA,
-    GENERAL,
-    MEASURES,
-    REVIEW,
-    UNITS,
-    Worksheet,
-    command,
-)
+from tests.properties.edits.workbook import CRITERIA, GENERAL, MEASURES, REVIEW, UNITS, Worksheet, command
 
 import covenant_rules as cr
 from covenant_rules.office.xlsx.covenant import bloc_workbook
@@ -256,9 +248,7 @@ def test_a_link_to_a_moved_number_of_the_same_year_is_warned_of(year):
 
 
 @pytest.mark.parametrize("kind", ["csv", "xlsx"])
-@pytest.mark.parametrize(
-    ("label", "count"), [("4", 1), ("points:5", 1), ("Sáng kiến", 0), ("late", 0)]
-)
+@pytest.mark.parametrize(("label", "count"), [("4", 1), ("points:5", 1), ("Sáng kiến", 0), ("late", 0)])
 def test_a_report_is_warned_of_only_where_it_names_a_moved_number(year, kind, label, count):
     path = year.folder / f"reports.{kind}"
     if kind == "csv":
@@ -277,9 +267,7 @@ def test_sheet_names_the_moved_numbers_of_reports_before_it_forgets_them(year):
     (year.folder / "reports.csv").write_text("unit,measure,value\na,points:3,9\n", "utf-8")
     year.exchange("3", "4")
     year.load()
-    printed = command(
-        "en", "sheet", year.folder, "--out", year.folder / "covenant.xlsx", "--replace"
-    )
+    printed = command("en", "sheet", year.folder, "--out", year.folder / "covenant.xlsx", "--replace")
     assert "W985" in printed
     assert "points:3" in printed
 
@@ -394,9 +382,7 @@ def test_an_old_question_is_named_until_it_is_changed(tmp_path, former, question
         ("Báo cáo", "Báo cáo nộp chậm", "Chế độ thông tin"),
     ],
 )
-def test_a_question_that_still_fits_or_has_its_own_words_is_left_alone(
-    tmp_path, former, question, title
-):
+def test_a_question_that_still_fits_or_has_its_own_words_is_left_alone(tmp_path, former, question, title):
     assert not warnings_of(retitled(tmp_path, former, question, title), "W995")
 
 

@@ -10,9 +10,7 @@ from covenant_rules.cli import run
 EXAMPLE = Path(__file__).parents[3] / "specs/tien-giang/moi-truong/mau"
 
 
-@pytest.mark.parametrize(
-    "name", ["awards.yaml", "links.yaml", "registrations.yaml", "Awards.YAML", "reports.xlsx"]
-)
+@pytest.mark.parametrize("name", ["awards.yaml", "links.yaml", "registrations.yaml", "Awards.YAML", "reports.xlsx"])
 def test_a_part_that_the_year_lacks_is_refused(name, tmp_path, capsys):
     copyfile(EXAMPLE / "covenant.yaml", tmp_path / "covenant.yaml")
 

@@ -29,20 +29,32 @@ AWARDS = {
 
 
 def covenant(year):
-    tasks = [{"title": title, "indicator": {"figure": f"m{number}", "better": "higher"}, "with": RULE} for number, title in enumerate(PLANNED)]
+    tasks = [
+        {"title": title, "indicator": {"figure": f"m{number}", "better": "higher"}, "with": RULE}
+        for number, title in enumerate(PLANNED)
+    ]
     tasks += [{"use": f"districts.{name}", "with": RULE} for name in RATES]
     tasks += [
-        {"use": "districts.dropout", "with": {"primary_at_most": "registered", "lower_secondary_at_most": "registered"}},
+        {
+            "use": "districts.dropout",
+            "with": {"primary_at_most": "registered", "lower_secondary_at_most": "registered"},
+        },
         {"use": "districts.poverty_reduction", "with": {"target": 1}},
         {"use": "districts.traffic"},
         {"use": "police.fewer_offences", "with": {"target": 5}},
         {"use": "districts.defence"},
     ]
     judged = [{"title": title, "graded": "0.5"} for title in JUDGED]
-    parts = {"Phát triển kinh tế - xã hội, bảo đảm quốc phòng - an ninh": tasks, "Xây dựng hệ thống chính trị": judged[:4], "Công tác thi đua, khen thưởng": judged[4:]}
+    parts = {
+        "Phát triển kinh tế - xã hội, bảo đảm quốc phòng - an ninh": tasks,
+        "Xây dựng hệ thống chính trị": judged[:4],
+        "Công tác thi đua, khen thưởng": judged[4:],
+    }
     contents = []
     for number, (title, criteria) in enumerate(parts.items(), 1):
-        numbered = [{"id": f"{number}.{place}", "points": 30, **criterion} for place, criterion in enumerate(criteria, 1)]
+        numbered = [
+            {"id": f"{number}.{place}", "points": 30, **criterion} for place, criterion in enumerate(criteria, 1)
+        ]
         contents.append({"id": str(number), "title": title, "points": 30 * len(criteria), "criteria": numbered})
     return {
         "covenant": "cum",
@@ -52,7 +64,10 @@ def covenant(year):
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "measures": {f"m{number}": {"title": title, "unit": "count", "low": 0, "high": 10**6} for number, title in enumerate(PLANNED)},
+        "measures": {
+            f"m{number}": {"title": title, "unit": "count", "low": 0, "high": 10**6}
+            for number, title in enumerate(PLANNED)
+        },
         "contents": contents,
     }
 

@@ -39,9 +39,7 @@ def bloc(name, units, *, stage="final", plan=1000, titles=None, in_slots=False, 
     """
     targets = targets_of(plan)
     criteria = (
-        {key: {"title": "Own", "registered": {"unfilled": "pending"}} for key in targets}
-        if in_slots
-        else targets
+        {key: {"title": "Own", "registered": {"unfilled": "pending"}} for key in targets} if in_slots else targets
     )
     covenant = {
         "covenant": name,
@@ -68,19 +66,12 @@ def bloc(name, units, *, stage="final", plan=1000, titles=None, in_slots=False, 
     }
     own = {"slots": targets} if in_slots else {}
     registered = [
-        {"unit": unit.lower(), "title": unit, **own, **more.get("registered", {}).get(unit, {})}
-        for unit in units
+        {"unit": unit.lower(), "title": unit, **own, **more.get("registered", {}).get(unit, {})} for unit in units
     ]
-    reports = [
-        {"unit": unit.lower(), "stage": stage, **USUAL, **figures}
-        for unit, figures in units.items()
-    ]
+    reports = [{"unit": unit.lower(), "stage": stage, **USUAL, **figures} for unit, figures in units.items()]
     return cr.score(
         cr.load(
-            covenant,
-            registrations={"covenant": name, "units": registered},
-            reports=reports,
-            awards=more.get("awards"),
+            covenant, registrations={"covenant": name, "units": registered}, reports=reports, awards=more.get("awards")
         )
     )
 

@@ -32,7 +32,10 @@ RATE = {"rate": {"title": "Rate", "unit": "percent", "low": 0, "high": 100}}
 
 # Each shape: the keys under which `full_year.yaml` has it, and those of its own keys that the terms put into words.
 WORDED = {
-    covenant.Covenant: ("covenant", "rounding ranking scale year registration_due when_missing periods tasks corrects posts"),
+    covenant.Covenant: (
+        "covenant",
+        "rounding ranking scale year registration_due when_missing periods tasks corrects posts",
+    ),
     terms.Rounding: ("rounding", "decimals mode at and_total"),
     covenant.Ranking: ("ranking", "method precision tie_breakers"),
     terms.Period: ("periods", "weight valid"),
@@ -44,12 +47,18 @@ WORDED = {
     covenant.Filling: ("2.1", "when_missing when_invalid"),
     covenant.Measure: ("late mark_a", "merge juror"),
     covenant.Registration: ("units", "signed active merged_from former_names shares post"),
-    awards.Awards: ("awards", "compare classes vetoed vetoes unclassified conditions awards elections ballots reports shares withdrawal disqualification"),
+    awards.Awards: (
+        "awards",
+        "compare classes vetoed vetoes unclassified conditions awards elections ballots reports shares withdrawal disqualification",
+    ),
     awards.Election: ("elections", "ballot seats ties when"),
     policy.ClassRule: ("classes", "floors when otherwise quota"),
     policy.Floors: ("floors", "criteria contents"),
     policy.AwardRule: ("awards", "when quota to"),
-    policy.Quota: ("quota", "order ties unused at_most percent by_class of counted rounding at_least ballot within exception except_groups share"),
+    policy.Quota: (
+        "quota",
+        "order ties unused at_most percent by_class of counted rounding at_least ballot within exception except_groups share",
+    ),
     policy.Amount: ("good fair", "at_most percent"),
     policy.Named: ("vetoes", "when"),
     policy.Unclassified: ("unclassified", "when pending"),
@@ -108,7 +117,11 @@ FACTS = {policy.Violation, policy.Earlier, policy.Gone, policy.Person, policy.Co
 def shapes():
     values = (value for module in (awards, covenant, links, policy, terms) for value in vars(module).values())
     classes = {value for value in values if isinstance(value, type) and attrs.has(value)}
-    written = {shape for shape in classes if shape.__module__.rpartition(".")[2] in {"awards", "covenant", "links", "policy", "terms"}}
+    written = {
+        shape
+        for shape in classes
+        if shape.__module__.rpartition(".")[2] in {"awards", "covenant", "links", "policy", "terms"}
+    }
     return sorted(written - NOT_WRITTEN - FACTS, key=str)
 
 
@@ -129,14 +142,18 @@ def keys_along(path):
 @pytest.mark.slow
 def test_every_worded_key_changes_the_paper():
     signed = paper(cr.score(FULL_YEAR.load()), "vi")
-    unseen = [{(holder, key) for holder in holders.split()} for holders, keys in WORDED.values() for key in keys.split()]
+    unseen = [
+        {(holder, key) for holder in holders.split()} for holders, keys in WORDED.values() for key in keys.split()
+    ]
     # Each key costs a load, so only a thorough run tries them all.
     unseen = Random(0).sample(unseen, min(len(unseen), examples(200)))
     by_hand = [
         (("awards", "classes", 0, "quota", "share"), "2/3"),
         (("registrations", "units", 2, "merged_from"), ["east", "west", "north"]),
     ]
-    for path, value in by_hand + sorted(all_changes(FULL_YEAR), key=lambda change: (change[1] is REMOVED, -len(change[0]))):
+    for path, value in by_hand + sorted(
+        all_changes(FULL_YEAR), key=lambda change: (change[1] is REMOVED, -len(change[0]))
+    ):
         others = [keys for keys in unseen if keys.isdisjoint(keys_along(path))]
         with suppress(cr.CovenantError):
             if others != unseen and paper(cr.score(changed(FULL_YEAR, path, value).load()), "vi") != signed:
@@ -214,15 +231,24 @@ def test_equal_units_are_ranked_as_the_paper_says(method, ties, words, ranks):
     ],
 )
 def test_an_exemption_is_scaled_as_the_paper_says(treatment, standard, total):
-    first = [{"id": "1.1", "title": "A", "points": 10, "not_applicable": treatment, **RATIO}, {"id": "1.2", "title": "B", "points": 30, **RATIO}]
+    first = [
+        {"id": "1.1", "title": "A", "points": 10, "not_applicable": treatment, **RATIO},
+        {"id": "1.2", "title": "B", "points": 30, **RATIO},
+    ]
     contents = [
         {"id": "1", "title": "One", "points": 40, "criteria": first},
         {"id": "2", "title": "Two", "points": 60, "criteria": [{"id": "2.1", "title": "C", "points": 60, **RATIO}]},
     ]
-    rows = [{"measure": "rate", "value": 50, "note": ""}, {"measure": "not_applicable:1.1", "value": "yes", "note": "none"}]
+    rows = [
+        {"measure": "rate", "value": 50, "note": ""},
+        {"measure": "not_applicable:1.1", "value": "yes", "note": "none"},
+    ]
     bloc = small_year([], [{"unit": "xa-an", **row} for row in rows], contents=contents, measures=RATE)
 
-    assert f"by a/(a − b), where b is all standard points that are exempt in that way and a is the standard points {standard}" in terms_of(bloc)
+    assert (
+        f"by a/(a − b), where b is all standard points that are exempt in that way and a is the standard points {standard}"
+        in terms_of(bloc)
+    )
     assert cr.score(bloc)["xa-an"].total == total
 
 
@@ -254,7 +280,9 @@ def test_a_stored_template_gets_the_terms_through_its_old_fields(tmp_path, full_
 def test_the_mean_of_periods_is_rounded_as_the_paper_says(at, total):
     periods = [{"id": "h1", "title": "H1", "weight": 1}, {"id": "h2", "title": "H2", "weight": 2}]
     rounding = {"decimals": 2, "mode": "half_up", "at": at}
-    bloc = small_year([FULL, per_case("n_late", 1)], [{"n_late@h1": 0, "n_late@h2": 1}], periods=periods, rounding=rounding)
+    bloc = small_year(
+        [FULL, per_case("n_late", 1)], [{"n_late@h1": 0, "n_late@h2": 1}], periods=periods, rounding=rounding
+    )
 
     assert cr.score(bloc)["xa-an"].total == total
     assert ("are not rounded again" in terms_of(bloc)) == (total != round(total, 2))
@@ -275,6 +303,8 @@ def test_earlier_elections_name_the_office_without_its_year():
 
 def test_an_unlimited_award_for_a_rank_says_that_ties_count():
     flag = {"id": "co", "title": "Flag", "when": [{"rank": 1}], "quota": {"at_most": "none"}}
-    bloc = small_year([FULL, per_case("n_late", 1)], [{"n_late": 0}], awards={"covenant": "k", "compare": "rounded", "awards": [flag]})
+    bloc = small_year(
+        [FULL, per_case("n_late", 1)], [{"n_late": 0}], awards={"covenant": "k", "compare": "rounded", "awards": [flag]}
+    )
 
     assert "ranks first. Every unit that qualifies is proposed for it, even if several share a rank" in terms_of(bloc)

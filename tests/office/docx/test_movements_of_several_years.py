@@ -61,12 +61,7 @@ def test_at_mid_year_a_movement_in_its_last_year_may_still_run(last, is_running)
 
 
 def write_folder(folder, first, last, reports, **terms):
-    criterion = {
-        "id": "1.1",
-        "title": "Houses",
-        "points": 10,
-        "with": {"target": 900, "below": "proportion"},
-    }
+    criterion = {"id": "1.1", "title": "Houses", "points": 10, "with": {"target": 900, "below": "proportion"}}
     criterion["indicator"] = {"figure": "houses", "better": "higher"}
     covenant = {
         "covenant": folder.name,
@@ -89,21 +84,12 @@ def write_folder(folder, first, last, reports, **terms):
 BOTH_STAGES = "a,half_year,61\nb,half_year,72\na,final,215\nb,final,162\n"
 
 
-@pytest.mark.parametrize(
-    ("year", "houses", "stage"), [(2026, 133, "half-year"), (2027, 377, "final")]
-)
+@pytest.mark.parametrize(("year", "houses", "stage"), [(2026, 133, "half-year"), (2027, 377, "final")])
 def test_a_later_summary_takes_the_latest_figures(tmp_path, year, houses, stage):
     homes = write_folder(tmp_path / "homes", "2026-01-01", "2030-12-31", BOTH_STAGES, themed=True)
-    north = write_folder(
-        tmp_path / "north", f"{year}-01-01", f"{year}-12-31", "a,half_year,1\nb,half_year,2\n"
-    )
+    north = write_folder(tmp_path / "north", f"{year}-01-01", f"{year}-12-31", "a,half_year,1\nb,half_year,2\n")
 
-    assert (
-        run(
-            ["papers", homes, north, "--stage", "half_year", "--lang", "en", "--out", str(tmp_path)]
-        )
-        == 0
-    )
+    assert run(["papers", homes, north, "--stage", "half_year", "--lang", "en", "--out", str(tmp_path)]) == 0
 
     text = prose((tmp_path / "tong-hop.docx").read_bytes())
     assert f"Houses in 2 units came to {houses}," in text
@@ -112,12 +98,7 @@ def test_a_later_summary_takes_the_latest_figures(tmp_path, year, houses, stage)
 
 @pytest.mark.parametrize(
     ("last", "themed", "is_told"),
-    [
-        ("2030-12-31", True, True),
-        ("2027-11-01", True, True),
-        ("2027-10-31", True, False),
-        ("2030-12-31", False, False),
-    ],
+    [("2030-12-31", True, True), ("2027-11-01", True, True), ("2027-10-31", True, False), ("2030-12-31", False, False)],
 )
 def test_next_year_warns_that_it_would_prolong_a_movement(tmp_path, capsys, last, themed, is_told):
     homes = write_folder(tmp_path / "homes", "2026-11-01", last, BOTH_STAGES, themed=themed)

@@ -11,9 +11,7 @@ BY_CRITERION = "{% for one in content.common_criteria %}common {{ one.results }}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("fields", "start"), [(BY_UNIT, "unit"), (BY_UNIT + BY_CRITERION, "common")]
-)
+@pytest.mark.parametrize(("fields", "start"), [(BY_UNIT, "unit"), (BY_UNIT + BY_CRITERION, "common")])
 def test_a_slot_that_all_fill_alike_is_printed(fields, start, tmp_path):
     template = docx.Document()
     template.add_paragraph("{% for content in contents %}" + fields + "{% endfor %}")

@@ -47,16 +47,10 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
         "contents": [{"id": "1", "title": "Kinh tế", "points": 100, "criteria": [{"id": "1.1", "title": criterion, "points": 100, **line}]}],
     }  # fmt: skip
     units = [
-        {"unit": f"u{n}", "title": name, **({"bloc": blocs[n]} if blocs else {})}
-        for n, name in enumerate(figures)
+        {"unit": f"u{n}", "title": name, **({"bloc": blocs[n]} if blocs else {})} for n, name in enumerate(figures)
     ]
-    rows = [
-        {"unit": f"u{n}", "thu": done, "giao": plan}
-        for n, (done, plan) in enumerate(figures.values())
-    ]
-    return cr.score(
-        cr.load(covenant, registrations={"covenant": "k", "units": units}, reports=rows)
-    )
+    rows = [{"unit": f"u{n}", "thu": done, "giao": plan} for n, (done, plan) in enumerate(figures.values())]
+    return cr.score(cr.load(covenant, registrations={"covenant": "k", "units": units}, reports=rows))
 
 
 # The articles print some of these with one decimal: 91,8 and 16,8; 89; 14.
@@ -95,22 +89,12 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
         ("1.5", ["4/5 đơn vị đạt và vượt"]),
         (
             "1.6",
-            [
-                "5/5 đơn vị đạt và vượt",
-                "Vĩnh Thuận.*vượt 107,4%",
-                "U Minh Thượng.*vượt 98,9%",
-                "An Minh.*vượt 88,2%",
-            ],
+            ["5/5 đơn vị đạt và vượt", "Vĩnh Thuận.*vượt 107,4%", "U Minh Thượng.*vượt 98,9%", "An Minh.*vượt 88,2%"],
         ),
         ("1.7", ["4/5 đơn vị đạt", "U Minh Thượng.*vượt 23,4%", "An Minh.*vượt 7,69%"]),
         (
             "1.8",
-            [
-                "3/5 đơn vị đạt",
-                "An Minh: Đạt 121,39% chỉ tiêu",
-                "An Biên: Đạt 110,45%",
-                "U Minh Thượng: Đạt 100,7%",
-            ],
+            ["3/5 đơn vị đạt", "An Minh: Đạt 121,39% chỉ tiêu", "An Biên: Đạt 110,45%", "U Minh Thượng: Đạt 100,7%"],
         ),
         ("1.9", ["2/5 đơn vị đạt", "Dẫn đầu: Huyện An Biên, Huyện Gò Quao "]),
         ("2.3", ["2/5 đơn vị đạt", "An Minh: 7", "Vĩnh Thuận: 7"]),
@@ -131,12 +115,7 @@ def cluster_tables():
 
 def test_the_report_of_the_cluster_begins_with_the_result_of_its_article():
     opening = paper(CLUSTER, REPORT).partition("III. ")[0]
-    figures = [
-        "892,50",
-        "884,80",
-        "Trưởng cụm năm 2018: Huyện An Biên",
-        "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận",
-    ]
+    figures = ["892,50", "884,80", "Trưởng cụm năm 2018: Huyện An Biên", "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận"]
     assert [figure for figure in figures if figure not in opening] == []
 
 
@@ -149,14 +128,10 @@ def test_sums_against_plan_and_last_year():
     now = revenue({"A": (1500, 1000), "B": (900, 1000), "C": (500, 500), "D": (None, 700)})
     data = cr.papers(now, previous=revenue({"A": (1200, 1000), "B": (800, 1000)}))[REPORT]
     text = word_text(data)
-    assert (
-        "Có 2/4 đơn vị đạt chỉ tiêu, trong đó 1 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
-    )
+    assert "Có 2/4 đơn vị đạt chỉ tiêu, trong đó 1 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
     assert "bình quân mỗi đơn vị là 966,67 đồng, đạt 116% kế hoạch (833,33 đồng), vượt 16%;" in text
     assert "2 đơn vị có số liệu cả hai năm: bình quân 1.200 đồng, tăng 200 đồng (20%)" in text
-    (row,) = [
-        row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6
-    ]
+    (row,) = [row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6]
     assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
 
 
@@ -192,16 +167,12 @@ def test_a_cluster_is_called_one(name):
 
 def test_the_covenant_has_targets_and_no_results():
     data = cr.papers(scored(BLOC))["giao-uoc.docx"]
-    assert ["1.1", "Tỷ lệ điều tra, khám phá án", "75%"] in [
-        row[:3] for row in word_tables(data)[-1]
-    ]
+    assert ["1.1", "Tỷ lệ điều tra, khám phá án", "75%"] in [row[:3] for row in word_tables(data)[-1]]
     assert data == cr.papers(cr.score(evolve(scored(BLOC).bloc, reports=())))["giao-uoc.docx"]
 
 
 def test_the_proposal_names_only_what_is_decided():
-    assert "Công an tỉnh Kiên Giang: đạt 986,25 điểm, xếp thứ nhất trong 6" in paper(
-        BLOC, "to-trinh.docx"
-    )
+    assert "Công an tỉnh Kiên Giang: đạt 986,25 điểm, xếp thứ nhất trong 6" in paper(BLOC, "to-trinh.docx")
     assert "796/867" in paper(BLOC, "to-trinh.docx")
     assert "Công an" not in paper("kien-giang/khoi-1/2017", "to-trinh.docx")
 
@@ -231,10 +202,7 @@ def test_each_bloc_of_one_covenant_has_its_own_papers():
 
 def test_form_01_has_the_rows_of_the_decree_for_each_month_worked():
     data = cr.papers(scored(STAFF))["mau-01-a5.docx"]
-    assert re.findall(r"đánh giá: (Tháng \d+) năm 2026", word_text(data)) == [
-        "Tháng 11",
-        "Tháng 12",
-    ]
+    assert re.findall(r"đánh giá: (Tháng \d+) năm 2026", word_text(data)) == ["Tháng 11", "Tháng 12"]
     rows = word_tables(data)[1][2:]
     assert " ".join(row[0] for row in rows) == "I 1 2 II 1 2 3 4 III 1 2 3 4 "
     assert " ".join(row[2] for row in rows) == "10 5 5 10 2,5 2,5 2,5 2,5 10 2,5 2,5 2,5 2,5 30"
@@ -264,17 +232,14 @@ def test_form_02_says_why_the_points_do_not_give_their_class():
 
 def test_users_text_stays_text():
     name = "<w:p> & {{ 7*7 }} {%p if %} {_{ _x_"
-    files = cr.papers(
-        revenue({name: (1, 1)}, title=name), office={"kind": "bloc", "signer": {"name": name}}
-    )
+    files = cr.papers(revenue({name: (1, 1)}, title=name), office={"kind": "bloc", "signer": {"name": name}})
     lines = word_text(files["bien-ban.docx"]).splitlines()
     assert f"Giao ước thi đua {name}" in lines
     assert lines.count(name) == 3  # attendance, ranking, signer
 
 
 @pytest.mark.parametrize(
-    ("office", "code"),
-    [({"plase": "Huế"}, "E203"), ({"members": {"toa": {}}}, "E550"), ("nowhere.yaml", "E101")],
+    ("office", "code"), [({"plase": "Huế"}, "E203"), ({"members": {"toa": {}}}, "E550"), ("nowhere.yaml", "E101")]
 )
 def test_a_wrong_office_is_refused(office, code):
     with pytest.raises(cr.SpecError, match=code):
@@ -305,8 +270,7 @@ def test_a_template_can_only_show_loop_and_choose(tmp_path, field):
 
 
 @pytest.mark.parametrize(
-    ("name", "code"),
-    [("bienban.docx", "E564"), ("~$en-ban.docx", "E565"), ("bien-ban.docx", "E901")],
+    ("name", "code"), [("bienban.docx", "E564"), ("~$en-ban.docx", "E565"), ("bien-ban.docx", "E901")]
 )
 def test_no_template_is_passed_over(tmp_path, name, code):
     (tmp_path / name).write_text("no Word file")
@@ -316,21 +280,11 @@ def test_no_template_is_passed_over(tmp_path, name, code):
 
 def test_the_command_keeps_what_somebody_typed(tmp_path, capsys):
     out = tmp_path / "Van ban 15.12"
-    command = [
-        "papers",
-        str(SPECS / CLUSTER),
-        "--out",
-        str(out),
-        "--templates",
-        str(tmp_path),
-        "--only",
-    ]
+    command = ["papers", str(SPECS / CLUSTER), "--out", str(out), "--templates", str(tmp_path), "--only"]
     assert run(["templates", "--out", str(tmp_path)]) == 0
     assert run([*command, "bien-ban"]) == 0
     minutes = out / "bien-ban.docx"
-    assert (
-        minutes.read_bytes() == cr.papers(scored(CLUSTER), office=SPECS / CLUSTER)["bien-ban.docx"]
-    )
+    assert minutes.read_bytes() == cr.papers(scored(CLUSTER), office=SPECS / CLUSTER)["bien-ban.docx"]
     minutes.write_text("typed")
     assert run([*command, "b"]) == 1
     assert [file.read_text() for file in out.iterdir()] == ["typed"]
@@ -345,9 +299,7 @@ def test_other_commands_use_the_office(tmp_path):
         assert run(["score", folder, "--out", str(tmp_path / name)]) == 0
     for name in ("a.docx", "a.html"):
         assert run(["explain", folder, "an-minh", "--out", str(tmp_path / name)]) == 0
-    cells = {
-        cell for row in openpyxl.load_workbook(tmp_path / "a.xlsx").active.values for cell in row
-    }
+    cells = {cell for row in openpyxl.load_workbook(tmp_path / "a.xlsx").active.values for cell in row}
     assert {"CỤM THI ĐUA SỐ 1", "TRƯỞNG CỤM", "NGƯỜI LẬP BIỂU"} <= cells
     assert (tmp_path / "a.csv").read_bytes().startswith(b"unit,")
     assert "CỤM THI ĐUA SỐ 1" in word_text((tmp_path / "a.docx").read_bytes())
@@ -356,9 +308,7 @@ def test_other_commands_use_the_office(tmp_path):
 
 def test_the_workbook_keeps_to_the_rules_of_excel():
     title = " ".join(f"từ{n}" for n in range(400))
-    data = cr.render(
-        revenue({"Trung tâm Y tế khu vực xã Ea H'leo": (1, 1)}, "80 ngày thi đua", title), "xlsx"
-    )
+    data = cr.render(revenue({"Trung tâm Y tế khu vực xã Ea H'leo": (1, 1)}, "80 ngày thi đua", title), "xlsx")
     for sheet in openpyxl.load_workbook(BytesIO(data)):
         assert sheet.oddFooter.left.size == 8
         assert all(row.height < 409 for row in sheet.row_dimensions.values())
@@ -382,10 +332,7 @@ def test_a_large_bloc_has_standings_and_no_accounts():
 def test_half_a_year_is_reported_against_the_whole_plan():
     """The figures are those of the province's article of 18/07/2018."""
     text = paper("kien-giang/tinh/2018-illustration", "bao-cao-so-ket.docx")
-    assert (
-        "19.972, đạt 57,06% kế hoạch (35.000), vượt 7,06 điểm phần trăm so với tiến độ phải đạt 50%"
-        in text
-    )
+    assert "19.972, đạt 57,06% kế hoạch (35.000), vượt 7,06 điểm phần trăm so với tiến độ phải đạt 50%" in text
     assert "Kiên Giang\nTăng 8,52% so với kỳ trước, vượt 0,52 điểm phần trăm" in text
     assert "7.200, đạt 48% kế hoạch (15.000)" in text  # 4.100 of 8.000 and 3.100 of 7.000
 
@@ -416,9 +363,7 @@ def test_the_demo_leaves_a_folder_to_edit_and_keeps_the_edits(tmp_path, capsys):
     (folder / "office.yaml").write_text("name: Cụm 9", encoding="utf-8")
     assert run(["demo", "cum-1", "--out", str(tmp_path / "demo.html")]) == 0
     assert str(folder.relative_to(tmp_path)) in capsys.readouterr().out
-    assert "CỤM 9" in word_text(
-        cr.papers(cr.score(cr.load(folder)), office=folder)["bien-ban.docx"]
-    )
+    assert "CỤM 9" in word_text(cr.papers(cr.score(cr.load(folder)), office=folder)["bien-ban.docx"])
 
 
 def test_members_are_found_by_name_and_only_once():
@@ -450,12 +395,7 @@ def test_a_proposal_for_several_blocs_gives_each_unit_its_own_rank():
 def test_the_check_code_of_a_province_follows_the_reports_of_its_blocs(tmp_path):
     def footer():
         standings = cr.score(cr.load(tmp_path / "kien-giang/hoi-dong/2017-illustration"))
-        return (
-            docx.Document(BytesIO(cr.papers(standings)["bien-ban.docx"]))
-            .sections[0]
-            .footer.paragraphs[0]
-            .text
-        )
+        return docx.Document(BytesIO(cr.papers(standings)["bien-ban.docx"])).sections[0].footer.paragraphs[0].text
 
     shutil.copytree(SPECS / "kien-giang", tmp_path / "kien-giang")
     before = footer()
@@ -477,9 +417,7 @@ def test_the_covenant_states_classes_and_awards():
 def test_an_account_shows_the_factor_of_its_scaling():
     standings = scored("kien-giang/tinh/2018-illustration")
     (result,) = (result for result in standings if result.title.vi == "Khối thi đua số 1")
-    assert "(26,69 × 70 / 30 ≈ 62,28): +62,28" in result.ledger.text(
-        "vi"
-    )  # 17,85 and 8,84 of the 30 points that apply
+    assert "(26,69 × 70 / 30 ≈ 62,28): +62,28" in result.ledger.text("vi")  # 17,85 and 8,84 of the 30 points that apply
 
 
 def test_a_head_is_told_the_class_of_the_body_that_limits_theirs():
@@ -504,10 +442,7 @@ def test_the_command_frees_each_document(tmp_path):
     before = count_documents()
     gc.disable()  # as good as the threshold that commands set
     try:
-        assert (
-            run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")])
-            == 0
-        )
+        assert run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")]) == 0
         assert count_documents() - before <= 2
     finally:
         gc.enable()

@@ -8,11 +8,7 @@ from tests.office.docx.provinces import bloc, indicator, prose, report, summary
 import covenant_rules as cr
 
 pytestmark = pytest.mark.slow
-UNITS = {
-    "An": {"jobs": 1100, "faults": 14},
-    "Binh": {"jobs": 700, "faults": 20},
-    "Cam": {"faults": 26},
-}
+UNITS = {"An": {"jobs": 1100, "faults": 14}, "Binh": {"jobs": 700, "faults": 20}, "Cam": {"faults": 26}}
 
 
 def test_slots_that_all_fill_alike_are_reported_like_common_criteria():
@@ -25,10 +21,7 @@ def test_slots_that_all_fill_alike_are_reported_like_common_criteria():
 def test_units_that_share_an_indicator_in_different_slots_have_its_sum():
     jobs = indicator("Work", "jobs", "higher", 1000)
     faults = indicator("Order", "faults", "lower", 20)
-    registered = {
-        "An": {"slots": {"1": jobs, "2": faults}},
-        "Binh": {"slots": {"1": faults, "2": jobs}},
-    }
+    registered = {"An": {"slots": {"1": jobs, "2": faults}}, "Binh": {"slots": {"1": faults, "2": jobs}}}
     units = {name: UNITS[name] for name in registered}
 
     text = report(bloc("north", units, in_slots=True, registered=registered))
@@ -54,9 +47,4 @@ def test_the_results_of_a_bloc_stay_together_where_blocs_use_the_same_ids():
 
     text = summary(bloc("north", UNITS), bloc("south", {"Dong": {}, "Em": {}}, titles=titles))
 
-    assert re.findall("(?m)^- (Jobs|Faults|Cattle|Fires) ", text) == [
-        "Jobs",
-        "Faults",
-        "Cattle",
-        "Fires",
-    ]
+    assert re.findall("(?m)^- (Jobs|Faults|Cattle|Fires) ", text) == ["Jobs", "Faults", "Cattle", "Fires"]

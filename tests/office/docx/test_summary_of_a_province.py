@@ -44,16 +44,11 @@ def test_the_example_has_the_numbers_of_its_article():
 def test_only_like_is_added_to_like(unlike):
     text = summary(bloc("north", NORTH), bloc("south", SOUTH, **unlike))
 
-    assert re.findall(r"Jobs.* in (\d) units came to (\S+),", text) == [
-        ("2", "800"),
-        ("2", "1,000"),
-    ]
+    assert re.findall(r"Jobs.* in (\d) units came to (\S+),", text) == [("2", "800"), ("2", "1,000")]
 
 
 def test_no_unit_counts_twice():
-    text = summary(
-        bloc("north", NORTH), bloc("north", NORTH), bloc("south", {"An": {}, "Binh": {"jobs": 7}})
-    )
+    text = summary(bloc("north", NORTH), bloc("north", NORTH), bloc("south", {"An": {}, "Binh": {"jobs": 7}}))
 
     assert "Jobs in 3 units came to 807," in text
     assert re.search("“An”.*counted once.\n“Binh”.*as 2 units", text)
@@ -77,9 +72,7 @@ def test_a_unit_without_its_figure_is_named():
 
 def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    covenant = cr.covenant_of(
-        "Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")]
-    )
+    covenant = cr.covenant_of("Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")])
     for name in ("north", "south"):
         (tmp_path / name).mkdir()
         (tmp_path / name / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
@@ -87,9 +80,10 @@ def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     (tmp_path / "north/office.yaml").write_text("name: Highlands", encoding="utf-8")
 
     assert run(["papers", "north", "south", "--only", "tong-hop", "--out", "out"]) == 0
-    assert re.findall(
-        r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())
-    ) == ["Highlands", "south"]
+    assert re.findall(r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())) == [
+        "Highlands",
+        "south",
+    ]
 
 
 @pytest.mark.slow
@@ -104,9 +98,7 @@ def test_a_years_ceiling_is_not_met_after_six_months():
     registered = {"An": {"slots": {"1": indicator("Order", "faults", "lower", 20)}}}
     bodies = report(bloc("north", units, stage="half_year", in_slots=True, registered=registered))
 
-    assert "\nAfter six months, 1/2 units are still within" in report(
-        bloc("north", units, stage="half_year")
-    )
+    assert "\nAfter six months, 1/2 units are still within" in report(bloc("north", units, stage="half_year"))
     assert re.search("still within the year's limit for [^.]*“Order” 14", bodies)
     assert "not met 1/5 targets: “Order” 21 (limit 20)." in bodies
 
@@ -132,9 +124,7 @@ def test_folders_are_compared_in_pairs_and_an_error_names_its_folder(tmp_path, c
     command = ["papers", str(other), EXAMPLE, "--out", str(tmp_path / "out")]
 
     assert run([*command, "--previous", EXAMPLE, "--previous", EXAMPLE]) == 0
-    assert "34,52% so với số trường học; tăng" in prose(
-        (tmp_path / "out/tong-hop.docx").read_bytes()
-    )
+    assert "34,52% so với số trường học; tăng" in prose((tmp_path / "out/tong-hop.docx").read_bytes())
     capsys.readouterr()
     assert run([*command, "--stage", "final"]) == 1
     assert re.search("(?s)E541.*other", capsys.readouterr().err)

@@ -29,9 +29,7 @@ def flag(name):
 
 def plain_covenant(title, count, **terms):
     criteria = [
-        cr.Criterion(
-            f"t{number}", f"{title} {number}", 10, rule="core.achievement", with_={"target": 8}
-        )
+        cr.Criterion(f"t{number}", f"{title} {number}", 10, rule="core.achievement", with_={"target": 8})
         for number in range(count)
     ]
     return evolve(cr.covenant_of(title, criteria), **terms)
@@ -156,18 +154,14 @@ def test_movements_change_nothing_of_the_year_or_of_each_other():
     assert "proposes 1 collective:\n- Flag: An." in of_movements
 
 
-def test_the_command_takes_an_ended_drive_at_mid_year_and_names_means_once(
-    tmp_path, monkeypatch, capsys
-):
+def test_the_command_takes_an_ended_drive_at_mid_year_and_names_means_once(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     for name, stage in (("Year", "half_year"), ("Drive", "final")):
         covenant = plain_covenant(name, 1, themed=name == "Drive")
         folder = tmp_path / name
         folder.mkdir()
         (folder / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
-        (folder / "reports.csv").write_text(
-            f"unit,stage,t0\na,{stage},7\nb,{stage},9\n", encoding="utf-8"
-        )
+        (folder / "reports.csv").write_text(f"unit,stage,t0\na,{stage},7\nb,{stage},9\n", encoding="utf-8")
 
     assert run(["papers", "Drive", "Year", "--stage", "half_year", "--previous", "Year", "--out", "out"]) == 0
     assert re.findall("W585.*?(“.*)", capsys.readouterr().err) == ["“Year 0”, “Drive 0”"]
@@ -196,18 +190,13 @@ def test_targets_typed_on_the_server_are_known_by_their_titles(is_shared):
         registered = {}
         for number, (unit, (title, value)) in enumerate(targets.items()):
             name = "ket-qua-1" if is_shared else f"ket-qua-1-{number}"
-            measures[name] = INCOME | {
-                "unit": "number",
-                "title": "Result 1" if is_shared else title,
-            }
+            measures[name] = INCOME | {"unit": "number", "title": "Result 1" if is_shared else title}
             registered[unit] = {"slots": {"1": indicator(title, name, "higher", 10)}}
             units[unit] = {name: value}
         return bloc("north", units, in_slots=True, measures=measures, registered=registered)
 
     rates = {"Dong": ("Cover (%)", 9), "Giang": ("Cover (%)", 11)}
-    now = year(
-        {"An": ("Forest (ha)", 8), "Binh": ("Forest (ha)", 12), "Cam": ("Herd", 900), **rates}
-    )
+    now = year({"An": ("Forest (ha)", 8), "Binh": ("Forest (ha)", 12), "Cam": ("Herd", 900), **rates})
     before = year({"Binh": ("Herd", 700), "An": ("Forest (ha)", 5)})
 
     text = summary(now, previous=before)

@@ -45,10 +45,7 @@ def landscape(path: Path) -> Path:
     document = Document()
     document.sections[0].orientation = WD_ORIENT.LANDSCAPE
     letterhead = document.add_table(1, 2)
-    letterhead.cell(0, 0).text, letterhead.cell(0, 1).text = (
-        "UBND TỈNH",
-        "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM",
-    )
+    letterhead.cell(0, 0).text, letterhead.cell(0, 1).text = ("UBND TỈNH", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM")
     document.add_paragraph("BẢNG ĐIỂM THI ĐUA")
     table = document.add_table(len(LANDSCAPE), 6)
     for row, texts in enumerate(LANDSCAPE):

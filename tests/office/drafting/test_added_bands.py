@@ -9,7 +9,12 @@ BANDS = [("Thu nhập đạt ≥ 60,0", 40), ("Thu nhập đạt từ 50,0 đế
 
 
 def imported(rows, points="", total=""):
-    head = [("Nội dung", "Mức điểm"), ("1. Kinh tế", total), ("- Có kế hoạch năm", 10), ("- Thu nhập bình quân:", points)]
+    head = [
+        ("Nội dung", "Mức điểm"),
+        ("1. Kinh tế", total),
+        ("- Có kế hoạch năm", 10),
+        ("- Thu nhập bình quân:", points),
+    ]
     draft = cr.import_table(as_csv([[text, str(figure)] for text, figure in (*head, *rows)]))
     questioned = [row.row for row in draft.rows if any("exclude each other" in one.en for one in row.questions)]
     return draft.perfect_total, questioned

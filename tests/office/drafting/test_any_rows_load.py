@@ -23,7 +23,13 @@ WORDS = [
 ]  # fmt: skip
 POINTS = ["", "5", "10", "0", "1.000", "x", "-1", "+2", "1/lần"]
 CELLS = ["", "+1", "-0,5", "(không xếp loại)", "-"]
-WAYS = ["", "Đạt 100%: 5 điểm; dưới 100%: 0 điểm", "Mỗi vụ trừ 1 điểm, tối đa 3 điểm", "Có: 5 điểm\nKhông: 0 điểm", "Hội đồng chấm"]
+WAYS = [
+    "",
+    "Đạt 100%: 5 điểm; dưới 100%: 0 điểm",
+    "Mỗi vụ trừ 1 điểm, tối đa 3 điểm",
+    "Có: 5 điểm\nKhông: 0 điểm",
+    "Hội đồng chấm",
+]
 WAYS += ["Đạt chỉ tiêu đăng ký: 5 điểm; cứ giảm 1% trừ 1 điểm", "Thực hiện/kế hoạch x 10", "Mỗi mô hình cộng 1 điểm"]
 HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Thưởng", "Trừ", "Cách chấm")
 ROW = st.tuples(*map(st.sampled_from, (NUMBERS, WORDS, POINTS, CELLS, CELLS, WAYS)))
@@ -54,5 +60,7 @@ def test_a_draft_of_any_rows_loads(tmp_path_factory, rows):
     book = bloc_workbook({"covenant.yaml": found.definition(with_notes=True)}, Registry.of(), "vi")
     (folder / "covenant.yaml").rename(folder / "sheet.yaml")
     (folder / "covenant.xlsx").write_bytes(book)
-    one, other = (inspect_files(Files(folder / name), Registry.of()).bloc.covenant for name in ("sheet.yaml", "covenant.xlsx"))
+    one, other = (
+        inspect_files(Files(folder / name), Registry.of()).bloc.covenant for name in ("sheet.yaml", "covenant.xlsx")
+    )
     assert evolve(one, digest="") == evolve(other, digest="")

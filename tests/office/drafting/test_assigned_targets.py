@@ -250,9 +250,7 @@ def test_the_unit_decides_what_can_be_reported(unit, kind, result):
 
 def test_the_levels_are_one_grid_beside_the_names(tmp_path):
     late = f"{ASSIGNED}; mỗi báo cáo chậm trừ 1 điểm"
-    workbook = Workbook.imported(
-        tmp_path, [("Trồng rừng", "10", late), ("Hộ nghèo", "10", ASSIGNED)]
-    )
+    workbook = Workbook.imported(tmp_path, [("Trồng rừng", "10", late), ("Hộ nghèo", "10", ASSIGNED)])
     assert "Dùng đề xuất" not in workbook.shown("1")["state"]  # it has blanks
     for number, unit, better in (("1", "ha", "cao"), ("2", "%", "thấp")):
         sentence = filled(workbook.shown(number)["correction"], unit, better)
@@ -286,9 +284,7 @@ def test_a_form_asks_for_income_in_the_unit_of_its_title(tmp_path, added_by_earl
     page.cell(row, 2).value += added_by_earlier_releases
     page.cell(row, person.VALUE).value = 54
     (tmp_path / "an.xlsx").write_bytes(person.saved(book))
-    bloc = cr.load(
-        covenant, registry=CORE, registrations=registrations, reports=tmp_path / "an.xlsx"
-    )
+    bloc = cr.load(covenant, registry=CORE, registrations=registrations, reports=tmp_path / "an.xlsx")
     assert not bloc.warnings
     assert cr.score(bloc)["an"].total == 9
 

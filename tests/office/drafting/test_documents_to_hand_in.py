@@ -75,7 +75,13 @@ def signed_cells(bloc, language="vi"):
         ("Có minh chứng (có/không)", None),
     ],
 )
-@pytest.mark.parametrize("drawing", ["TT|Nội dung|Điểm|{}\n1|Dự họp|4|Biên bản\n2|Báo cáo|6|-", "TT|Nội dung|{}|Điểm\n1|Dự họp|Biên bản|4\n2|Báo cáo|x|6"])
+@pytest.mark.parametrize(
+    "drawing",
+    [
+        "TT|Nội dung|Điểm|{}\n1|Dự họp|4|Biên bản\n2|Báo cáo|6|-",
+        "TT|Nội dung|{}|Điểm\n1|Dự họp|Biên bản|4\n2|Báo cáo|x|6",
+    ],
+)
 def test_the_column_is_known_by_its_header(header, expected, drawing):
     assert imported_documents(drawing.format(header), as_csv) == [expected, None]
 
@@ -136,7 +142,9 @@ def test_each_cell_reaches_the_criteria_that_it_speaks_of(drawing, expected):
 
 
 def test_a_column_of_rules_and_evidence_gives_only_its_documents():
-    drawing = "TT|Nội dung|Điểm|Cách chấm điểm và minh chứng\n1|Kế hoạch|4|Có (4 điểm); không (0 điểm)\n2|Dự họp|6|Biên bản"
+    drawing = (
+        "TT|Nội dung|Điểm|Cách chấm điểm và minh chứng\n1|Kế hoạch|4|Có (4 điểm); không (0 điểm)\n2|Dự họp|6|Biên bản"
+    )
 
     assert imported_documents(drawing) == [None, "Biên bản"]
 
@@ -228,7 +236,9 @@ def test_ready_criteria_and_slots_have_their_own():
     criteria = [
         cr.Criterion("1", "Phá án", 10, **ready, documents="Biểu thống kê"),
         cr.Criterion("2", "Phá án lần nữa", 10, **ready),
-        cr.Criterion("3", "Chỉ tiêu riêng", 10, registered=cr.model.Slot(unfilled="pending"), documents="Quyết định giao"),
+        cr.Criterion(
+            "3", "Chỉ tiêu riêng", 10, registered=cr.model.Slot(unfilled="pending"), documents="Quyết định giao"
+        ),
     ]
     units = [UNITS[0] | {"slots": {"3": {"use": "police.clearance", "with": {"target": 80}}}}]
     bloc = cr.load(cr.covenant_of("Khối", criteria), registrations=units)

@@ -15,7 +15,14 @@ import covenant_rules as cr
 from covenant_rules.office.drafting.definition import Role
 from covenant_rules.office.drafting.draft import draft
 
-TOPICS = ("Thu ngân sách", "Thi đua, khen thưởng", "Cải cách hành chính", "Tổng số hộ nghèo", "Đánh giá cán bộ", "Điểm sáng văn hóa")
+TOPICS = (
+    "Thu ngân sách",
+    "Thi đua, khen thưởng",
+    "Cải cách hành chính",
+    "Tổng số hộ nghèo",
+    "Đánh giá cán bộ",
+    "Điểm sáng văn hóa",
+)
 ROMAN = ("I", "II", "III", "IV")
 STYLES = {
     "I": lambda path: ROMAN[path[-1]],
@@ -29,7 +36,16 @@ STYLES = {
     "+": lambda _: "+",
     "none": lambda _: "",
 }
-NUMBERINGS = ("I 1 x.1 a", "A I 1 a", "1 1.1 1.1 1.1", "word 1.1 a -", "I 1 - +", "1 a - +", "none 1 x.1 a", "A 1 a none")
+NUMBERINGS = (
+    "I 1 x.1 a",
+    "A I 1 a",
+    "1 1.1 1.1 1.1",
+    "word 1.1 a -",
+    "I 1 - +",
+    "1 a - +",
+    "none 1 x.1 a",
+    "A 1 a none",
+)
 
 
 @frozen
@@ -44,7 +60,9 @@ def heading(parts):
 
 
 def headings(depth):
-    leaves = st.builds(lambda most, got: Node(Fraction(most, 4), Fraction(min(most, got), 4)), st.integers(1, 40), st.integers(0, 40))
+    leaves = st.builds(
+        lambda most, got: Node(Fraction(most, 4), Fraction(min(most, got), 4)), st.integers(1, 40), st.integers(0, 40)
+    )
     return st.lists(leaves | headings(depth - 1) if depth else leaves, min_size=2, max_size=3).map(heading)
 
 
@@ -63,7 +81,10 @@ def drawn_covenants(draw):
     serial = count(1)
 
     def row(label, text, points, score):
-        figures = [spelling.format(float(value)).replace(".", decimal_mark) if isinstance(value, Fraction) else value for value in (points, score)]
+        figures = [
+            spelling.format(float(value)).replace(".", decimal_mark) if isinstance(value, Fraction) else value
+            for value in (points, score)
+        ]
         if write is as_xlsx and spelling == "{:g}":
             figures = [float(value) if isinstance(value, Fraction) else value for value in (points, score)]
         joined = f"{label}{'.' * label[-1:].isalnum()} {text}".strip()
@@ -81,7 +102,11 @@ def drawn_covenants(draw):
         if len(path) == 1 and sums == "below":
             yield row("", "Cộng", node.points, node.score)
 
-    header = [choose("Nội dung", "TIÊU CHÍ CHẤM ĐIỂM", "Công việc"), choose("Điểm chuẩn", "Thang điểm", "Điểm"), choose("Tự chấm", "Điểm thẩm định")]
+    header = [
+        choose("Nội dung", "TIÊU CHÍ CHẤM ĐIỂM", "Công việc"),
+        choose("Điểm chuẩn", "Thang điểm", "Điểm"),
+        choose("Tự chấm", "Điểm thẩm định"),
+    ]
     table = [[choose("TT", "Mã số", "")] * has_number_column + header]
     for index, section in enumerate(root.parts):
         table += rows(section, (index,))

@@ -79,7 +79,13 @@ KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối ch�
 )
 def test_points_are_read_as_meant_or_told(points, how, line, open_):
     """A minus takes points, a cap stands beside any word, and what is not applied is asked about; totals are no rows."""
-    rows = [HEAD, *KEPT, ("1", "Để xảy ra vụ việc", "vụ", points, how), ("", "Cộng mục II", "", "20" * (points == "20"), ""), ("", "Tổng (I+II)", "", "60", "")]
+    rows = [
+        HEAD,
+        *KEPT,
+        ("1", "Để xảy ra vụ việc", "vụ", points, how),
+        ("", "Cộng mục II", "", "20" * (points == "20"), ""),
+        ("", "Tổng (I+II)", "", "60", ""),
+    ]
     found = draft(tables.as_docx(rows))
     assert line in found.covenant
     assert len([row for row in found.rows if row.row == "5" and row.questions]) == open_
@@ -90,7 +96,11 @@ def test_a_table_goes_on_where_a_page_ends():
     """The second part has no head; who signs under it, and a row whose points are merged with those above, give nothing."""
     parts = (
         [HEAD, *KEPT[:2]],
-        [("II", "Phong trào", "", "60", ""), ("1", "Tham gia", "", "60", "Khối chấm"), ("2", "Dự hội thi", "", "", "Khối chấm")],
+        [
+            ("II", "Phong trào", "", "60", ""),
+            ("1", "Tham gia", "", "60", "Khối chấm"),
+            ("2", "Dự hội thi", "", "", "Khối chấm"),
+        ],
         [("Nơi nhận", "TM. KHỐI")],
     )
     found = draft(tables.as_docx(*parts))
@@ -102,7 +112,9 @@ def test_a_number_that_excel_counts_is_the_one_that_it_shows(tmp_path):
     """Offices let Excel count the rows; without their numbers they would stand under one another."""
     with xlsxwriter.Workbook(tmp_path / "bang.xlsx") as book:
         sheet = book.add_worksheet()
-        for row, cells in enumerate([("TT", "Nội dung", "Điểm"), ("I", "Họp", 30), (1, "Dự họp", 10), (None, "Phát biểu", 20)]):
+        for row, cells in enumerate(
+            [("TT", "Nội dung", "Điểm"), ("I", "Họp", 30), (1, "Dự họp", 10), (None, "Phát biểu", 20)]
+        ):
             sheet.write_row(row, 0, cells)
         sheet.write_formula("A4", "=A3+1", value=2)
     (content,) = draft(tmp_path / "bang.xlsx").definition()["contents"]
@@ -141,16 +153,31 @@ def test_the_real_table(tmp_path, capsys):
     said = capsys.readouterr().out
 
     assert {one.id: one.points for one in covenant.contents} == {"1": 80, "2": 2, "3": 10, "4": 3, "5": 5}
-    assert {one.headings[0].id: one.headings[0].points for one in covenant.contents[0].criteria} == {"a": 30, "b": 15, "C": 25, "d": 10}
-    assert all(
-        sum(one.points for one in content.criteria) == content.points
-        for content in covenant.contents
-    )
+    assert {one.headings[0].id: one.headings[0].points for one in covenant.contents[0].criteria} == {
+        "a": 30,
+        "b": 15,
+        "C": 25,
+        "d": 10,
+    }
+    assert all(sum(one.points for one in content.criteria) == content.points for content in covenant.contents)
     assert [len(content.criteria) for content in covenant.contents] == [9 + 4 + 11 + 2, 2, 3, 3, 2]
     assert said.startswith("The table prints a total of 100; a perfect unit gets 100 before bonuses: they agree.")
-    assert [line.split(":")[0].strip() for line in said.splitlines() if line.startswith("  ")] == ["11", "19", "21", "22", "34", "62, 182", "78", "81", "132", "147"]
+    assert [line.split(":")[0].strip() for line in said.splitlines() if line.startswith("  ")] == [
+        "11",
+        "19",
+        "21",
+        "22",
+        "34",
+        "62, 182",
+        "78",
+        "81",
+        "132",
+        "147",
+    ]
     rows = openpyxl.load_workbook(folder / "covenant.xlsx")["Criteria"].iter_rows(values_only=True)
-    assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 8  # rows 78 and 81 share a criterion
+    assert (
+        sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 8
+    )  # rows 78 and 81 share a criterion
 
 
 @pytest.mark.slow
@@ -190,10 +217,7 @@ def test_a_landscape_table_with_merged_heads(tmp_path, capsys):
 
     assert "Rows to look at" not in capsys.readouterr().out
     # 20.5 for 80 to 95 %; 6 late reports cost 12, at most 10; the plan was made; a jury gave 20, an appraiser 15
-    assert (
-        total(folder, {"I.1": 94, "I.2-1": 6, "II.1": 20, "II.2": 15})
-        == Fraction("20.5") + 10 + 10 + 20 + 15
-    )
+    assert total(folder, {"I.1": 94, "I.2-1": 6, "II.1": 20, "II.2": 15}) == Fraction("20.5") + 10 + 10 + 20 + 15
 
 
 @pytest.mark.slow
@@ -220,20 +244,19 @@ def test_a_sheet_that_is_there_is_left_alone(tmp_path, capsys):
 def hostile(path: Path, document: str) -> Path:
     """Write a Word document of this XML."""
     office = "http://schemas.openxmlformats.org"
-    link = f'<Relationship Id="r" Type="{office}/officeDocument/2006/relationships/officeDocument" Target="word/d.xml"/>'
+    link = (
+        f'<Relationship Id="r" Type="{office}/officeDocument/2006/relationships/officeDocument" Target="word/d.xml"/>'
+    )
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr(
-            "_rels/.rels",
-            f'<Relationships xmlns="{office}/package/2006/relationships">{link}</Relationships>',
+            "_rels/.rels", f'<Relationships xmlns="{office}/package/2006/relationships">{link}</Relationships>'
         )
         archive.writestr("word/d.xml", document)
     return path
 
 
 LINE = "<tr><tc><p><r><t>1</t></r></p></tc><tc><p><r><t>xy</t></r></p></tc><tc><p><r><t>1</t></r></p></tc></tr>"
-ROW = "<tr>{}</tr>".format(
-    "".join(f"<tc><p><r><t>{text}</t></r></p></tc>" for text in ("TT", "Nội dung", "Điểm"))
-)
+ROW = "<tr>{}</tr>".format("".join(f"<tc><p><r><t>{text}</t></r></p></tc>" for text in ("TT", "Nội dung", "Điểm")))
 
 
 @pytest.mark.slow
@@ -246,25 +269,20 @@ ROW = "<tr>{}</tr>".format(
         (f"<body><tbl>{ROW}{LINE.replace('x', 'x ' * 1_000_001)}</tbl></body>", "E106"),
         (f"<body><tbl>{ROW}{LINE.replace('x', 'x ' * 600_000) * 2}</tbl></body>", "E106"),
         ("<body><tbl><tr><tc><p><r><t>a</t></r></p></tc></tr></tbl></body>", "E941"),
-        (
-            f"<body><tbl>{ROW}<tr><tc><tcPr><gridSpan val='999999999999'/></tcPr></tc></tr></tbl></body>",
-            "E901",
-        ),
+        (f"<body><tbl>{ROW}<tr><tc><tcPr><gridSpan val='999999999999'/></tcPr></tc></tr></tbl></body>", "E901"),
     ],
-    ids=["entities", "endless", "more rows than a sheet has lines", "a cell with more text than a sheet", "cells with more text than a sheet", "no scoring table", "a cell as wide as the world"],
+    ids=[
+        "entities",
+        "endless",
+        "more rows than a sheet has lines",
+        "a cell with more text than a sheet",
+        "cells with more text than a sheet",
+        "no scoring table",
+        "a cell as wide as the world",
+    ],
 )
 def test_a_hostile_document_is_refused(tmp_path, capsys, document, code):
-    assert (
-        run(
-            [
-                "import",
-                str(hostile(tmp_path / "bang.docx", document)),
-                "--out",
-                str(tmp_path / "khoi"),
-            ]
-        )
-        == 1
-    )
+    assert run(["import", str(hostile(tmp_path / "bang.docx", document)), "--out", str(tmp_path / "khoi")]) == 1
     assert code in capsys.readouterr().err
 
 
@@ -280,9 +298,7 @@ def test_what_a_cell_holds_writes_no_yaml(tmp_path):
     evil = "x y: {a: 1} # 'q' \"z\" \\\u202e | &b *c !d %e @f `g - h\u2028i: j"
     cells = ["1", evil, "5"], ["2", "yes", "5"], ["=cmd", "- {a: b}", "Trừ"]
     rows = "".join(
-        "<tr>"
-        + "".join(f"<tc><p><r><t>{t.replace('&', '&amp;')}</t></r></p></tc>" for t in row)
-        + "</tr>"
+        "<tr>" + "".join(f"<tc><p><r><t>{t.replace('&', '&amp;')}</t></r></p></tc>" for t in row) + "</tr>"
         for row in cells
     )
     folder = imported(

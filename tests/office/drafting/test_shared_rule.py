@@ -76,9 +76,7 @@ def total(book):
     return cr.score(bloc)["an"].total
 
 
-@pytest.mark.parametrize(
-    ("words", "rule"), [(WORDS, IN_PROPORTION), (WITH_EXCEPTION, "theo quy tắc chung")]
-)
+@pytest.mark.parametrize(("words", "rule"), [(WORDS, IN_PROPORTION), (WITH_EXCEPTION, "theo quy tắc chung")])
 @pytest.mark.parametrize("place", ["above", "list", "below", "heading", "merged", "ditto", "each"])
 def test_a_rule_reaches_the_measured_rows_from_any_place(place, words, rule):
     layout = {

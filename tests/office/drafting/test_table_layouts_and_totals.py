@@ -28,7 +28,12 @@ def sketch(nodes):
     marks = {"award": ":", "bonus": "+", "penalty": "-"}
     texts = []
     for node in nodes:
-        lines = (mark + line[effect][5:] for line in node.get("lines", ()) for effect, mark in marks.items() if effect in line)
+        lines = (
+            mark + line[effect][5:]
+            for line in node.get("lines", ())
+            for effect, mark in marks.items()
+            if effect in line
+        )
         inside = f"({sketch(node['criteria'])})" if "criteria" in node else "".join(lines).replace(":graded", "")
         texts.append(f"{float(node['points']):g}{inside}")
     return " ".join(texts)
@@ -181,7 +186,11 @@ WHOLE = table(HEAD + PLAIN)
         ([WHOLE[:4], [WHOLE[0], *WHOLE[4:]]], USUAL, False),
         (["Mẫu 1", FIRST, "Mẫu 2", SECOND], "60(40 20)", True),
         ([table(HEAD + "I|Kinh tế|60 / II|Xã hội|40"), "Chi tiết", WHOLE], USUAL, True),
-        ([WHOLE, "Điểm trừ", table("TT|Nội dung|Điểm trừ / 1|Bỏ họp|2 / 2|Mất tài sản|5")], USUAL + " 0(0-graded 0-graded)", False),
+        (
+            [WHOLE, "Điểm trừ", table("TT|Nội dung|Điểm trừ / 1|Bỏ họp|2 / 2|Mất tài sản|5")],
+            USUAL + " 0(0-graded 0-graded)",
+            False,
+        ),
     ],
 )
 def test_several_tables_are_joined_or_named(blocks, outline, skipped):

@@ -67,7 +67,12 @@ def test_a_rule_above_the_header_of_a_worksheet_is_quoted():
     ],
 )
 def test_a_rule_in_unknown_words_is_quoted_and_makes_no_criterion(paragraph, place):
-    others = [*NO_RULES, "Các đơn vị tự chấm điểm và gửi về Cụm trưởng.", "Tổng số điểm: 10 điểm", "Bảng chấm điểm thi đua năm 2026"]
+    others = [
+        *NO_RULES,
+        "Các đơn vị tự chấm điểm và gửi về Cụm trưởng.",
+        "Tổng số điểm: 10 điểm",
+        "Bảng chấm điểm thi đua năm 2026",
+    ]
     draft = imported(**{place: [*others, paragraph]})
 
     assert [warning.values["text"].vi for warning in draft.diagnostics if warning.code == "W988"] == [paragraph]

@@ -76,7 +76,11 @@ def test_each_doubt_about_a_real_table_is_open_where_it_applies_and_its_row_is_p
     ("words", "answers", "total"),
     [
         ("Đơn vị có cán bộ bị kỷ luật trừ 5 điểm vào tổng điểm.", [5], 25),
-        ("Mỗi sáng kiến được cấp tỉnh công nhận trong năm thi đua thì đơn vị được cộng thêm 0,5 điểm vào tổng điểm.", [2], 32),
+        (
+            "Mỗi sáng kiến được cấp tỉnh công nhận trong năm thi đua thì đơn vị được cộng thêm 0,5 điểm vào tổng điểm.",
+            [2],
+            32,
+        ),
         ("Gửi sớm cộng 1 điểm, gửi muộn trừ 3 điểm.", [1, 3], 28),
         ("Để xảy ra tham nhũng: hạ một bậc xếp loại.", [], 30),
         ("Tổng điểm thưởng không quá 10 điểm.", [], 30),

@@ -7,10 +7,7 @@ from tests.office.rule_text.worded import totals
 import covenant_rules as cr
 
 RULES = ["Mỗi báo cáo chậm trừ 2 điểm", "Mỗi lần vắng trừ 1 điểm"]
-TARGETS = [
-    "Đạt chỉ tiêu: đủ điểm; không đạt thì tính theo tỷ lệ",
-    "Tính điểm theo tỷ lệ hoàn thành",
-]
+TARGETS = ["Đạt chỉ tiêu: đủ điểm; không đạt thì tính theo tỷ lệ", "Tính điểm theo tỷ lệ hoàn thành"]
 HEADERS = ["Căn cứ chấm điểm", "Quy tắc chấm điểm", "Cơ sở đánh giá", "Thuyết minh", "Cách chấm"]
 
 

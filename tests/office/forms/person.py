@@ -103,6 +103,4 @@ def loaded(folder: Path, data: bytes, name: str = "filled.xlsx") -> Loaded:
 def told(found: Loaded | tuple[Diagnostic, ...], folder: Path) -> list[str]:
     """Return code and place of every diagnostic of a workbook, as `CODE sheet!cell`."""
     diagnostics = found.diagnostics if isinstance(found, Loaded) else found
-    return [
-        f"{d.code} {d.span.within if d.span and d.span.sheet else ''}".strip() for d in diagnostics
-    ]
+    return [f"{d.code} {d.span.within if d.span and d.span.sheet else ''}".strip() for d in diagnostics]

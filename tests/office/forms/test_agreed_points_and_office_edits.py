@@ -40,7 +40,13 @@ def test_points_with_who_decided_replace_the_evidence():
 @pytest.mark.parametrize(("language", "name"), [("vi", "Nhiệm vụ"), ("en", "Tasks")])
 def test_a_form_takes_tasks_and_points_for_one_period(language, name):
     """Done: 2 x 3 of 2 x 4."""
-    covenant = COVENANT.replace("value: ho_so", "value: {ratio: {of: work.done, to: work.assigned, if_zero: 0}, low: 0, high: 100}") + HALF_YEARS + TASKS
+    covenant = (
+        COVENANT.replace(
+            "value: ho_so", "value: {ratio: {of: work.done, to: work.assigned, if_zero: 0}, low: 0, high: 100}"
+        )
+        + HALF_YEARS
+        + TASKS
+    )
     book = blank_form(covenant, language)
     assert not [key for _, key in person.asked(book) if key.startswith("work.")]
     for column, value in enumerate(["Đề án", 2, 4, 3, 0, 0], 3):
@@ -100,7 +106,9 @@ def test_the_workbook_of_the_year_takes_titles_totals_and_signatures(tmp_path, k
     path = tmp_path / "new/covenant.xlsx"
     assert run(["sheet", str(tmp_path), "--out", str(path)]) == 0
     book = openpyxl.load_workbook(path)
-    for row, text in enumerate(["Xã Tân Thạnh", "Xã Tân Thành", "Tổng cộng: 2 đơn vị", "NGƯỜI LẬP BIỂU", "Nguyễn Văn A"], 3):
+    for row, text in enumerate(
+        ["Xã Tân Thạnh", "Xã Tân Thành", "Tổng cộng: 2 đơn vị", "NGƯỜI LẬP BIỂU", "Nguyễn Văn A"], 3
+    ):
         book["Đơn vị"].cell(row, 1, text)
     (awards,) = (sheet for sheet in book if sheet["A1"].value == "sort")
     for column, value in enumerate([word("worksheets.sort_classes").vi.upper(), "Tốt", 70], 1):
@@ -120,11 +128,21 @@ def test_the_workbook_of_the_year_takes_titles_totals_and_signatures(tmp_path, k
 
 def test_a_divided_units_form_may_lack_the_figure_of_another_successor():
     """The forms of 0.5.0 had no such row."""
-    measures = {name: {"title": name, "unit": "count", "low": 0, "high": 99, "merge": "sum"} for name in ("patrols", "visits")}
+    measures = {
+        name: {"title": name, "unit": "count", "low": 0, "high": 99, "merge": "sum"} for name in ("patrols", "visits")
+    }
     units = []
     for name in measures:
         filling = {"title": name, "indicator": {"figure": name, "better": "higher"}, "with": {"target": 10}}
-        units.append({"unit": name, "title": name, "merged_from": [f"{name}-east", "old"], "shares": {"old": 50}, "slots": {"1.1": filling}})
+        units.append(
+            {
+                "unit": name,
+                "title": name,
+                "merged_from": [f"{name}-east", "old"],
+                "shares": {"old": 50},
+                "slots": {"1.1": filling},
+            }
+        )
     parts = {"path": covenant_with(slot()), "registrations": {"covenant": "k", "measures": measures, "units": units}}
     book = person.opened(form(cr.load(**parts), unit="old"))
     asked, added = [(sheet, row, key) for sheet, row, _, key in person.rows(book) if key in measures]

@@ -11,12 +11,8 @@ from .person import cell
 
 
 def bloc_of(*titles, edition="2026"):
-    rows = [
-        f"{number};{title};20;Mỗi trường hợp trừ 1 điểm" for number, title in enumerate(titles, 1)
-    ]
-    covenant = cr.import_table(
-        "\n".join(["TT;Nội dung;Điểm;Cách chấm", *rows]).encode()
-    ).definition()
+    rows = [f"{number};{title};20;Mỗi trường hợp trừ 1 điểm" for number, title in enumerate(titles, 1)]
+    covenant = cr.import_table("\n".join(["TT;Nội dung;Điểm;Cách chấm", *rows]).encode()).definition()
     covenant["edition"] = edition
     units = [{"unit": "xa-a", "title": "Xã A"}]
     return cr.load(covenant, registrations={"covenant": covenant["covenant"], "units": units})
@@ -43,6 +39,4 @@ def test_answers_follow_their_questions_only_on_request(tmp_path):
     with pytest.raises(cr.CovenantError):
         cr.read_entries(edited, filled.getvalue()[:900], carry=True)
     with pytest.raises(cr.CovenantError, match="E907"):
-        cr.read_entries(
-            bloc_of("Báo cáo", "Hội họp", edition="2027"), filled.getvalue(), carry=True
-        )
+        cr.read_entries(bloc_of("Báo cáo", "Hội họp", edition="2027"), filled.getvalue(), carry=True)

@@ -79,10 +79,7 @@ def zipped(change: Callable[[str, bytes], bytes | None]) -> Callable[[bytes], by
 
     def edit(data: bytes) -> bytes:
         stream = BytesIO()
-        with (
-            zipfile.ZipFile(BytesIO(data)) as old,
-            zipfile.ZipFile(stream, "w", zipfile.ZIP_DEFLATED) as new,
-        ):
+        with zipfile.ZipFile(BytesIO(data)) as old, zipfile.ZipFile(stream, "w", zipfile.ZIP_DEFLATED) as new:
             for name in old.namelist():
                 part = change(name, old.read(name))
                 if part is not None:
@@ -94,9 +91,7 @@ def zipped(change: Callable[[str, bytes], bytes | None]) -> Callable[[bytes], by
 
 def in_part(end: str, old: str, new: str):
     """Return an edit of the XML of the parts whose name has this end."""
-    return zipped(
-        lambda name, part: part.replace(old.encode(), new.encode()) if name.endswith(end) else part
-    )
+    return zipped(lambda name, part: part.replace(old.encode(), new.encode()) if name.endswith(end) else part)
 
 
 def in_sheet(old: str, new: str):
@@ -229,9 +224,7 @@ def test_every_code_of_forms_is_shown_here():
 # A form of another edition
 
 
-def older(
-    folder: Path, tmp_path: Path, blank: bytes, change: Callable[[str], str], **registrations: str
-):
+def older(folder: Path, tmp_path: Path, blank: bytes, change: Callable[[str], str], **registrations: str):
     """Return what is told of *blank* when its covenant has changed meanwhile."""
     covenant = change(sheet.COVENANT)
     assert covenant != sheet.COVENANT or registrations
@@ -243,9 +236,7 @@ def test_a_form_of_an_older_edition_is_refused_with_the_difference(folder, tmp_p
     """What the form asks and the sheet no longer asks so is named: standard, limit of a unit, row, edition."""
 
     def change(text):
-        text = text.replace('edition: "2026"', 'edition: "2026-2"').replace(
-            "points: 6", "points: 7"
-        )
+        text = text.replace('edition: "2026"', 'edition: "2026-2"').replace("points: 6", "points: 7")
         return text.replace("tot: 6", "tot: 7").replace("vi: Báo cáo trễ hạn", "vi: Báo cáo chậm")
 
     found = older(folder, tmp_path, blank, change)
@@ -296,9 +287,7 @@ def rearranged(book):
     """Rename and reorder sheets, insert an empty row and a column, hide what is seldom needed."""
     filled(book)
     for area in list(book["Nội dung 1"].merged_cells.ranges):
-        book["Nội dung 1"].unmerge_cells(
-            str(area)
-        )  # which openpyxl, unlike Excel, does not move along
+        book["Nội dung 1"].unmerge_cells(str(area))  # which openpyxl, unlike Excel, does not move along
     book["Nội dung 1"].title = "CCHC"
     book.move_sheet("Nội dung 2", -1)
     book["CCHC"].insert_rows(9, 2)
@@ -314,11 +303,7 @@ def test_a_form_is_read_by_its_hidden_ids(folder, blank, edit):
     (report,) = found.bloc.reports
     values = {k: str(v) for k, v in report.values.items()}
     # 97.5 is 195/2; 5 December 2026 is day 739590 of the calendar; the third level has the value 2
-    assert values == {
-        "ho_so": "195/2",
-        "xep_loai": "2",
-        "ngay_nop": str(date(2026, 12, 5).toordinal()),
-    }
+    assert values == {"ho_so": "195/2", "xep_loai": "2", "ngay_nop": str(date(2026, 12, 5).toordinal())}
     assert report.notes == {"ho_so": "Căn cứ: Báo cáo số 12/BC-SNV"}
 
 

@@ -59,7 +59,11 @@ def totals(bloc, stage=None):
 
 
 def places(problems):
-    return [f"{problem.code} {problem.span.within.rpartition('!')[2]}" for problem in problems if problem.code[:2] not in ("W3", "W4")]
+    return [
+        f"{problem.code} {problem.span.within.rpartition('!')[2]}"
+        for problem in problems
+        if problem.code[:2] not in ("W3", "W4")
+    ]
 
 
 @pytest.mark.parametrize(("suffix", "write"), [("docx", as_docx), ("xlsx", as_xlsx), ("csv", as_csv)])
@@ -103,7 +107,10 @@ SECOND = filled(f"Tự chấm|{APPRAISED}")
     [
         lambda: {"all.xlsx": as_xlsx(FIRST, SECOND, names=["An Hòa", "Tân Bình"])},
         lambda: {"all.docx": as_docx("Đơn vị: Xã An Hòa", FIRST[:7], FIRST[7:], "Đơn vị: Xã Tân Bình", SECOND)},
-        lambda: {"1.docx": as_docx([["UBND XÃ AN HÒA", "Độc lập"]], "BẢNG ĐIỂM", FIRST), "xa tan binh.csv": as_csv(SECOND)},
+        lambda: {
+            "1.docx": as_docx([["UBND XÃ AN HÒA", "Độc lập"]], "BẢNG ĐIỂM", FIRST),
+            "xa tan binh.csv": as_csv(SECOND),
+        },
     ],
     ids=["worksheets", "captions", "letterhead and file name"],
 )
@@ -195,7 +202,9 @@ def test_five_copies_give_ranks_and_minutes(tmp_path):
         document.save(tmp_path / "reports" / f"Tỉnh {lost}.docx")
 
     assert run(["score", str(tmp_path), "--out", str(tmp_path / "minutes.docx")]) == 0
-    assert [(result.rank, result.total) for result in cr.score(cr.load(tmp_path))] == [(lost + 1, Fraction(605 - lost, 10)) for lost in range(5)]
+    assert [(result.rank, result.total) for result in cr.score(cr.load(tmp_path))] == [
+        (lost + 1, Fraction(605 - lost, 10)) for lost in range(5)
+    ]
     assert "Tỉnh 4" in docx.Document(tmp_path / "minutes.docx").element.xml
 
 
@@ -206,7 +215,9 @@ def test_one_tick_chooses_a_level(load, header):
     assert totals(bloc) == {"a": 39.5}
 
 
-@pytest.mark.parametrize(("edits", "code"), [({"D7": "x", "D8": "x"}, "E151"), ({"D4": "x"}, "E151"), ({"D6": "10", "D8": "x"}, "E956")])
+@pytest.mark.parametrize(
+    ("edits", "code"), [({"D7": "x", "D8": "x"}, "E151"), ({"D4": "x"}, "E151"), ({"D6": "10", "D8": "x"}, "E956")]
+)
 def test_a_tick_that_chooses_no_single_level_is_refused(load, edits, code):
     with pytest.raises(cr.CovenantError, match=code):
         load({"a.csv": as_csv(filled(f"Tự chấm|{OWN}", edits=edits))})

@@ -54,9 +54,7 @@ def test_papers_are_vietnamese_on_every_machine(folder, tmp_path, monkeypatch, l
         run(["form", str(folder), "--out", f"{name}.xlsx", *lang])
         for kind in ("xlsx", "docx"):
             run(["score", str(folder), "--stage", "self", "--out", f"ket-qua-{name}.{kind}", *lang])
-    first = {
-        path.stem: person.opened(path.read_bytes()).sheetnames[0] for path in tmp_path.glob("*.xlsx")
-    }
+    first = {path.stem: person.opened(path.read_bytes()).sheetnames[0] for path in tmp_path.glob("*.xlsx")}
     assert first == {
         "mac-dinh": "Nội dung 1", "anh": "Content 1",
         "ket-qua-mac-dinh": "Xếp hạng", "ket-qua-anh": "Standings",
@@ -143,9 +141,7 @@ def test_excel_shows_what_a_cell_takes(folder, tmp_path):
     run(["form", str(folder), "--out", "a.xlsx", "--unit", "so-noi-vu"])
     book = person.opened((tmp_path / "a.xlsx").read_bytes())
     rules = {
-        (page.title, str(rule.sqref)): rule
-        for page in book.worksheets
-        for rule in page.data_validations.dataValidation
+        (page.title, str(rule.sqref)): rule for page in book.worksheets for rule in page.data_validations.dataValidation
     }
     number = rules["Nội dung 1", "F10"]
     typed = "AND(ISNUMBER(F10),F10>=0,F10<=100,ROUND(F10,2)=F10)"
@@ -184,11 +180,7 @@ def test_only_what_is_asked_can_be_typed_in(folder, tmp_path):
         assert page.protection.sheet
     assert book[person.PASSPORT].sheet_state == "veryHidden"
     page = book["Nội dung 1"]
-    assert (page.page_setup.paperSize, page.print_title_rows, page.freeze_panes) == (
-        9,
-        "$6:$6",
-        "A7",
-    )
+    assert (page.page_setup.paperSize, page.print_title_rows, page.freeze_panes) == (9, "$6:$6", "A7")
     assert page.row_dimensions[1].hidden
     assert page.column_dimensions["J"].hidden
 

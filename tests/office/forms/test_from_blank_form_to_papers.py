@@ -123,7 +123,9 @@ def test_a_form_that_libreoffice_saved_is_read(tmp_path):
         person.cell(book, key).value = value
     (tmp_path / "dien.xlsx").write_bytes(person.saved(book))
     command = ["soffice", f"-env:UserInstallation=file://{tmp_path}/profile", "--headless", "--convert-to", "xlsx"]
-    subprocess.run([*command, "--outdir", str(tmp_path / "lo"), str(tmp_path / "dien.xlsx")], check=True, capture_output=True)
+    subprocess.run(
+        [*command, "--outdir", str(tmp_path / "lo"), str(tmp_path / "dien.xlsx")], check=True, capture_output=True
+    )
     first, again = (
         inspect_files(Files.of(bloc, reports=path), Registry.of())
         for path in (tmp_path / "dien.xlsx", tmp_path / "lo" / "dien.xlsx")

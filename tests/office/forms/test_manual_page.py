@@ -31,7 +31,23 @@ def test_a_filled_form_is_cited_by_cell_and_its_self_score_compared(tmp_path, ca
     cr.write_form(cr.load(year), form, unit="cong-an-tinh", language="en")
     type_in(form, "Content 1!F10 = 796\nContent 1!F11 = 867\nContent 1!H9 = 126.8")
 
-    assert run(["explain", year, "cong-an-tinh", "--criterion", "1.1", "--arithmetic", "--reports", str(form), "--lang", "en"]) == 0
+    assert (
+        run(
+            [
+                "explain",
+                year,
+                "cong-an-tinh",
+                "--criterion",
+                "1.1",
+                "--arithmetic",
+                "--reports",
+                str(form),
+                "--lang",
+                "en",
+            ]
+        )
+        == 0
+    )
     printed = " ".join("".join(capsys.readouterr()).split())
     assert "1.1 Clearance rate: 125 of 110 points" in printed
     assert "796 (cong-an-tinh.xlsx:Content 1!F10)" in printed
@@ -44,5 +60,7 @@ def test_the_pages_name_every_stage(name, language):
     page = (DOCS / name).read_text(encoding="utf-8")
     for key, text in words("standings").items():
         if key.startswith("stage_"):
-            (row,) = (line for line in page.splitlines() if f"`{key.removeprefix('stage_')}`" in line and line[0] == "|")
+            (row,) = (
+                line for line in page.splitlines() if f"`{key.removeprefix('stage_')}`" in line and line[0] == "|"
+            )
             assert text.in_(language) in row

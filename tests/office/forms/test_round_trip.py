@@ -95,9 +95,7 @@ def test_what_a_person_fills_in_comes_back(data, bloc, language):
             continue
         plain(person.cell(book, key, person.NOTE), note)
         plain(person.cell(book, key, person.EVIDENCE), evidence)
-        told = "\n".join(
-            [*([note] if note else []), *([f"Căn cứ: {evidence}"] if evidence else [])]
-        )
+        told = "\n".join([*([note] if note else []), *([f"Căn cứ: {evidence}"] if evidence else [])])
         notes |= {key: told} if told else {}
     expected = evolve(
         report,

@@ -19,7 +19,9 @@ SOURCES = {
 
 def parts_of(source, user, periods):
     tie_breakers = [{"lowest": "made"}] if user == "tie-breaker" else []
-    definition = covenant([share("rate", 100)], periods=periods, tie_breakers=tie_breakers, late=COUNT, lost=COUNT, made={"from": source})
+    definition = covenant(
+        [share("rate", 100)], periods=periods, tie_breakers=tie_breakers, late=COUNT, lost=COUNT, made={"from": source}
+    )
     condition = {"measure": {"of": "made", "over": "maximum", "is": "<= 1"}} if user == "award" else {"rank": 1}
     return {"path": definition, "registrations": UNITS, "awards": policy(award("flag", condition))}
 

@@ -8,7 +8,9 @@ from tests.support.word import cell, document, run, table
 from covenant_rules.office.readers.docx_reader import read_document
 from covenant_rules.text.diagnostics import ReportError
 
-STYLES = '<style styleId="a"><basedOn val="b"/></style><style styleId="b"><basedOn val="a"/><rPr><strike/></rPr></style>'
+STYLES = (
+    '<style styleId="a"><basedOn val="b"/></style><style styleId="b"><basedOn val="a"/><rPr><strike/></rPr></style>'
+)
 
 
 @pytest.mark.parametrize(

@@ -36,9 +36,7 @@ class Workbook:
 
     def review(self, number, **cells):
         """Type into the row of a criterion on the worksheet Review."""
-        self._type(
-            -1, "review.number", number, {f"review.{key}": text for key, text in cells.items()}
-        )
+        self._type(-1, "review.number", number, {f"review.{key}": text for key, text in cells.items()})
 
     def criterion(self, number, below=0, **cells):
         """Type into the row of a criterion on the first worksheet, or into one *below* it."""
@@ -48,9 +46,7 @@ class Workbook:
         book = openpyxl.load_workbook(self.path)
         worksheet = book.worksheets[position]
         columns = {cell.value: cell.column for cell in worksheet[1]}
-        row = next(
-            row[0].row for row in worksheet if (row[columns[id_key] - 1].value or "") == number
-        )
+        row = next(row[0].row for row in worksheet if (row[columns[id_key] - 1].value or "") == number)
         for key, text in cells.items():
             worksheet.cell(row + below, columns[key]).value = text
         book.save(self.path)

@@ -51,22 +51,13 @@ def test_the_reading_typed_back_gives_the_same_rule(covenant, language, data):
     assert retyped["measures"] == covenant["measures"]
     assert after.covenant.nodes["1"].not_applicable == before.covenant.nodes["1"].not_applicable
     for _ in range(3):
-        figures = {
-            name: data.draw(drawn.answers_to(one)) for name, one in covenant["measures"].items()
-        }
+        figures = {name: data.draw(drawn.answers_to(one)) for name, one in covenant["measures"].items()}
         assert outcome(after, figures) == outcome(before, figures)
 
 
 @settings(max_examples=30, deadline=None)
-@given(
-    drawn.targets(),
-    LANGUAGES,
-    st.integers(0, 200),
-    st.lists(st.integers(0, 400), min_size=3, max_size=3),
-)
-def test_the_sentence_of_a_target_typed_back_gives_the_same_rule(
-    covenant, language, target, results
-):
+@given(drawn.targets(), LANGUAGES, st.integers(0, 200), st.lists(st.integers(0, 400), min_size=3, max_size=3))
+def test_the_sentence_of_a_target_typed_back_gives_the_same_rule(covenant, language, target, results):
     retyped = cr.apply_wording(covenant, "1", reading(covenant, language))
 
     assert retyped["measures"] == covenant["measures"]
@@ -82,9 +73,7 @@ def test_a_reading_gives_its_rule_in_any_other_criterion(wanted, other, language
     measures = retyped["measures"]
     ids = {quotable_title(measure["title"]): name for name, measure in measures.items()}
     figures = {name: data.draw(drawn.answers_to(one)) for name, one in wanted["measures"].items()}
-    same_figures = {
-        ids[quotable_title(wanted["measures"][name]["title"])]: answer for name, answer in figures.items()
-    }
+    same_figures = {ids[quotable_title(wanted["measures"][name]["title"])]: answer for name, answer in figures.items()}
     for name, answer in same_figures.items():  # a new level is named as it was shown
         names = {quotable_title(level): level for level in measures[name].get("names", ())}
         same_figures[name] = names.get(quotable_title(answer), answer)
@@ -103,9 +92,7 @@ def test_each_example_is_what_a_unit_would_get(covenant):
     assert 2 <= len(examples) <= 4
     for example in examples:
         figures = {
-            question.symbol: question.quantity.format(answer, "vi")
-            if question.is_choice
-            else answer
+            question.symbol: question.quantity.format(answer, "vi") if question.is_choice else answer
             for question, answer in zip(scorer.questions, example.answers, strict=True)
         }
         assert outcome(bloc, figures)[0] == example.result.points
@@ -116,18 +103,14 @@ def test_each_example_is_what_a_unit_would_get(covenant):
 def test_the_words_change_only_when_they_are_edited(tmp_path_factory, rule, data):
     words = replace(rule, remark="Không gửi thì không xếp hạng").words
     book = Workbook.imported(tmp_path_factory.mktemp("year"), [("Báo cáo", "20", words)])
-    for act in data.draw(
-        st.lists(st.sampled_from(["correct", "type", "state", "words"]), min_size=2, max_size=3)
-    ):
+    for act in data.draw(st.lists(st.sampled_from(["correct", "type", "state", "words"]), min_size=2, max_size=3)):
         other = data.draw(drawn.WORDED)
         if act == "correct":
             book.review("1", correction=data.draw(st.sampled_from([other.words, other.reading])))
         elif act == "type":
             book.criterion("1", rule=other.words)
         elif act == "state":
-            book.review(
-                "1", state=data.draw(st.sampled_from(["Đã xác nhận", "Người chấm ghi điểm"]))
-            )
+            book.review("1", state=data.draw(st.sampled_from(["Đã xác nhận", "Người chấm ghi điểm"])))
         else:
             words = other.words
             book.review("1", wording=words)

@@ -200,12 +200,7 @@ def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
     book.review("1", correction="Mỗi lần trừ 3 điểm")
     bloc = cr.load(book.path, registry=CORE, registrations=UNITS)
     paper = docx.Document(io.BytesIO(cr.papers(cr.score(bloc))["giao-uoc.docx"]))
-    signed = {
-        row.cells[1].text: row.cells[-1].text
-        for table in paper.tables
-        for row in table.rows
-        if row.cells[1:]
-    }
+    signed = {row.cells[1].text: row.cells[-1].text for table in paper.tables for row in table.rows if row.cells[1:]}
     rows = [row for page in cr.questions(bloc, "a") for row in page.rows]
     asked = {row.title: row.how for row in rows if row.kind == "criterion"}
 
@@ -282,9 +277,7 @@ def test_a_maximum_that_the_table_does_not_state_is_not_printed(tmp_path):
     book = Workbook.of_table(tmp_path, UNREAD_BONUS)
     bloc = cr.load(book.path, registry=CORE, registrations=UNITS)
     paper = docx.Document(io.BytesIO(cr.papers(cr.score(bloc))["giao-uoc.docx"]))
-    signed = " ".join(
-        cell.text for table in paper.tables for row in table.rows for cell in row.cells
-    )
+    signed = " ".join(cell.text for table in paper.tables for row in table.rows for cell in row.cells)
     page = zipfile.ZipFile(io.BytesIO(form(bloc, unit="a"))).read("xl/worksheets/sheet1.xml")
     prompts = " ".join(re.findall('prompt="([^"]*)"', page.decode()))
     row = book.shown("2")
@@ -314,12 +307,8 @@ def test_a_written_covenant_is_compared_with_its_words(words, rule, settings, di
 
 
 def test_a_share_of_the_points_is_no_changed_figure():
-    covenant = cr.apply_wording(
-        imported("10", "").definition(), "1", "Hỏi “Đủ”: có thì 10; không thì 4"
-    )
-    only_criterion(covenant)["wording"] = (
-        "Nếu chưa đủ thì đạt 40%* điểm tối đa. Xã đảo thì nhân đôi"
-    )
+    covenant = cr.apply_wording(imported("10", "").definition(), "1", "Hỏi “Đủ”: có thì 10; không thì 4")
+    only_criterion(covenant)["wording"] = "Nếu chưa đủ thì đạt 40%* điểm tối đa. Xã đảo thì nhân đôi"
 
     assert "W905" not in {one.code for one in cr.load(covenant, registry=CORE).warnings}
 
@@ -377,9 +366,7 @@ def test_a_rule_typed_for_points_that_were_entered_only_awaits_confirmation(book
 
 
 def test_of_a_long_reading_the_changed_sentence_is_shown(tmp_path):
-    words = "\n".join(
-        f"Mỗi lần chậm gửi báo cáo loại {kind} về khối trừ 1 điểm" for kind in "ABCDEFG"
-    )
+    words = "\n".join(f"Mỗi lần chậm gửi báo cáo loại {kind} về khối trừ 1 điểm" for kind in "ABCDEFG")
     book = Workbook.imported(tmp_path, [("Báo cáo", "10", words)])
     before, _, after = book.shown("1")["reading"].rpartition("trừ 1")
     book.review("1", correction=f"{before}trừ 4{after}")
@@ -397,9 +384,7 @@ def test_a_sum_of_levels_is_no_stated_maximum():
 
 
 def test_levels_that_may_not_count_together_are_only_proposed():
-    words = (
-        "Mỗi lần chậm trừ 1 điểm; mỗi lần sai trừ 2 điểm. Không trừ đồng thời hai mức cho một việc."
-    )
+    words = "Mỗi lần chậm trừ 1 điểm; mỗi lần sai trừ 2 điểm. Không trừ đồng thời hai mức cho một việc."
 
     assert "proposed" in only_criterion(imported("10", words).definition())["review"]
 

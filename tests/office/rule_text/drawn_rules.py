@@ -102,9 +102,7 @@ def covenants(draw):
         written.append({"veto": "core.if_any", "with": {"lose": "1"}, "from": {"count": "veto"}})
         measures["veto"] = {**COUNT, "title": titles[-1]}
     criterion = {"id": "1", "title": TITLES[0], "points": "20", "lines": written, "combine": "sum"}
-    limits = st.sampled_from(
-        [{}, {"floor": "0"}, {"penalty": "3", "bonus": "1.5"}, {"ceiling": "21"}]
-    )
+    limits = st.sampled_from([{}, {"floor": "0"}, {"penalty": "3", "bonus": "1.5"}, {"ceiling": "21"}])
     criterion["limits"] = draw(limits)
     criterion["not_applicable"] = draw(st.sampled_from([None, "full", "drop"]))
     return around({key: value for key, value in criterion.items() if value}, measures)
@@ -143,9 +141,7 @@ def around(criterion, measures):
         "rounding": {"decimals": "2", "mode": "half_up", "at": "total"},
         "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "contents": [
-            {"id": "I", "title": "I", "points": criterion["points"], "criteria": [criterion]}
-        ],
+        "contents": [{"id": "I", "title": "I", "points": criterion["points"], "criteria": [criterion]}],
         "measures": measures,
     }
 
@@ -185,9 +181,7 @@ class Worded:
 
     @property
     def words(self):
-        first, second = (
-            f"{float(number):g}".replace(".", ",") for number in (self.first, self.second)
-        )
+        first, second = (f"{float(number):g}".replace(".", ",") for number in (self.first, self.second))
         text = {
             "cases": f"Mỗi báo cáo chậm trừ {first} điểm, không quá {second} điểm",
             "once": f"Không có kế hoạch: trừ {first} điểm. Không sơ kết: trừ {second} điểm",

@@ -15,10 +15,7 @@ def points(covenant, results, target=None):
     targets = {} if target is None else {"targets": {"1": {"target": target}}}
     names = [f"u{number}" for number in range(len(results))]
     units = [{"unit": name, "title": name, **targets} for name in names]
-    reports = [
-        {"unit": name, "measure": measure, "value": result}
-        for name, result in zip(names, results, strict=True)
-    ]
+    reports = [{"unit": name, "measure": measure, "value": result} for name, result in zip(names, results, strict=True)]
     registrations = {"covenant": covenant["covenant"], "units": units}
     bloc = cr.load(covenant, registry=CORE, registrations=registrations, reports=reports)
     standings = cr.score(bloc)

@@ -18,14 +18,7 @@ from tests.office.rule_text.worded import PLACES, imported, is_listed, totals
 from covenant_rules.text.language import fold_for_search
 
 EXAMPLES = 2_000 if os.environ.get("COVENANT_RULES_THOROUGH") else 80
-GIVES = (
-    "{}: {} điểm",
-    "{} được {} điểm",
-    "{} thì điểm đánh giá là {}",
-    "{}: {}đ",
-    "{} ({} điểm)",
-    "{}: chấm {} điểm",
-)
+GIVES = ("{}: {} điểm", "{} được {} điểm", "{} thì điểm đánh giá là {}", "{}: {}đ", "{} ({} điểm)", "{}: chấm {} điểm")
 TAKES = (
     "Mỗi {} trừ {} điểm",
     "Cứ 01 {} bị trừ {}đ",
@@ -66,22 +59,12 @@ def falling(draw, points: Fraction, count: int) -> list[Fraction]:
 
 @st.composite
 def bands(draw, points):
-    limits = sorted(
-        draw(st.lists(st.integers(5, 98), min_size=1, max_size=3, unique=True)), reverse=True
-    )
+    limits = sorted(draw(st.lists(st.integers(5, 98), min_size=1, max_size=3, unique=True)), reverse=True)
     given_points = falling(draw, points, len(limits) + 1)
     top = draw(st.sampled_from(("từ {}% trở lên", "đạt ≥ {}%", "đạt {}% trở lên", "ít nhất {}%")))
-    middle = draw(
-        st.sampled_from(
-            ("từ {}% đến dưới {}%", "đạt từ {} - dưới {}%", "{}% ≤ tỷ lệ < {}%", "≥ {}%")
-        )
-    )
+    middle = draw(st.sampled_from(("từ {}% đến dưới {}%", "đạt từ {} - dưới {}%", "{}% ≤ tỷ lệ < {}%", "≥ {}%")))
     bottom = draw(st.sampled_from(("dưới {}%", "< {}%", "chưa đạt {}%", "còn lại")))
-    conditions = [
-        top.format(limits[0]),
-        *map(middle.format, limits[1:], limits),
-        bottom.format(limits[-1]),
-    ]
+    conditions = [top.format(limits[0]), *map(middle.format, limits[1:], limits), bottom.format(limits[-1])]
     gives = draw(st.sampled_from(GIVES))
     probes = {}
     for index, limit in enumerate(limits):
@@ -103,17 +86,9 @@ def levels(draw, points):
 def parts(draw, points):
     first = falling(draw, points, 2)[1] or points / 2
     gives = draw(st.sampled_from(GIVES))
-    clauses = [
-        gives.format("có kế hoạch", said(first)),
-        gives.format("đã gửi báo cáo", said(points - first)),
-    ]
+    clauses = [gives.format("có kế hoạch", said(first)), gives.format("đã gửi báo cáo", said(points - first))]
     answers = product((False, True), repeat=2)
-    return Rule(
-        points,
-        clauses,
-        {(a, b): a * first + b * (points - first) for a, b in answers},
-        is_in_order=True,
-    )
+    return Rule(points, clauses, {(a, b): a * first + b * (points - first) for a, b in answers}, is_in_order=True)
 
 
 @st.composite
@@ -122,29 +97,20 @@ def cases(draw, points):
     noun = draw(st.sampled_from(("lần", "báo cáo", "vụ việc")))
     if draw(st.booleans()):
         clause = draw(st.sampled_from(EARNS)).format(noun, said(each))
-        return Rule(
-            points, [clause], {(count,): min(count * each, points) for count in (0, 1, 3, 99)}
-        )
+        return Rule(points, [clause], {(count,): min(count * each, points) for count in (0, 1, 3, 99)})
     clause = draw(st.sampled_from(TAKES)).format(noun, said(each))
     cap = draw(st.sampled_from((points, Fraction(1), Fraction(3, 2))))
     if cap < points:
         clause += draw(st.sampled_from(CAPS)).format(said(cap))
-    return Rule(
-        points, [clause], {(count,): points - min(count * each, cap) for count in (0, 1, 3, 99)}
-    )
+    return Rule(points, [clause], {(count,): points - min(count * each, cap) for count in (0, 1, 3, 99)})
 
 
 @st.composite
 def shares(draw, points):
     least = draw(st.integers(10, 90))
     formula = draw(st.sampled_from(SHARES)).format(said(points))
-    clauses = [
-        f"từ {least}% trở lên: {formula}",
-        draw(st.sampled_from(GIVES)).format(f"dưới {least}%", 0),
-    ]
-    return Rule(
-        points, clauses, {(100,): points, (least,): points * least / 100, (least - 1,): Fraction()}
-    )
+    clauses = [f"từ {least}% trở lên: {formula}", draw(st.sampled_from(GIVES)).format(f"dưới {least}%", 0)]
+    return Rule(points, clauses, {(100,): points, (least,): points * least / 100, (least - 1,): Fraction()})
 
 
 @st.composite
@@ -152,14 +118,8 @@ def steps(draw, points):
     target = draw(st.integers(60, 100))
     step = draw(st.integers(1, 5))
     each = draw(st.sampled_from(("cứ giảm {}% trừ 0,5 điểm", "mỗi {}% thiếu bị trừ 0,5đ")))
-    clauses = [
-        draw(st.sampled_from(GIVES)).format(f"đạt {target}%", said(points)),
-        each.format(step),
-    ]
-    probes = {
-        (target - short,): points - Fraction(short // step, 2)
-        for short in (0, step - 1, step, 2 * step)
-    }
+    clauses = [draw(st.sampled_from(GIVES)).format(f"đạt {target}%", said(points)), each.format(step)]
+    probes = {(target - short,): points - Fraction(short // step, 2) for short in (0, step - 1, step, 2 * step)}
     return Rule(points, clauses, probes, is_in_order=True)
 
 
@@ -245,10 +205,7 @@ def test_a_damaged_rule_is_right_or_listed(drawn, damage):
     if not is_listed(result):
         assert damage in DAMAGES
         covenant = result.definition()
-        answers = [
-            [_spelled(value, DAMAGES[damage], covenant) for value in values]
-            for values in rule.probes
-        ]
+        answers = [[_spelled(value, DAMAGES[damage], covenant) for value in values] for values in rule.probes]
         assert totals(covenant, answers) == [*rule.probes.values()]
 
 

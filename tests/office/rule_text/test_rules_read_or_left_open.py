@@ -16,10 +16,7 @@ READ = {
     "Mỗi vụ tồn\nđọng trừ 2\nđiểm (trừ tối đa\n6 điểm)": {1: 8, 5: 4},
     "Tốt: 10đ | Khá: 6đ | Yếu: 0đ": {"Khá": 6},
     "Đã có: điểm tối đa; đang làm: 1/2*điểm tối đa; chưa làm: 0 điểm": {"đang làm": 5},
-    "Nợ từ 300 triệu đến 1 tỷ trừ 4 điểm, trên 1 tỷ trừ 10 điểm": {
-        "Nợ từ 300 triệu đến 1 tỷ": 6,
-        "trên 1 tỷ": 0,
-    },
+    "Nợ từ 300 triệu đến 1 tỷ trừ 4 điểm, trên 1 tỷ trừ 10 điểm": {"Nợ từ 300 triệu đến 1 tỷ": 6, "trên 1 tỷ": 0},
     "Giải Nhất 10đ; giải Nhì 6đ; không có giải 0đ": {"Giải Nhất": 10, "giải Nhì": 6},
     "Trừ 0,5/lần": {3: "8.5"},
     "Đúng giờ (+10đ); vi phạm (-4đ)": {0: 10, 1: 6},
@@ -27,16 +24,10 @@ READ = {
     "Mỗi đề tài cấp tỉnh được 3 điểm, cấp xã được 1 điểm": {(1, 4): 7},
     "Có sổ: 6 điểm\nCó ký tên sau mỗi ca: 4 điểm": {(False, True): 4},
     "Không đạt kế hoạch thì tính điểm theo tỷ lệ hoàn thành": {70: 7},
-    "a) Giữ sổ được 5 điểm, mỗi lỗi trừ 1 điểm\nb) Giữ kho được 5 điểm, mỗi vụ trừ 1 điểm": {
-        (9, 1): 4
-    },
+    "a) Giữ sổ được 5 điểm, mỗi lỗi trừ 1 điểm\nb) Giữ kho được 5 điểm, mỗi vụ trừ 1 điểm": {(9, 1): 4},
     "Đạt ≥ 90%: 10 điểm; đạt ≥ 80%: 6 điểm; còn lại: 1 điểm": {90: 10, 89: 6, 80: 6, 79: 1},
     "≥ 95% → 10đ; 80% ≤ tỷ lệ < 95% → 3đ; < 80% → 0đ": {95: 10, 80: 3, 79: 0},
-    "Có từ 3 mô hình trở lên: 10; có 2 mô hình: 5; có 1 mô hình: 2; không có: 0": {
-        4: 10,
-        2: 5,
-        0: 0,
-    },
+    "Có từ 3 mô hình trở lên: 10; có 2 mô hình: 5; có 1 mô hình: 2; không có: 0": {4: 10, 2: 5, 0: 0},
     "Từ 1.500 tấn trở lên: điểm tối đa. Dưới 1.500 tấn: 1/2 điểm tối đa": {1500: 10, 1499: 5},
     "10 điểm nếu gửi đúng hạn, 4 điểm nếu gửi chậm": {"gửi đúng hạn": 10, "gửi chậm": 4},
     "Đạt/Không đạt": {"Đạt": 10, "Không đạt": 0},
@@ -55,14 +46,8 @@ READ = {
     "Điểm = (số hồ sơ trực tuyến : tổng số hồ sơ) x 10": {85: "8.5"},
     "Tỷ lệ ≥ 80%: điểm tối đa; tỷ lệ < 80%: Điểm = Tỷ lệ/80% * điểm tối đa": {90: 10, 60: "7.5"},
     "100%: 10; từ 80% đến dưới 100%: tỷ lệ x 5; dưới 80%: 1": {100: 10, 90: "4.5", 79: 1},
-    "Tính theo công thức: (b/a)*điểm tối đa\nNếu tỷ lệ b/a<0.8 thì điểm đánh giá là 0": {
-        80: 8,
-        79: 0,
-    },
-    "Điểm = (b/a)*10 + (c/a)*4\nTrường hợp a = 0 thì đạt điểm tối đa": {
-        (5, 3, 1): "6.8",
-        (0, 0, 0): 10,
-    },
+    "Tính theo công thức: (b/a)*điểm tối đa\nNếu tỷ lệ b/a<0.8 thì điểm đánh giá là 0": {80: 8, 79: 0},
+    "Điểm = (b/a)*10 + (c/a)*4\nTrường hợp a = 0 thì đạt điểm tối đa": {(5, 3, 1): "6.8", (0, 0, 0): 10},
 }
 
 
@@ -148,9 +133,7 @@ def test_a_header_says_that_points_are_for_each_case():
 def test_a_cap_in_the_last_row_is_listed():
     table = "Nội dung|Điểm\n1. Trồng cây|\n- Ven đường|40\n- Ở trường|35\nĐiểm cộng tối đa của mục 1 là 60 điểm|"
 
-    assert [row.row for row in cr.import_table(as_csv(rows_of(table))).rows if row.questions] == [
-        "5"
-    ]
+    assert [row.row for row in cr.import_table(as_csv(rows_of(table))).rows if row.questions] == ["5"]
 
 
 def test_a_rule_that_does_not_load_is_left_to_a_person(monkeypatch):
@@ -224,21 +207,13 @@ def questions_of(result):
             {(99, False): 0, (105, True): 12, (150, True): 13},
             "what a missed target gives",
         ),
-        (
-            "Đạt 100% kế hoạch: 10 điểm; giảm 1% trừ 2 điểm, tối đa 6 điểm",
-            {(98,): 6, (50,): 4},
-            "whole steps",
-        ),
+        ("Đạt 100% kế hoạch: 10 điểm; giảm 1% trừ 2 điểm, tối đa 6 điểm", {(98,): 6, (50,): 4}, "whole steps"),
         (
             "Nợ phí trên 9 triệu trừ 4 điểm; thất thoát trên 5 triệu trừ 6 điểm",
             {("Nợ phí trên 9 triệu",): 6},
             "they do not add up",
         ),
-        (
-            "Nợ dưới 9 triệu trừ 4 điểm; từ 9 triệu trừ thêm 6 điểm",
-            {("Nợ dưới 9 triệu",): 6},
-            "they do not add up",
-        ),
+        ("Nợ dưới 9 triệu trừ 4 điểm; từ 9 triệu trừ thêm 6 điểm", {("Nợ dưới 9 triệu",): 6}, "they do not add up"),
     ],
 )
 def test_what_a_rule_leaves_open_is_asked(text, points_by_answers, question):
@@ -292,17 +267,11 @@ def test_a_penalty_that_may_be_for_all_parts_is_listed(text):
     assert "from the whole criterion" in questions_of(imported("10", text))
 
 
-WRAPPED = (
-    "TT|Nội dung|Điểm chuẩn|Điểm đạt\n1|Chăm sóc cây¶xanh ven đường|6|5\n2|Dự họp¶giao ban|4|4"
-)
+WRAPPED = "TT|Nội dung|Điểm chuẩn|Điểm đạt\n1|Chăm sóc cây¶xanh ven đường|6|5\n2|Dự họp¶giao ban|4|4"
 
 
 @pytest.mark.parametrize(
-    ("rest", "title"),
-    [
-        ("xanh ven đường", "Chăm sóc cây xanh ven đường"),
-        ("mỗi cây chết trừ 1 điểm", "Chăm sóc cây"),
-    ],
+    ("rest", "title"), [("xanh ven đường", "Chăm sóc cây xanh ven đường"), ("mỗi cây chết trừ 1 điểm", "Chăm sóc cây")]
 )
 def test_a_title_that_a_line_break_cuts_is_joined_but_takes_in_no_rule(rest, title):
     table = WRAPPED.replace("xanh ven đường", rest)
@@ -359,10 +328,7 @@ def test_a_rate_that_may_pass_the_whole_is_asked_about_and_is_better_when_higher
 
 
 def test_a_formula_for_a_missed_plan_pays_outside_the_bands_beside_one_for_meeting_it():
-    text = (
-        "Không đạt kế hoạch: tỷ lệ hoàn thành x điểm tương ứng; Đạt kế hoạch: tỷ lệ x 10; "
-        "Dưới 50%: 0 điểm"
-    )
+    text = "Không đạt kế hoạch: tỷ lệ hoàn thành x điểm tương ứng; Đạt kế hoạch: tỷ lệ x 10; Dưới 50%: 0 điểm"
 
     covenant = cr.apply_wording(imported("10", "").definition(), "1", text)
 

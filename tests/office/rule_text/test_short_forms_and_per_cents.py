@@ -177,9 +177,7 @@ def test_new_words_reach_just_the_rows_that_had_the_old_ones(tmp_path):
         (f"{OR_NOTHING} Đơn vị vượt tất cả chỉ tiêu được thưởng 5 điểm.", OR_NOTHING, False),
     ],
 )
-def test_a_direction_does_not_hide_that_the_words_state_another_rule(
-    tmp_path, words, exception, is_told
-):
+def test_a_direction_does_not_hide_that_the_words_state_another_rule(tmp_path, words, exception, is_told):
     book = workbook(tmp_path, ([50], words, "1"))
     book.review("1", correction=exception, state="Càng cao càng tốt")
     assert ("W905" in book.warnings()) == is_told

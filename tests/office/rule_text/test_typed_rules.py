@@ -17,10 +17,7 @@ ROWS = {"criterion 1": 4, "its line": 5, "criterion 2": 6, "its penalty": 8}
 
 def typed(folder, row: str, text: str):
     (folder / "bang.csv").write_bytes(as_csv(rows_of(TABLE)))
-    assert (
-        run(["import", str(folder / "bang.csv"), "--out", str(folder / "khoi"), "--lang", "vi"])
-        == 0
-    )
+    assert run(["import", str(folder / "bang.csv"), "--out", str(folder / "khoi"), "--lang", "vi"]) == 0
     path = folder / "khoi" / "covenant.xlsx"
     book = openpyxl.load_workbook(path)
     sheet = book.worksheets[0]
@@ -47,9 +44,7 @@ def test_one_cell_mends_a_row(tmp_path, row):
 
 @pytest.mark.slow
 def test_a_typed_line_leaves_the_other_lines(tmp_path):
-    covenant = cr.definition(cr.load(typed(tmp_path, "its penalty", "Mỗi lần vắng trừ 2 điểm")))[
-        "covenant"
-    ]
+    covenant = cr.definition(cr.load(typed(tmp_path, "its penalty", "Mỗi lần vắng trừ 2 điểm")))["covenant"]
 
     assert totals(covenant, [(10, 2)]) == [11]
     assert covenant["contents"][0]["criteria"][1]["wording"] == "Mỗi lần vắng trừ 1 điểm"
@@ -69,8 +64,7 @@ def test_without_the_review_a_typed_rule_is_the_wording_as_in_earlier_releases(t
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("text", "code"),
-    [("Có dự: 5 điểm; vắng: 0 điểm", "W966"), ("Cứ 2 lần vắng trừ 1 điểm", "W965")],
+    ("text", "code"), [("Có dự: 5 điểm; vắng: 0 điểm", "W966"), ("Cứ 2 lần vắng trừ 1 điểm", "W965")]
 )
 def test_what_a_typed_rule_replaces_or_assumes_is_named(tmp_path, text, code):
     assert code in codes(typed(tmp_path, "criterion 2", text))
@@ -104,9 +98,7 @@ def test_a_figure_of_the_old_rule_is_not_taken_for_one_of_the_new():
 
 
 def test_a_typed_penalty_keeps_the_printed_maximum():
-    covenant = cr.apply_wording(
-        imported("3", "", section="Điểm trừ").definition(), "1", "Mỗi vụ trừ 1 điểm"
-    )
+    covenant = cr.apply_wording(imported("3", "", section="Điểm trừ").definition(), "1", "Mỗi vụ trừ 1 điểm")
 
     assert totals(covenant, [(2,), (9,)]) == [-2, -3]
 

@@ -128,9 +128,7 @@ def test_a_report_may_name_a_level_as_a_release_offered_it(text, stored, points)
     assert totals(covenant, [(stored,)]) == [points]
 
 
-@pytest.mark.parametrize(
-    "words", ["cho điểm 0 trong trường hợp trễ hạn", "điểm 5 nếu thiếu phụ lục"]
-)
+@pytest.mark.parametrize("words", ["cho điểm 0 trong trường hợp trễ hạn", "điểm 5 nếu thiếu phụ lục"])
 @pytest.mark.parametrize(
     "rows",
     ["1|Nộp đề án ({})|10|", "1|Nộp đề án|10|{}", "I|Đề án ({})|10|\n1|Nộp|4|\n2|Sửa|6|"],

@@ -34,7 +34,12 @@ def total(result, reports, targets):
         ("Tỷ lệ tốt nghiệp", REGISTERED, 95, {"95": "20", "97.2": "21", "100": "22", "91.6": "17", "50": "0"}),
         ("Số học viên", REGISTERED, 200, {"204": "21", "194": "17"}),
         ("Giải ngân", PLAN, None, {"95": "5", "104": "20", "99.5": "20", "10": "0"}),
-        ("Thu thuế", "Hoàn thành dự toán: 20 điểm; mỗi 5% thiếu trừ 2 điểm, tối đa 6 điểm", None, {"89": "16", "0": "14"}),
+        (
+            "Thu thuế",
+            "Hoàn thành dự toán: 20 điểm; mỗi 5% thiếu trừ 2 điểm, tối đa 6 điểm",
+            None,
+            {"89": "16", "0": "14"},
+        ),
         ("Tỷ lệ đúng hạn", "Đạt từ 95% trở lên: 20 điểm; cứ thấp hơn 0,5% thì trừ 1 điểm", None, {"93": "16"}),
         ("Tỷ lệ hộ nghèo", "Đạt chỉ tiêu: 20 điểm; cứ tăng 0,1% trừ 1 điểm", 2, {"2.3": "17", "1": "20"}),
         ("Số học sinh giỏi", RATIO, 16, {"12": "15", "30": "20"}),
@@ -44,7 +49,9 @@ def total(result, reports, targets):
 )
 def test_a_unit_reports_its_result(title, method, target, points_by_figure):
     result = imported(title, method)
-    targets = {f"1/{place}": {"target": target} for place, line in enumerate(lines_of(result), 1) if target and "with" in line}
+    targets = {
+        f"1/{place}": {"target": target} for place, line in enumerate(lines_of(result), 1) if target and "with" in line
+    }
 
     assert result.agrees
     for figure, points in points_by_figure.items():

@@ -3,17 +3,7 @@
 from fractions import Fraction
 from typing import Annotated
 
-from covenant_rules.plugin import (
-    Band,
-    Number,
-    Points,
-    Quantity,
-    Row,
-    Sector,
-    Table,
-    bands,
-    hookimpl,
-)
+from covenant_rules.plugin import Band, Number, Points, Quantity, Row, Sector, Table, bands, hookimpl
 
 sector = Sector("gap_in_table", vi="Thử lỗi", en="Faulty", api=1)
 Percent = Annotated[Number, Quantity("percent", low=0, high=100)]

@@ -5,13 +5,7 @@ import sys
 from collections import Counter
 from random import Random
 
-from tests.properties.edits.office import (
-    EQUAL,
-    TOLD,
-    WAYS_TO_REPORT,
-    SilentlyWrongError,
-    finished_year,
-)
+from tests.properties.edits.office import EQUAL, TOLD, WAYS_TO_REPORT, SilentlyWrongError, finished_year
 from tests.properties.edits.steps import STEPS, verify_record
 from tests.properties.edits.workbook import WronglyRefusedError
 

@@ -103,9 +103,7 @@ class Year:
         self.headings = [Heading("Cây lúa"), Heading("Cây mía")]
         for each, heading in enumerate(self.headings, 1):
             self.criteria += [
-                Criterion(
-                    ASSIGNED, "Sản lượng", question="Sản lượng", counted_in="tấn", heading=heading
-                ),
+                Criterion(ASSIGNED, "Sản lượng", question="Sản lượng", counted_in="tấn", heading=heading),
                 Criterion(DEDUCTION, "Ổ dịch", each=each, heading=heading),
             ]
         self.merged = []  # the units that no longer exist

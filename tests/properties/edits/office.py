@@ -174,16 +174,12 @@ class Office:
             self.report()
 
     def _type_targets(self):
-        self.book.type_targets(
-            *(one for one in self.year.of_kind(ASSIGNED) if one in self.book.written)
-        )
+        self.book.type_targets(*(one for one in self.year.of_kind(ASSIGNED) if one in self.book.written))
 
     def _compare(self, bloc, stage):
         year = self.year
         standings = cr.score(bloc, stage=stage)
-        expect(
-            {one.unit: one.title.vi for one in standings}, {one.id: one.title for one in year.units}
-        )
+        expect({one.unit: one.title.vi for one in standings}, {one.id: one.title for one in year.units})
         for unit in year.units:
             card = standings[unit.id].card
             for criterion in year.criteria:

@@ -78,9 +78,4 @@ def _waive(form, year):
 
 def _row(form, unit, key):
     pages = [page for page in map(Worksheet, form) if "cr:key" in page.columns]
-    return next(
-        (page, row)
-        for page in pages
-        for row in page.rows("cr:key", key)
-        if row in page.rows("cr:of", unit.id)
-    )
+    return next((page, row) for page in pages for row in page.rows("cr:key", key) if row in page.rows("cr:of", unit.id))

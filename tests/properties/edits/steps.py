@@ -142,9 +142,7 @@ def _member_of_shared_rule(office):
     office.book.rewrite()
     shown = ("Theo quy tắc chung", "By the shared rule")
     targets = office.year.of_kind(ASSIGNED)
-    return next(
-        (one for one in targets if office.book.review_cell(one, "review.correction") in shown), None
-    )
+    return next((one for one in targets if office.book.review_cell(one, "review.correction") in shown), None)
 
 
 @step
@@ -372,8 +370,7 @@ def delete_criterion(office, random):
     spare = [
         criterion
         for criterion in year.without_heading()
-        if len(year.without_heading(criterion.kind)) > 1
-        and criterion.counted_in not in (MILLIONS, BILLIONS)
+        if len(year.without_heading(criterion.kind)) > 1 and criterion.counted_in not in (MILLIONS, BILLIONS)
     ]
     if not spare:
         return office.settle()
@@ -552,10 +549,7 @@ def record(office, _random):
     """Publish the results. Whatever is edited afterwards, the record gives these totals."""
     year = office.year
     verify_record(office)
-    totals = {
-        unit.id: sum(year.points(criterion, FINAL, unit) for criterion in year.criteria)
-        for unit in year.units
-    }
+    totals = {unit.id: sum(year.points(criterion, FINAL, unit) for criterion in year.criteria) for unit in year.units}
     office.record = (cr.record(cr.load(office.book.folder), stage=FINAL), totals)
     return office.settle()
 

@@ -6,15 +6,7 @@ from contextlib import redirect_stderr, redirect_stdout
 from io import StringIO
 
 import openpyxl
-from tests.properties.edits.model import (
-    ASSIGNED,
-    COMMENDATION,
-    DEDUCTION,
-    FLAG,
-    JUDGED,
-    PERCENT,
-    SLOT,
-)
+from tests.properties.edits.model import ASSIGNED, COMMENDATION, DEDUCTION, FLAG, JUDGED, PERCENT, SLOT
 
 from covenant_rules.cli import run
 
@@ -28,9 +20,7 @@ SLOT_RULES = "slot.below"
 SLOT_TARGETS = "slot.indicator"
 REVIEW = "review.key"
 FIRST_ROW = 3
-BALLOT_RULES = (
-    'denominator: members\npasses: "> 1/2"\nmanner: open\nwritten: false\nquorum: {share: none}'
-)
+BALLOT_RULES = 'denominator: members\npasses: "> 1/2"\nmanner: open\nwritten: false\nquorum: {share: none}'
 
 
 class WronglyRefusedError(AssertionError):
@@ -138,9 +128,7 @@ class Workbook:
         for heading in (None, *year.headings):
             criteria = year.under(heading)
             if heading:
-                rows.append(
-                    [heading.number, heading.title, sum(one.points for one in criteria), ""]
-                )
+                rows.append([heading.number, heading.title, sum(one.points for one in criteria), ""])
             rows += [[one.number, one.title, one.points, words_of(one)] for one in criteria]
         with table.open("w", encoding="utf-8", newline="") as file:
             csv.writer(file).writerows([["STT", "Tiêu chí", "Điểm chuẩn", "Cách chấm"], *rows])
@@ -224,9 +212,7 @@ class Workbook:
             self.type_criterion(criterion, {"id": criterion.number, "points": criterion.points})
         for heading in self.year.headings:
             points = sum(one.points for one in self.year.under(heading))
-            self[CRITERIA].type(
-                self.row_of_heading(heading), {"id": heading.number, "points": points}
-            )
+            self[CRITERIA].type(self.row_of_heading(heading), {"id": heading.number, "points": points})
         self[CRITERIA].type(FIRST_ROW, {"points": sum(one.points for one in self.year.criteria)})
 
     def type_review(self, criterion, values):
@@ -271,10 +257,7 @@ class Workbook:
 
     def type_slot_rules(self):
         self[SLOT_RULES].replace_rows(
-            {
-                "slot.criterion": slot.number,
-                "slot.below": "proportion" if slot.in_proportion else "nothing",
-            }
+            {"slot.criterion": slot.number, "slot.below": "proportion" if slot.in_proportion else "nothing"}
             for slot in self.year.of_kind(SLOT)
         )
 

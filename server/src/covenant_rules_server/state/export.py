@@ -46,7 +46,6 @@ def export_round(round_: Round, moment: datetime, *, with_sources: bool, bom: bo
     rules = stored_rules(year.cache_key, sheet, votes)
     check_sources(rules)
 
-
     # The figures of that moment, and the record of what they give.
     answers = _answers_at(round_, moment, sheet, rules.titles)
     reports = results.read_all(rules_of_round(rules, round_.kind), answers.__getitem__)

@@ -3,8 +3,8 @@
 import pickle
 
 import pytest
+from tests.properties.rule_covenants import covenant_of
 from tests.properties.rule_source import HEADER, function_of
-from tests.properties.test_rule_source import covenant_of
 from tests.support.listed_rules import bloc_of, sittings
 
 import covenant_rules as cr
@@ -27,7 +27,11 @@ def working(result, figures):
 @pytest.mark.parametrize(
     ("result", "figures", "expected"),
     [
-        (DEDUCTIONS, {}, "“Done”: take off 2 points; “Due”: take off 3 × 0.125 = 0.375; 10 − 2 − 0.375 ≈ 7.62."),  # half even
+        (
+            DEDUCTIONS,
+            {},
+            "“Done”: take off 2 points; “Due”: take off 3 × 0.125 = 0.375; 10 − 2 − 0.375 ≈ 7.62.",
+        ),  # half even
         (DEDUCTIONS, {"done": 0, "due": 0}, "nothing is added or taken off: 10 points."),
         (
             DEDUCTIONS,

@@ -3,12 +3,13 @@
 from fractions import Fraction
 
 import pytest
+from tests.properties.rule_covenants import covenant_of, row_of
 
 import covenant_rules as cr
 from covenant_rules.formula.narrowing import without_narrowing
 from covenant_rules.formula.reading import read
 from covenant_rules.formula.structure.equality import are_proved_equal
-from covenant_rules.formula.structure.parts import proved_formula, interpreted_formula
+from covenant_rules.formula.structure.parts import interpreted_formula, proved_formula
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Op, arrange, rewrite
 from covenant_rules.plugin import Sector
 from covenant_rules.text.diagnostics import CovenantError
@@ -16,7 +17,6 @@ from covenant_rules.wording.clauses import points_of
 from covenant_rules.wording.line_clauses import line_clause
 
 from .rule_source import EVIDENCE, HEADER, SETTINGS, Writer, draw, function_of
-from .test_rule_source import covenant_of, row_of
 
 STATEMENTS = (
     "if C:\n    total += D", "if C:\n    total -= K", "if C:\n    total *= 0.5", "if C:\n    return 0",
