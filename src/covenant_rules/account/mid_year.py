@@ -1,14 +1,9 @@
-"""Whether results are of six months, and the words that mark them as provisional."""
+"""The words that call the results of a half-year provisional."""
 
 from __future__ import annotations
 
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import is_half_year
-
-
-def is_six_months(stage: str, *, themed: bool) -> bool:
-    """Say whether *stage* covers the first six months of a year; a themed movement has its own calendar."""
-    return is_half_year(stage) and not themed
 
 
 def mid_year_notice(stage: str, *, themed: bool) -> Text | None:

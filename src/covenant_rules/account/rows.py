@@ -14,7 +14,6 @@ from attrs import evolve, frozen
 
 from covenant_rules.account.applying_standards import reduced_standards
 from covenant_rules.account.means import weights_text
-from covenant_rules.account.mid_year import is_six_months
 from covenant_rules.account.sentences import Sentences
 from covenant_rules.account.sums import (
     RowKind,
@@ -35,6 +34,7 @@ from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.language import Language, say
+from covenant_rules.text.stages import is_six_months
 from covenant_rules.wording.equations import equation_text
 from covenant_rules.wording.quotations import Quotations
 

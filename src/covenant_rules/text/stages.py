@@ -51,6 +51,11 @@ def is_half_year(stage: str) -> bool:
     return usual_stage(stage) == HALF_YEAR
 
 
+def is_six_months(stage: str, *, themed: bool) -> bool:
+    """Say whether *stage* covers the first six months of a year; a themed movement has its own calendar."""
+    return is_half_year(stage) and not themed
+
+
 def year_end_stages(own: Iterable[str] = ()) -> list[str]:
     """Return the stages that cover a whole year, and so take last year's final figures.
 

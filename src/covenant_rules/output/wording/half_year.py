@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 
-from covenant_rules.account.mid_year import is_six_months
 from covenant_rules.awards.conclude import Conclusions
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import numbered_title
@@ -19,6 +18,7 @@ from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Text
+from covenant_rules.text.stages import is_six_months
 
 
 def is_half_year_of_bloc(standings: Standings) -> bool:

@@ -11,13 +11,13 @@ from collections.abc import Mapping
 from attrs import evolve
 
 from covenant_rules.account.ledger import Figure, Ledger
-from covenant_rules.account.mid_year import is_six_months
 from covenant_rules.account.rows import StatementRow, statement_rows
 from covenant_rules.account.sums import RowKind
 from covenant_rules.advice.requirements import Requirement
 from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.language import Language
+from covenant_rules.text.stages import is_six_months
 
 
 def printed_rows(
