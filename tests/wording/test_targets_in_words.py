@@ -167,7 +167,7 @@ def test_papers_print_a_shared_wording_and_a_title_once():
     assert text.count(wording) == 1
     assert "Đơn vị tính: con. Chấm như mục 3." in text
     assert text.count("Đàn bò") == 2 * len(rows)  # once in each appendix
-    assert next(Overview(standings, "vi", None).achievements(standings["a"].card)).startswith("Đàn bò (con): 225")
+    assert next(Overview(standings, "vi", None).achievements(standings["a"].card)).startswith("Đàn bò: 225 con")
 
 
 @pytest.mark.slow
