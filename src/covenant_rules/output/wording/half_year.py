@@ -13,7 +13,7 @@ from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import numbered_title
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.wording.awards import receivers
-from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.evidence import evidence_of, has_reported
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.arguments import require_type
@@ -60,11 +60,6 @@ def is_open(card: Scorecard, criterion: Criterion) -> bool:
     """Say whether the points of a unit in a criterion still wait for figures."""
     earned = card.criteria.get(criterion.id)
     return earned is not None and earned.applies and earned.points.exact is None
-
-
-def has_reported(evidence: UnitEvidence) -> bool:
-    """Say whether a unit has sent any figure or points."""
-    return bool(evidence.report.values or evidence.report.stated or evidence.merged_figures)
 
 
 def reporting_cards(standings: Standings) -> list[Scorecard]:

@@ -26,7 +26,6 @@ from covenant_rules.compiled.titles import bare_title, measure_title, states_poi
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.half_year import (
-    has_reported,
     in_order_of_registration,
     is_open,
     is_progress_review,
@@ -39,7 +38,7 @@ from covenant_rules.output.wording.report_phrases import ReportPhrases, title_be
 from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.assessment import assess, standards_of
-from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, has_reported
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, say

@@ -13,13 +13,11 @@ from covenant_rules.compiled.printed_numbers import (
 )
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiled.titles import title_with_period, upper_first
-from covenant_rules.output.wording.half_year import has_reported, is_progress_review, unreported
-from covenant_rules.output.wording.tables import standings_by_bloc
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.evidence import evidence_of, has_reported
 from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Language, Text, say
-from covenant_rules.text.stages import FINAL, stage_name
+from covenant_rules.text.stages import FINAL, is_half_year, stage_name
 from covenant_rules.wording.targets import describe_target
 
 MAX_UNITS_NAMED = 10
@@ -70,10 +68,17 @@ def lacking_figures(blocs: Iterable[Standings], language: Language) -> Iterator[
     ranked: list[Result] = []
     silent: list[Text] = []
     for standings in blocs:
-        reviews = list(filter(is_progress_review, standings_by_bloc(standings).values()))
+        if not is_half_year(standings.stage):
+            ranked += standings
+            continue
+        # These import the account, which would slow the start of every `check`.
+        from covenant_rules.output.wording import half_year, tables  # noqa: PLC0415
+
+        own_blocs = tables.standings_by_bloc(standings).values()
+        reviews = list(filter(half_year.is_progress_review, own_blocs))
         reviewed = {result.unit for review in reviews for result in review}
         ranked += (result for result in standings if result.unit not in reviewed)
-        silent += (name for review in reviews for name in unreported(review))
+        silent += (name for review in reviews for name in half_year.unreported(review))
     yield from _lacking(ranked, "targets.lack_figures", (None,), language)
     if silent:
         yield say("overview.unreported", language, Text.joined("; ", silent))
