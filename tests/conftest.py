@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from hypothesis import Phase, settings
+from hypothesis.internal.conjecture import providers
 
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
@@ -34,6 +35,16 @@ METADATA = "Metadata-Version: 2.1\nName: {}\nVersion: 1.0\n"
 settings.register_profile("default", settings.get_profile("default"), print_blob=True)
 # For `run.py test`: a property that finds a fault in seconds can take minutes to shrink it.
 settings.register_profile("unshrunk", settings.get_profile("ci"), phases=[Phase.explicit, Phase.generate, Phase.target])
+
+
+def pytest_sessionstart() -> None:
+    """Let a seed alone decide the examples.
+
+    Hypothesis also draws the constants of all our modules that are imported so far, which depend on the tests that a
+    worker ran before. It has no setting for that.
+    """
+    if settings().derandomize and hasattr(providers, "_local_constants"):
+        providers._get_local_constants = lambda: providers._local_constants
 
 
 @pytest.hookimpl(wrapper=True)
