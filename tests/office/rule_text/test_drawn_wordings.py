@@ -175,6 +175,11 @@ def test_a_worded_rule_gives_its_points_at_the_thresholds(drawn):
     assert totals(result.definition(), [*rule.probes]) == [*rule.probes.values()]
 
 
+@pytest.mark.parametrize("text", ["0,75 điểm/1 lần", "0,75 điểm/báo cáo", "0,75đ/vụ việc"])
+def test_a_note_that_is_only_a_rate_is_read_as_the_rule(text):
+    assert totals(imported("24", text, "notes").definition(), [[3], [99]]) == [Fraction(9, 4), 24]
+
+
 DAMAGES = {
     "no accents": fold_for_search,
     "a slip": lambda text: text.replace("điểm", "điẻm", 1),

@@ -33,6 +33,7 @@ _EVIDENCE = "(minh|kiem) chung|tai lieu|evidence"  # `Tài liệu kiểm chứng
 _NOTES = "ghi chu|luu y|note"  # `Ghi chú` (notes)
 # `Điểm trừ/lần` (points taken each time), `Trừ theo số lỗi` (taken by the number of faults)
 _PER_CASE = r"(?:/ ?|\b(?:từng|theo) )(?:0?1 |số )?(?:lần|lỗi|vụ|lượt|trường hợp)"
+_RATE = r"(?i)\d ?(điểm|diem|đ) ?/ ?(0?1 )?[^\W\d]"
 _PLACEHOLDER = re.compile(r"[-–—.…_/xX0 ]*")  # `-`, `x`, `0` or `…` in a cell that says nothing
 
 
@@ -228,10 +229,12 @@ def _words_about_points(row: PrintedRow) -> Iterator[tuple[int, str]]:
     known_columns = table.columns.read
     for column in table.body.get(row.number, {}):
         text = row.cell(column)[:MAX_RULE_TEXT]
-        if column in known_columns or not is_wording(text):
+        if column in known_columns:
             continue
         header = fold_for_search(" ".join(table.headers.get(column, ())))
-        if _bears_on_points(text, header, row.points):
+        # A note such as `0,75 điểm/1 lần` (0.75 points each time) looks like a cell of points, but is a rule.
+        is_rate_in_notes = re.search(_NOTES, header) and re.search(_RATE, text)
+        if (is_wording(text) or is_rate_in_notes) and _bears_on_points(text, header, row.points):
             yield column, text
 
 
