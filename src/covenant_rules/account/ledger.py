@@ -337,9 +337,9 @@ class _Steps:
 
     def _arithmetic(self, line: str, values: tuple[Fraction, ...]) -> tuple[Text, ...]:
         """Return the arithmetic of a line, its symbols having *values*."""
-        nodes = self.line_nodes[line]
-        names = (node.name for node in nodes if isinstance(node, Symbol))
-        return arithmetic_steps(nodes, dict(zip(names, values, strict=True)))
+        subformulas = self.line_nodes[line]
+        names = (subformula.name for subformula in subformulas if isinstance(subformula, Symbol))
+        return arithmetic_steps(subformulas, dict(zip(names, values, strict=True)))
 
 
 def _entry_title(line: Line, criterion: Criterion) -> Text:
@@ -460,8 +460,12 @@ class _Writer:
         facts = tuple(self._figures(line))
         title = self.prepared.titles[line.id]
         entry = Entry(line.id, path, str(line.effect), by_rule, title, facts)
-        nodes = self.prepared.line_nodes[line.id]
-        inputs = tuple(self.known[node.name].exact for node in nodes if isinstance(node, Symbol))
+        subformulas = self.prepared.line_nodes[line.id]
+        inputs = tuple(
+            self.known[subformula.name].exact
+            for subformula in subformulas
+            if isinstance(subformula, Symbol)
+        )
         if None not in inputs:
             # The arithmetic is a quarter of the work of an account, and is printed only on request.
             defer_field(entry, "steps", partial(self.prepared.arithmetic, line.id, inputs))

@@ -229,8 +229,8 @@ def _values(
 ) -> dict[Node, Fraction] | None:
     """Return the unit's value for each symbol of *rule*; None while one is open, or lies outside its limits."""
     values: dict[Node, Fraction] = {}
-    for symbol, node in rule.nodes.items():
-        value = value_at(node, evidence, period)
+    for symbol, formula in rule.nodes.items():
+        value = value_at(formula, evidence, period)
         # The figures of merged units may add up to more than the cases of a rule provide for.
         if value is None or not symbol.quantity.range.contains(value):
             return None

@@ -234,5 +234,5 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
 
 
 @once_per_value
-def _calculation(_covenant: Covenant, node: Node, period: str | None) -> Calculation:
-    return Calculation.of([formula_in_period(node, period)])
+def _calculation(_covenant: Covenant, formula: Node, period: str | None) -> Calculation:
+    return Calculation.of([formula_in_period(formula, period)])

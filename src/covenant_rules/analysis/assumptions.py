@@ -280,22 +280,22 @@ def _symbolic_line(
     return evolve(line, formula=_with_thresholds(formula, of_line), **updates)
 
 
-def _with_band_points(band_points: Mapping[Fraction | None, Symbol], node: Node) -> Node:
-    """Return a table lookup in which the points of some rows are symbols; any other *node* is returned as it is.
+def _with_band_points(band_points: Mapping[Fraction | None, Symbol], subformula: Node) -> Node:
+    """Return a table lookup in which the points of some rows are symbols; any other *subformula* is returned as it is.
 
     *band_points* names each such row by a value in it. A table holds only numbers, so the result reads
     "the symbol if the figure is in that row, else the old table". The test is a copy of the table with 1 in that row
     and 0 in all others.
     """
-    if not isinstance(node, Apply) or not isinstance(node.data, Table):
-        return node
-    table = node.data
-    formula: Node = node
+    if not isinstance(subformula, Apply) or not isinstance(subformula.data, Table):
+        return subformula
+    table = subformula.data
+    formula: Node = subformula
     for at, points in band_points.items():
         assumed_row = None if at is None else table.find([at])
         flags = tuple(evolve(row, points=Fraction(row is assumed_row)) for row in table.rows)
         otherwise = None if table.otherwise is None else Fraction(0)
-        is_in_row = evolve(node, data=evolve(table, rows=flags, otherwise=otherwise))
+        is_in_row = evolve(subformula, data=evolve(table, rows=flags, otherwise=otherwise))
         formula = tree.when(is_in_row, points, formula)
     return formula
 
@@ -308,10 +308,14 @@ def _with_thresholds(formula: Node, assumed: AssumedSymbols) -> Node:
         if assumption.kind is Assumed.THRESHOLD and assumption.at is not None
     }
 
-    def change(node: Node) -> Node:
-        if isinstance(node, Apply) and isinstance(node.data, Table) and len(node.args) == 1:
-            return as_choices(node.data, node.args[0], moved)
-        return node
+    def change(subformula: Node) -> Node:
+        if (
+            isinstance(subformula, Apply)
+            and isinstance(subformula.data, Table)
+            and len(subformula.args) == 1
+        ):
+            return as_choices(subformula.data, subformula.args[0], moved)
+        return subformula
 
     return rewrite(formula, change) if moved else formula
 
@@ -470,8 +474,10 @@ def _numbers_of_line(kind: Assumed, line: Line) -> Iterator[tuple[str, Quantity]
 
 def _table(line: Line) -> Table | None:
     """Return the only table of a line, where it has one column."""
-    nodes = (node for node in arrange([line.formula]) if isinstance(node, Apply))
-    tables = {node.data for node in nodes if isinstance(node.data, Table)}
+    operations = (
+        operation for operation in arrange([line.formula]) if isinstance(operation, Apply)
+    )
+    tables = {operation.data for operation in operations if isinstance(operation.data, Table)}
     table = tables.pop() if len(tables) == 1 else None
     return None if table is None or len(table.columns) > 1 else table
 

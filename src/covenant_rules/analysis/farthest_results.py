@@ -102,7 +102,7 @@ def _deviations(evidence: UnitEvidence) -> Iterator[Deviation]:
 def _target_formulas(covenant: Covenant) -> tuple[list[tuple[Target, str | None]], Formulas]:
     """Return each target with each period, and three formulas for each: result, target, and the result's divisors."""
     targets = []
-    nodes = []
+    formulas = []
     for _, target in own_targets(covenant):
         # A target's `figure` is the formula of the result that is held against it, and its `node` is its number.
         if target.figure is None or not _is_aimed_at(target):
@@ -110,10 +110,11 @@ def _target_formulas(covenant: Covenant) -> tuple[list[tuple[Target, str | None]
         figure = tree.rewrite(target.figure, _with_safe_division)
         for period in covenant.period_ids:
             targets.append((target, period))
-            nodes += [
-                formula_in_period(node, period) for node in (figure, target.node, _divisors(figure))
+            formulas += [
+                formula_in_period(formula, period)
+                for formula in (figure, target.node, _divisors(figure))
             ]
-    return targets, Formulas(nodes)
+    return targets, Formulas(formulas)
 
 
 def _is_aimed_at(target: Target) -> bool:
@@ -127,18 +128,18 @@ def _is_aimed_at(target: Target) -> bool:
     return target.line.effect is Effect.AWARD and len(settings) == 1
 
 
-def _with_safe_division(node: Node) -> Node:
+def _with_safe_division(formula: Node) -> Node:
     """Return a division that takes zero too, since the rule may divide only in one of its branches."""
-    match node:
+    match formula:
         case Apply(Op.DIVIDE, (part, whole)):
             return tree.ratio(part, whole, ZERO)
-    return node
+    return formula
 
 
 def _divisors(figure: Node) -> Node:
     """Return the product of all that *figure* divides by."""
     product: Node = ONE
-    for node in tree.arrange([figure]):
-        if isinstance(node, Apply) and node.op in DIVISION_OPS:
-            product = tree.multiply(product, node.args[1])
+    for subformula in tree.arrange([figure]):
+        if isinstance(subformula, Apply) and subformula.op in DIVISION_OPS:
+            product = tree.multiply(product, subformula.args[1])
     return product

@@ -104,8 +104,8 @@ def _titled_turns(formula: Whole, class_number: Node) -> dict[Turn, Text]:
     """Return every turn of a covenant's *formula*, with the title of the innermost formula that has it."""
     # From the outside inwards, so that an inner name replaces an outer one.
     titled_formulas = [(word("golden.class"), class_number), (word("ledger.sheet"), formula.total)]
-    for id_, node in reversed(list(formula.nodes.items())):
-        titled_formulas.append((Text.same(id_), node.points))
+    for id_, inner in reversed(list(formula.nodes.items())):
+        titled_formulas.append((Text.same(id_), inner.points))
     for id_, veto in formula.vetoes.items():
         titled_formulas.append((Text.same(id_), Apply(Op.MORE, (veto, ZERO))))
     for id_, line in formula.lines.items():
@@ -113,8 +113,8 @@ def _titled_turns(formula: Whole, class_number: Node) -> dict[Turn, Text]:
     return {
         turn: title
         for title, root in titled_formulas
-        for node in tree.arrange([root])
-        for turn in _turns_of(node)
+        for inner in tree.arrange([root])
+        for turn in _turns_of(inner)
     }
 
 
@@ -133,15 +133,15 @@ def _ends(limits: Interval) -> tuple[Fraction, Fraction]:
     return limits.low or Fraction(0), limits.high or Fraction(0)
 
 
-def _turns_of(node: Node) -> Iterator[Turn]:
+def _turns_of(formula: Node) -> Iterator[Turn]:
     """Yield the places at which one operator of a formula changes its behaviour, each as a value and its limit.
 
     `rate >= 90` and `min(rate, 90)` both turn where `rate` meets 90. The operator's arguments are not looked into.
     """
-    match node:
+    match formula:
         case Symbol(quantity=Quantity(unit=Unit.YES_NO)):
             # "No" is on the limit, and "yes" above it.
-            yield Turn(node, ZERO)
+            yield Turn(formula, ZERO)
         case Apply(Op.AT_LEAST | Op.MORE | Op.EQUAL | Op.MINIMUM | Op.MAXIMUM, args):
             yield from starmap(Turn, pairwise(args))
         case Apply(Op.STEPS, (value, threshold, step)):  # where the first step is complete
@@ -294,7 +294,7 @@ class Trial:
     def _crossings(self, figures: Figures, measure: str) -> Iterator[_Crossing]:
         """Yield the reports on and beside each assigned turn that is passed if only *measure* changes in *figures*."""
         # Fill in all other figures, so that each turn becomes a formula of this measure alone.
-        nodes = tree.arrange(node for turn in self.assigned for node in turn)
+        nodes = tree.arrange(formula for turn in self.assigned for formula in turn)
         other_figures = {name: figures[name] for name in self.known - {measure}}
         filled_in: dict[Node, Node] = {}  # what each node becomes with the other figures in place
         tree.put_in(nodes, other_figures, filled_in)
@@ -331,17 +331,17 @@ class Trial:
 def in_doubles(roots: Sequence[Node], values: Figures) -> tuple[Fraction, ...]:
     """Return what `evaluate` would if, after every operation, only the nearest double were kept."""
     doubles: dict[Node, Fraction] = {}
-    for node in tree.arrange(roots):
-        if isinstance(node, Apply):
-            args = [doubles[arg] for arg in node.args]
-            if node.op is Op.TABLE:
+    for formula in tree.arrange(roots):
+        if isinstance(formula, Apply):
+            args = [doubles[arg] for arg in formula.args]
+            if formula.op is Op.TABLE:
                 # Its limits would be doubles too. So the double of 0.1 must count as just 0.1, as it prints.
                 args = [Fraction(repr(float(arg))) for arg in args]
             # A long sum or product is worked out two numbers at a time, and rounded each time.
-            while len(args) > 2 and node.op in (Op.ADD, Op.MULTIPLY):  # noqa: PLR2004
-                args[:2] = [Fraction(float(tree.compute(node.op, args[:2])))]
-            value = tree.compute(node.op, args, node.data)
+            while len(args) > 2 and formula.op in (Op.ADD, Op.MULTIPLY):  # noqa: PLR2004
+                args[:2] = [Fraction(float(tree.compute(formula.op, args[:2])))]
+            value = tree.compute(formula.op, args, formula.data)
         else:
-            value = values[node.name] if isinstance(node, Symbol) else node.value
-        doubles[node] = Fraction(float(value))
+            value = values[formula.name] if isinstance(formula, Symbol) else formula.value
+        doubles[formula] = Fraction(float(value))
     return tuple(doubles[root] for root in roots)

@@ -71,27 +71,27 @@ class _SplitFormulas:
         `a + b + c * ?0` becomes `#0 * ?0 + #1`, where `c` and `a + b` are fixed. Scenarios change the symbols of
         assumptions, such as `?0`, and those named in *changing*.
         """
-        varying: dict[Node, Node] = {}  # each node that scenarios change, as it is in the rest
+        varying: dict[Node, Node] = {}  # each formula that scenarios change, as it is in the rest
         fixed_symbols: dict[Node, Symbol] = {}
 
-        def stand_in(node: Node) -> Node:
-            """Return what *node* is in the rest; a fixed subformula gets its symbol when it is first met."""
-            if node in varying:
-                return varying[node]
-            if isinstance(node, Constant):
-                return node
-            return fixed_symbols.setdefault(node, Symbol(f"{_FIXED}{len(fixed_symbols)}"))
+        def stand_in(formula: Node) -> Node:
+            """Return what *formula* is in the rest; a fixed subformula gets its symbol when it is first met."""
+            if formula in varying:
+                return varying[formula]
+            if isinstance(formula, Constant):
+                return formula
+            return fixed_symbols.setdefault(formula, Symbol(f"{_FIXED}{len(fixed_symbols)}"))
 
-        for node in tree.arrange(roots):  # arguments come before their operator
-            if isinstance(node, Symbol):
-                if node.name in changing or node.name.startswith(_ASSUMED):
-                    varying[node] = node
-            elif isinstance(node, Apply) and any(arg in varying for arg in node.args):
-                args = node.args
-                if node.op is Op.ADD:  # all fixed terms of a sum become one subformula
+        for formula in tree.arrange(roots):  # arguments come before their operator
+            if isinstance(formula, Symbol):
+                if formula.name in changing or formula.name.startswith(_ASSUMED):
+                    varying[formula] = formula
+            elif isinstance(formula, Apply) and any(arg in varying for arg in formula.args):
+                args = formula.args
+                if formula.op is Op.ADD:  # all fixed terms of a sum become one subformula
                     fixed_sum = tree.add(*(arg for arg in args if arg not in varying))
                     args = (*(arg for arg in args if arg in varying), fixed_sum)
-                varying[node] = Apply(node.op, tuple(map(stand_in, args)), node.data)
+                varying[formula] = Apply(formula.op, tuple(map(stand_in, args)), formula.data)
         rest = Calculation.of([stand_in(root) for root in roots])
         return cls(roots, changing, Formulas(fixed_symbols), rest)
 
@@ -148,7 +148,7 @@ class _Unit:
     def _ranges(self, values: Sequence[Pair], bloc_evidence: BlocEvidence) -> tuple[Interval, ...]:
         """Return the range of each total in a scenario in which figures are missing."""
         calculation = self._open_calculation
-        symbols = [node for node in calculation.nodes if isinstance(node, Symbol)]
+        symbols = [formula for formula in calculation.nodes if isinstance(formula, Symbol)]
         known = known_values(self.card.filled, symbols, bloc_evidence.of(self.card.unit))
         known |= {
             f"{_ASSUMED}{number}": point_interval(value) for number, value in enumerate(values)
@@ -160,7 +160,7 @@ class _Unit:
     def formulas(self) -> tuple[Node, ...]:
         """The totals as formulas of what scenarios change, and of what nobody reported."""
         order = self.split.order
-        symbols = [node for node in order if isinstance(node, Symbol)]
+        symbols = [formula for formula in order if isinstance(formula, Symbol)]
         known = {
             name: value.exact
             for name, value in known_values(self.card.filled, symbols, self.evidence).items()

@@ -136,8 +136,8 @@ def _value_or_bounds(numbers: Sequence[Fraction]) -> Shape | Fraction:
 def _divisors(shared: Plan, names: Sequence[str]) -> set[str]:
     """Return the symbols within the divisors of some results."""
     divisors = [
-        node.args[1]
-        for node in arrange(shared.results[name] for name in names)
-        if isinstance(node, Apply) and node.op in (Op.DIVIDE, Op.RATIO)
+        subformula.args[1]
+        for subformula in arrange(shared.results[name] for name in names)
+        if isinstance(subformula, Apply) and subformula.op in (Op.DIVIDE, Op.RATIO)
     ]
     return {symbol.name for symbol in symbols(*divisors)}

@@ -371,12 +371,12 @@ class Plan:
 
     def _ranges_by_row(self, inputs: Inputs, names: Collection[str]) -> list[Sequence[Interval]]:
         """Return for each row the range of each of the results *names*; rows with equal inputs are computed once."""
-        nodes = [self.results[name] for name in names]
-        calculation = self._once(("calculation", *names), lambda: Calculation.of(nodes))
+        formulas = [self.results[name] for name in names]
+        calculation = self._once(("calculation", *names), lambda: Calculation.of(formulas))
         columns = {symbol.name: inputs.ranges(symbol) for symbol in self.symbols(names)}
         rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(inputs.table)
         by_inputs = {
-            row: _evaluate_row(nodes, dict(zip(columns, row, strict=True)), calculation)
+            row: _evaluate_row(formulas, dict(zip(columns, row, strict=True)), calculation)
             for row in dict.fromkeys(rows)
         }
         return [by_inputs[row] for row in rows]
@@ -440,7 +440,7 @@ def _replace_ends_by_comparison(formulas: dict[str, Node], name: str, has_gap: N
 
 
 def _limits(roots: Sequence[Node], constants: Mapping[str, Fraction]) -> dict[Node, Interval]:
-    """Return the range of every node of some formulas, arguments first, given the values that all rows share."""
+    """Return the range of every subformula of some formulas, arguments first, given the values that all rows share."""
     try:
         return ranges(roots, {name: Interval.point(value) for name, value in constants.items()})
     except RuleError as error:
@@ -454,23 +454,23 @@ def _unused_symbols(
 
     If no row is a leader's, say, then a leader's figure is empty everywhere, but lies in a branch that is never
     taken. Giving it a value spares computing ranges. To find such symbols, the walk notes what is used from the
-    results downwards, and stops at constant nodes and at branches never taken.
+    results downwards, and stops at constant formulas and at branches never taken.
     """
     limits = _limits(roots, constants)
     used = set(roots)
     unused = {}
-    for node, limit in reversed(list(limits.items())):
+    for formula, limit in reversed(list(limits.items())):
         if limit.exact is not None:  # it is the same whatever its arguments are
             continue
-        if isinstance(node, Symbol) and node not in used:
+        if isinstance(formula, Symbol) and formula not in used:
             ends = (limit.low, limit.high, Fraction(0))
-            unused[node.name] = next(end for end in ends if end is not None)
-        elif isinstance(node, Apply) and node in used:
-            condition = limits[node.args[0]].exact if node.op is Op.WHEN else None
+            unused[formula.name] = next(end for end in ends if end is not None)
+        elif isinstance(formula, Apply) and formula in used:
+            condition = limits[formula.args[0]].exact if formula.op is Op.WHEN else None
             if condition is None:
-                used.update(node.args)
+                used.update(formula.args)
             else:  # all rows take the same branch
-                _, then, otherwise = node.args
+                _, then, otherwise = formula.args
                 used.add(then if condition else otherwise)
     return unused
 
@@ -563,11 +563,11 @@ def _ends_meet(numbers: Results, name: str) -> Mask:
 
 
 def _evaluate_row(
-    nodes: Sequence[Node], inputs: Mapping[str, Interval], calculation: Calculation
+    formulas: Sequence[Node], inputs: Mapping[str, Interval], calculation: Calculation
 ) -> Sequence[Interval]:
-    """Return the range of each of *nodes* for one row; it is a single point where the result is settled."""
-    by_node = values_of(tuple(nodes), calculation, inputs)
-    return [by_node[node] for node in nodes]
+    """Return the range of each of *formulas* for one row; it is a single point where the result is settled."""
+    ranges_by_formula = values_of(tuple(formulas), calculation, inputs)
+    return [ranges_by_formula[formula] for formula in formulas]
 
 
 @once_per_value
@@ -591,7 +591,7 @@ def plan(covenant: Covenant, stated: frozenset[str] = NO_STATED_POINTS, /) -> Pl
         "bonus": overall.bonus,
         "penalty": overall.penalty,
     }
-    results |= {f"tie:{number}": node for number, node in enumerate(formula.ties)}
+    results |= {f"tie:{number}": root for number, root in enumerate(formula.ties)}
     for name, parts in formula.nodes.items():
         results |= {
             f"points:{name}": parts.points,
@@ -601,9 +601,9 @@ def plan(covenant: Covenant, stated: frozenset[str] = NO_STATED_POINTS, /) -> Pl
     # Where points are stated, the lines under them do not count.
     stated_criteria = criteria_under(covenant, stated).values()
     unused = {line.id for criterion in stated_criteria for line in criterion.lines}
-    results |= {f"line:{name}": node for name, node in formula.lines.items() if name not in unused}
+    results |= {f"line:{name}": root for name, root in formula.lines.items() if name not in unused}
     results |= {
-        f"veto:{line}": tree.apply(Op.MORE, node, tree.ZERO)
-        for line, node in formula.vetoes.items()
+        f"veto:{line}": tree.apply(Op.MORE, root, tree.ZERO)
+        for line, root in formula.vetoes.items()
     }
     return Plan(results)

@@ -131,17 +131,17 @@ def _direction(line: Line, name: str) -> Direction:
     return proved
 
 
-def _as_ceiling(node: Node) -> Node:
-    """Rewrite `count == 0` as `0 >= count`, and leave any other node as it is.
+def _as_ceiling(formula: Node) -> Node:
+    """Rewrite `count == 0` as `0 >= count`, and leave any other formula as it is.
 
     For a count that cannot be negative they are the same, but only the second can be proved to fall as it grows.
     """
-    match node:
+    match formula:
         case Apply(Op.EQUAL, (Symbol() as count, limit)) if (
             limit == ZERO and count.quantity.low == 0
         ):
             return Apply(Op.AT_LEAST, (ZERO, count))
-    return node
+    return formula
 
 
 def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:

@@ -106,10 +106,10 @@ def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Compar
 @once_per_value
 def _formulas(covenant: Covenant) -> Formulas:
     """Return three formulas for each comparison in turn: its condition, its result and its target."""
-    nodes: list[Node] = []
+    formulas: list[Node] = []
     for comparison in comparisons_of(covenant):
-        nodes += [comparison.far_condition, comparison.result, comparison.target_value]
-    return Formulas(nodes)
+        formulas += [comparison.far_condition, comparison.result, comparison.target_value]
+    return Formulas(formulas)
 
 
 def _values_of_comparisons(evidence: UnitEvidence) -> list[list[rationals.Pair | None]]:

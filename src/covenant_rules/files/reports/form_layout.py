@@ -833,6 +833,6 @@ def _deciding_figures(bloc: Bloc) -> list[str]:
 
 def _measures(line: Line, covenant: Covenant) -> Iterator[str]:
     """Yield the measures that a line rests on: its settings' too, and those that it compares with the bloc's."""
-    settings = [node for node in line.bound.values() if isinstance(node, Node)]
-    for node in (*(source.node for source in line.sources.values()), *settings):
-        yield from measures_needed_by(node, covenant)
+    settings = [formula for formula in line.bound.values() if isinstance(formula, Node)]
+    for formula in (*(source.node for source in line.sources.values()), *settings):
+        yield from measures_needed_by(formula, covenant)

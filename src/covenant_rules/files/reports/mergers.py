@@ -80,7 +80,9 @@ def _keeps_limits(line: Line, evidence: UnitEvidence, period: str | None) -> boo
 def _is_looked_up(measure: str, line: Line) -> bool:
     """Say whether *line* looks up *measure* in a table, rather than computing with it."""
     tables = [
-        node for node in arrange([line.formula]) if isinstance(node, Apply) and node.op is Op.TABLE
+        formula
+        for formula in arrange([line.formula])
+        if isinstance(formula, Apply) and formula.op is Op.TABLE
     ]
     return any(symbol.name == measure for symbol in symbols(*tables))
 

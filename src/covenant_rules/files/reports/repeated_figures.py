@@ -178,7 +178,9 @@ def _checks_to_repeat(failures: Sequence[Node], arguments: Sequence[Symbol]) -> 
     names = _names(arguments)
     # A check that needs a missing figure is never made, and one without an argument passes as in the example.
     never_made = _always_open(failures, names)
-    return [node for node in failures if node not in never_made and _names([node]) & names]
+    return [
+        failure for failure in failures if failure not in never_made and _names([failure]) & names
+    ]
 
 
 def _card_formulas(covenant: Covenant) -> list[Node]:
@@ -199,21 +201,21 @@ def _with_constants_put_in(roots: Sequence[Node], example: UnitEvidence) -> list
 
     It is None if they use an aggregate of the bloc, such as its mean.
     """
-    nodes = tree.arrange(roots)
+    subformulas = tree.arrange(roots)
     constants = {}
-    for node in nodes:
-        if isinstance(node, Symbol) and node.name not in example.report.values:
-            role, key = split_variable_name(node.name)
+    for subformula in subformulas:
+        if isinstance(subformula, Symbol) and subformula.name not in example.report.values:
+            role, key = split_variable_name(subformula.name)
             if role is Role.BLOC:
                 return None
             # What the example lacks may have any value of its quantity, and so usually stays a variable.
-            possible = example.symbol_value(role, key) or node.quantity.range
-            if possible.exact is not None and not _is_registered_target(node, example):
-                constants[node.name] = possible.exact
-    # `put_in` fills this with the new form of each node.
+            possible = example.symbol_value(role, key) or subformula.quantity.range
+            if possible.exact is not None and not _is_registered_target(subformula, example):
+                constants[subformula.name] = possible.exact
+    # `put_in` fills this with the new form of each subformula.
     rewritten: dict[Node, Node] = {}
     try:
-        tree.put_in(nodes, constants, rewritten)
+        tree.put_in(subformulas, constants, rewritten)
     except ZeroDivisionError:  # in a branch that is never taken
         return None
     return [rewritten[root] for root in roots]
@@ -224,24 +226,24 @@ def _always_open(roots: Sequence[Node], arguments: Container[str]) -> set[Node]:
 
     With only `a` among the *arguments*, `a + b` is such a part. `a * b` is not, since it is 0 if `a` is.
     """
-    open_nodes: set[Node] = set()
-    for node in tree.arrange(roots):  # operands come before their operation
-        if isinstance(node, Symbol):
-            is_open = node.name not in arguments
-        elif not isinstance(node, Apply):
+    open_formulas: set[Node] = set()
+    for formula in tree.arrange(roots):  # operands come before their operation
+        if isinstance(formula, Symbol):
+            is_open = formula.name not in arguments
+        elif not isinstance(formula, Apply):
             is_open = False
         # A choice may have a number if its condition and at least one branch do.
-        elif node.op is Op.WHEN:
-            condition, *branches = node.args
-            is_open = condition in open_nodes or open_nodes.issuperset(branches)
-        elif node.op is Op.MULTIPLY:
+        elif formula.op is Op.WHEN:
+            condition, *branches = formula.args
+            is_open = condition in open_formulas or open_formulas.issuperset(branches)
+        elif formula.op is Op.MULTIPLY:
             # A known factor may be 0, which decides the product. A constant factor is never 0.
-            is_open = all(arg in open_nodes or isinstance(arg, Constant) for arg in node.args)
+            is_open = all(arg in open_formulas or isinstance(arg, Constant) for arg in formula.args)
         else:
-            is_open = not open_nodes.isdisjoint(node.args)
+            is_open = not open_formulas.isdisjoint(formula.args)
         if is_open:
-            open_nodes.add(node)
-    return open_nodes
+            open_formulas.add(formula)
+    return open_formulas
 
 
 def _names(roots: Iterable[Node]) -> set[str]:

@@ -37,11 +37,11 @@ class _Look:
         self, checks: Sequence[ValueCheck], criteria: Sequence[Criterion], covenant: Covenant
     ) -> None:
         self._checks = checks
-        nodes = [check.node for check in checks]
+        formulas = [check.node for check in checks]
         for criterion in criteria:
             for result, target in _results_and_targets(criterion, covenant):
-                nodes += [result, target]
-        self._formulas = Formulas(nodes)
+                formulas += [result, target]
+        self._formulas = Formulas(formulas)
 
     def finds_fault(self, evidence: UnitEvidence) -> bool:
         """Say whether a unit fails one of the checks, or has a result that is far off its target."""
@@ -82,8 +82,8 @@ def _results_and_targets(criterion: Criterion, covenant: Covenant) -> Iterator[t
                 yield formula_in_period(result, period), formula_in_period(target.node, period)
 
 
-def _is_of_bloc(node: Node) -> bool:
-    return any(split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
+def _is_of_bloc(formula: Node) -> bool:
+    return any(split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(formula))
 
 
 def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:

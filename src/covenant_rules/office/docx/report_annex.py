@@ -155,9 +155,9 @@ def _with_changes_from_last_year(
         cells[column].append(overview.last_year.change_text(change, language))
         earlier_figures.add(change.indicator.reference)
     return {
-        (node, head): ", ".join(filter(None, fragments))
-        for (node, head), fragments in cells.items()
-        if node not in earlier_figures
+        (figure, head): ", ".join(filter(None, fragments))
+        for (figure, head), fragments in cells.items()
+        if figure not in earlier_figures
     }
 
 

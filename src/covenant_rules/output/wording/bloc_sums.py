@@ -272,11 +272,11 @@ class UnitFigures:
         assert measure is not None
         return measure
 
-    def _pooling(self, node: Node | None) -> Pooling | None:
-        if isinstance(node, Symbol) and node.name in self._standings.covenant.measures:
-            return pooling_of(self._measure(node))
+    def _pooling(self, formula: Node | None) -> Pooling | None:
+        if isinstance(formula, Symbol) and formula.name in self._standings.covenant.measures:
+            return pooling_of(self._measure(formula))
         return None
 
 
-def _is_figure_of_bloc(node: Node | None) -> bool:
-    return bool(bloc_figure_name(node, "vi"))  # any other figure has no such name
+def _is_figure_of_bloc(formula: Node | None) -> bool:
+    return bool(bloc_figure_name(formula, "vi"))  # any other figure has no such name
