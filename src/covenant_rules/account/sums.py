@@ -1,4 +1,7 @@
-"""The steps that lead from the printed points of parts to their printed sum: means, scaling, caps and rounding."""
+"""The steps that lead from the printed points of parts to their printed sum: means, scaling, caps and rounding.
+
+A step is known by its *kind*, such as `combine`, `rescale` or `ceiling`.
+"""
 
 from __future__ import annotations
 

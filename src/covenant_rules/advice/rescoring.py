@@ -124,7 +124,8 @@ class SharedFormulas:
         ]
         checks_by_measure = _checks_by_measure(self.covenant, compiled)
         self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}
-        # A whole that other lines score as a result may change only if their points rise, so those are computed too.
+        # One line may divide by the inspections made, while another rewards each. "Inspect less" is then no advice.
+        # So the search needs the points of the rewarding lines, and changes such a figure only if they rise.
         self._points_as_result = dict(self._points_of_scored_wholes())
 
         # One calculation holds all of these, the roots first. Each figure is in it, so that it has a place to be set.
@@ -141,10 +142,7 @@ class SharedFormulas:
         return self.covenant.measures[name.partition("@")[0]].quantity
 
     def _points_of_scored_wholes(self) -> Iterator[tuple[str, Node]]:
-        """Yield each figure that is a whole in one line and a result in others, with the points of those others.
-
-        One line may divide by the inspections made, while another gives a point for each inspection.
-        """
+        """Yield each figure that one line divides by and others score as a result, with the points of those others."""
         for name in self.measures:
             measure, _, period = name.partition("@")
             points = self.restrictions.points_as_result.get(measure)

@@ -294,10 +294,10 @@ class Trial:
     def _crossings(self, figures: Figures, measure: str) -> Iterator[_Crossing]:
         """Yield the reports on and beside each assigned turn that is passed if only *measure* changes in *figures*."""
         # Fill in all other figures, so that each turn becomes a formula of this measure alone.
-        nodes = tree.arrange(formula for turn in self.assigned for formula in turn)
+        formulas = tree.arrange(formula for turn in self.assigned for formula in turn)
         other_figures = {name: figures[name] for name in self.known - {measure}}
         filled_in: dict[Node, Node] = {}  # what each node becomes with the other figures in place
-        tree.put_in(nodes, other_figures, filled_in)
+        tree.put_in(formulas, other_figures, filled_in)
         low, high = _ends(self.measures[measure].range)
         grain = self.measures[measure].grain or CLOSE  # bisection needs a smallest step to end
         for turn in self.assigned:

@@ -116,7 +116,7 @@ def _unset_in_shape(written: dict[str, Plain], shape: type, path: PathKey) -> It
             yield at
         elif key == "from" and isinstance(value, dict):
             yield from _unset_in_free_form(value, at)
-        elif key != "post":  # its periods are the user's own names
+        elif key != "post":  # the keys under `post` are periods, which the user names
             yield from _unset_paths(value, keys[key].kind, at)
 
 
@@ -129,8 +129,8 @@ def _unset_in_settings(
 ) -> Iterator[PathKey]:
     """Yield the unset paths under `with`.
 
-    In a unit's slot, a null target is one that is still awaited, so it stays. A ready criterion may have any name
-    for its target, such as `ceiling`, but none that another setting of indicators has.
+    In a unit's slot, a null target is one that is still awaited, so it stays. A ready criterion may call its target
+    otherwise, such as `ceiling`. So any name that is not among the usual `SETTINGS` of indicators may be the target.
     """
     may_await_target = may_await_target and not _has_value(settings, TARGET)
     for name, value in settings.items():
@@ -149,7 +149,8 @@ def _unset_in_settings(
 def _unset_in_free_form(value: Plain, path: PathKey) -> Iterator[PathKey]:
     """Yield the unset paths in a source, a tie-breaker or a decision table, which have no classes in the model.
 
-    A host may have one class for all forms of a source, and write `{mean: [a, b], ratio: null}`.
+    A source is what a line has under `from`. A program may have one class for all its forms, and so write
+    `{mean: [a, b], ratio: null}`.
     """
     if isinstance(value, list):
         for number, item in enumerate(value):
@@ -171,7 +172,7 @@ def _unset_in_condition(value: Plain, path: PathKey) -> Iterator[PathKey]:
     elif isinstance(value, dict):
         for key, inner in value.items():
             at = (*path, key)
-            # These need a name, and any word may be one, as in `violation: ~`.
+            # Where a condition needs a name, as in `violation: ~`, even `~` or `null` is read as that name.
             is_only_name = len(value) == 1 and key in NAMED_CONDITIONS
             is_name = is_only_name or at[-2:] == ("earlier", "award")
             if not _is_null(inner):

@@ -196,10 +196,10 @@ def _is_registrable_target(ready: Ready, setting: str) -> bool:
 
 
 def _fixed_settings(lines: Iterable[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield the settings of a ready criterion whose numbers it needs, so that they cannot be `registered`.
+    """Yield the settings of a ready criterion that the covenant must state, and cannot leave to each unit.
 
-    Its *lines* have a placeholder for each setting. Only one that stands directly under `with` can be left open,
-    and none that stands in a table or a limit.
+    In the *lines* of its definition, `$target` stands for the setting `target`. A unit can register only a direct
+    value of `with`, as in `with: {target: $target}`. A setting anywhere else, as in a table or a limit, is fixed.
     """
     for line in lines:
         for key, value in line.items():

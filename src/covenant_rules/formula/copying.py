@@ -1,7 +1,7 @@
 """Copies a rule's function so that it computes exactly, and can run on symbols.
 
 In the copy a decimal such as 0.1 is an exact number (a `Written`), and `int`, `float` and their like are replaced by
-those of `stand_ins.py`, which accept symbols. The helpers, constants and tables that it names are copied likewise.
+*stand-ins* that accept symbols. The helpers, constants and tables that it names are copied likewise.
 The author's own objects are never changed.
 """
 

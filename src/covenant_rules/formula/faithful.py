@@ -1,7 +1,12 @@
-"""Holds a rule's formula against its function on the real values of its levels, and traces it on those if they differ.
+"""Compares a rule's formula with its function on the real values of its levels, and traces it on those if they differ.
 
 The first trace *guesses* whether the rule means a level's name or its rank, as `levels.py` tells. Its formula is kept
 wherever it is right, since records and plugins hold its fingerprint.
+
+A level's *real* value is the name or enum member that plain Python would pass. Its *rank* is its position in its
+*scale*, the list of all levels. A `Reader` *traces* a rule: it runs an exact copy on symbols, once for each *path*
+through its branches, or the function itself if it reads *literally*. It may give a level *plain*, as the real value,
+or *flexible*, as an object that also serves as a rank and notes how it is used. A *watching* reader has all flexible.
 """
 
 from __future__ import annotations
@@ -119,11 +124,12 @@ def _takes_same_paths(guessed: Traced, types: Mapping[str, LevelType]) -> bool:
 
 
 def _uses_only_ranks(guessing: Reader, types: Mapping[str, LevelType]) -> bool:
-    """Say whether nothing was guessed: the rule has neither named nor looked up a level, and ranks tell all.
+    """Say whether nothing was guessed: the rule has neither named nor looked up a level, and ranks are enough.
 
-    They do not for members, for levels of two scales, which `a == b` would mix up, or for digits, which `int` reads.
+    Ranks are not enough for the members of an enum, for levels of two scales, which `a == b` would mix up,
+    or for a name such as "3", which `int` reads as a number.
     """
-    if guessing.literally:  # it notes nothing
+    if guessing.literally:  # such a trace does not note how levels are used
         return False
     scale, *other_scales = {own_type.values for own_type in types.values()}
     are_words = all(type(value) is str and not value.isdecimal() for value in scale)
@@ -133,8 +139,8 @@ def _uses_only_ranks(guessing: Reader, types: Mapping[str, LevelType]) -> bool:
 def _in_place_of_refusal(guess: _Attempt, types: Mapping[str, LevelType]) -> _Attempt:
     """Return the attempt on real values for a rule whose *guess* was refused.
 
-    The refusal stays where the caller goes on to read the rule as earlier releases did, and gets a right formula
-    with the known fingerprint: by a stronger proof for a divisor, or literally.
+    After a refusal, the caller tries a stronger proof that no divisor is zero, or reads the rule literally.
+    Where that gives a right formula, the refused *guess* is returned, so that the rule keeps its known fingerprint.
     """
     computes_with_ranks = not any(is_own_number(own_type.values[0]) for own_type in types.values())
     if computes_with_ranks and _has_code(guess.error, MAY_DIVIDE_BY_ZERO):
@@ -163,7 +169,7 @@ def _real_attempt(
         # Plain Python has no objection to a misspelt name, but its author would.
         if refuses_typos and _has_code(error, NO_SUCH_LEVEL, ORDER_OF_NAMES):
             return _Attempt(watching, error=error)
-        watching.trial(ZERO).run_samples()
+        watching.trial(ZERO).run_samples()  # nothing is compared, so any formula will do
         never_found = []
     uses = watching.real_levels.uses
     for name, own_type in types.items():
@@ -196,7 +202,7 @@ def _differs(real: _Attempt, former: Traced) -> bool:
 
 
 def _with_levels(guessing: Reader, types: Mapping[str, LevelType], plain: set[str]) -> Reader:
-    """Return a reader that gives these levels as real values. A `Number` has no plain one, so it stays flexible."""
+    """Return a reader that gives these levels as real values. One that is annotated as `Number` is never *plain*."""
     declared = {name for name in plain if types[name].is_declared}
     real_levels = RealLevels(types, declared, guessing.spellings.key_types())
     return evolve(guessing, real_levels=real_levels, literally=False)

@@ -2,6 +2,8 @@
 
 A rule gets those values themselves wherever it can. But the manual lets it use a level in more ways, such as by its
 rank in `a >= 2`. Such a rule gets a `FlexibleLevel`, which is the real value in all other respects.
+A level's *rank*, or `number`, is its position from 0 in its *scale*, the `names` of all levels. Its *spellings* are
+the ways to write it: `2`, `"good"` or `Grade.GOOD`. A *word* is a text or an enum's member.
 """
 
 from __future__ import annotations
@@ -101,7 +103,7 @@ def _defines_any(real: object, methods: Sequence[str]) -> bool:
 def _is_text_type(annotation: object) -> bool:
     if get_origin(annotation) is Literal:
         return all(type(word) is str for word in get_args(annotation))
-    return getattr(annotation, "__supertype__", annotation) is str  # a `NewType` has the former
+    return getattr(annotation, "__supertype__", annotation) is str  # also a `NewType` of `str`
 
 
 @define
@@ -208,7 +210,7 @@ class FlexibleLevel(Level):
 
     @property  # type: ignore[misc]
     def __class__(self) -> type:
-        """Pass for a member in `case Grade():`. As a number it would be taken for its value where its rank is meant."""
+        """Pass for a member in `case Grade():`, but not for a numeric one, whose value would be taken for the rank."""
         is_member = isinstance(self.real, Enum) and not isinstance(self.real, Number)
         return type(self.real) if is_member else FlexibleLevel
 
@@ -246,7 +248,7 @@ class FlexibleLevel(Level):
         if isinstance(self.real, Number) or other is None:
             return self.real == other
         self.note_flexible_use()
-        # Only one of two levels can stand for yes or no, so `[grade, passed].count(True)` counts no grade.
+        # Only a scale of two levels can stand for yes or no, so `[grade, passed].count(True)` counts no grade.
         is_answer = other.is_truth if type(other) is Expression else type(other) is bool
         if is_answer and self.own_type.is_declared and len(self.names) != ANSWERS:
             return False
@@ -260,12 +262,13 @@ class FlexibleLevel(Level):
         real_other = _real(other)
         if isinstance(self.real, Enum) == isinstance(real_other, Enum):
             return bool(self.real == real_other)
-        # A name beside a member.
+        # One is a text and the other an enum's member, so they are compared by the names of their levels.
         for level in _flexible_levels_in((self, other)):
             level.note_flexible_use()
         return self.names[self.number] == other.names[other.number]
 
     def _equals_word(self, word: str | Enum) -> bool:
+        """Say whether *word* means this level, and note what the comparison shows about the rule's use of levels."""
         is_real_value = word in self.own_type.values
         number = number_of_level(word, self.names)
         is_own_word = is_real_value or number is not None
@@ -301,7 +304,7 @@ class FlexibleLevel(Level):
     def _key_of_type(self, key_type: Spelling | None) -> object:
         """Return the key that stands for this level among keys of that type, which is None where it is not known."""
         own_key = self.own_type.keys[self.number]
-        # Where some level is a number itself, the numbers that ranks have met may be its members.
+        # If some parameter is an `IntEnum`, keys that seemed to be ranks may really be its members.
         has_numbers = any(
             isinstance(other.values[0], Number) for other in self.real_levels.types.values()
         )

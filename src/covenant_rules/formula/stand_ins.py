@@ -6,7 +6,7 @@ work alike on symbols and on numbers. On anything else they call the real one.
 In a rule, a number is an `Expression` (a symbol, while the rule is traced) or a `Written` (an exact fraction, whose
 `source` is the float or decimal that the author wrote). A level first comes as a symbol for its number. If the rule
 uses it as a text, an error has the rule *retraced*: traced again with a `Level`, which is the level's name.
-To turn a symbol into a real `int`, the trace must fork for each of its values.
+To turn a symbol into a real `int`, the trace must take one *path*, a run of the rule, for each of its values.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
-"""Which assigned targets, the rows of `shared_rule.py`, share a rule. Nothing stores that: their settings show it.
+"""Which assigned targets share a rule. Nothing stores that: their settings show it.
 
 The *amounts* of a bonus are `each` and `most`. An office may state them in per cent of the standard points although
 they are stored in points, so the library works out the *stated* amounts: 1 point of 50 and 0.6 of 30 are both 2 %.
+A *row* is a criterion on the page that gives one rule to many.
 """
 
 from __future__ import annotations

@@ -2,6 +2,7 @@
 
 A `Membership` gives an account a role in a year, or in the whole installation. A *shared link* is an account with a
 key and no password. An *assessor* appraises only certain people, and has one more membership for each of them.
+The *actor* is who makes a change, and under whose name it is logged.
 """
 
 from __future__ import annotations

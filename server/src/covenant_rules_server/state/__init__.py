@@ -1,6 +1,7 @@
 """What the stored acts amount to. Nothing here writes.
 
-Start at `snapshots.py`, a round at one moment: the texts that `rules.py` loads, and each unit's `answers.py`.
+Start at `snapshots.py`. A *snapshot* is a round at one moment: the texts that `rules.py` loads, and each unit's
+`answers.py`.
 
 - A unit's form: `questions.py` says what it asks, `gaps.py` what it lacks, and `conflicts.py` tries what was typed.
 - The form of targets: `targets.py` and `target_questions.py`. `typed_targets.py` writes it into the registrations.

@@ -1,6 +1,7 @@
 """Carry the targets in force over to a new edition of the texts that says nothing of them.
 
 Units type their targets on the server, so the head's own workbook has empty columns for them.
+A *field* of the form of targets has the key `target:LINE:SETTING`, or `slot:CRITERION:target` for a slot.
 """
 
 from __future__ import annotations

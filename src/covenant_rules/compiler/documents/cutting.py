@@ -19,7 +19,7 @@ from covenant_rules.text.diagnostics import SpecError
 
 
 def cut_out(document: Document, paths: Iterable[PathKey]) -> Document:
-    """Return *document* without the key of each single value at *paths*, and with `{}` for each empty list there.
+    """Return *document* without the keys at *paths*; but where the value is `[]`, it stays and becomes `{}`.
 
     Its places stay those of the text that the user wrote. The values and places of *document* change in place.
 
@@ -106,7 +106,7 @@ class _Text:
 
         # The first key that stays moves to the place of the first key, which may be after the dash of a list.
         yield _Edit(first_start, self._start(self._keys[*path, first_kept]))
-        # Each later key goes with the blanks, and any comma, before it.
+        # A later key is cut together with the blanks, and any comma, before it.
         for key in keys[keys.index(first_kept) :]:
             if key in cut_keys:
                 start = self._before_blanks(self._start(self._keys[*path, key]))

@@ -42,6 +42,7 @@ class _Proof:
     _facts: dict[tuple[_Answer, ...], Facts | None] = field(factory=lambda: {(): Facts()})
 
     def is_zero(self, difference: Node, case: tuple[_Answer, ...]) -> bool:
+        """Say whether *difference* is proved to be 0 in this *case*, which is split further as needed."""
         if difference == ZERO:
             return True
         if self.forms.built > MAX_NODES or len(self._facts) > MAX_FACTS:
@@ -52,7 +53,7 @@ class _Proof:
             if values := _few_values(symbol):
                 rests = (self.forms.replaced(difference, symbol, value) for value in values)
                 return all(self.is_zero(rest, case) for rest in rests)
-        if comparison is None:
+        if comparison is None:  # the case must be impossible, or itself imply a difference of 0
             facts = self._facts_of(_bearing_on(difference, case))
             return facts is None or _proves_zero(facts, difference)
         related = _bearing_on(comparison, case)
@@ -97,6 +98,7 @@ def _bearing_on(node: Node, case: Sequence[_Answer]) -> tuple[_Answer, ...]:
 
 
 def _proves_zero(facts: Facts, node: Node) -> bool:
+    """Say whether the *facts* rule out both `node > 0` and `node < 0`."""
     for greater, smaller in ((node, ZERO), (ZERO, node)):
         may_exceed = facts.given(Apply(Op.MORE, (greater, smaller)), holds=True) is not None
         if may_exceed and not facts.proves_at_least(smaller, greater):

@@ -66,7 +66,7 @@ class Evaluator:
     _steps: int = field(default=0, init=False)
 
     def count_step(self) -> None:
-        """Give up after too many steps: a loop that a figure ends would never end here."""
+        """Give up after too many steps. Figures are unknown here, so a loop that one should stop never ends."""
         self._steps += 1
         if self._steps > MAX_STEPS:
             raise NotFollowedError
@@ -177,13 +177,14 @@ class Evaluator:
             return self.value(node.body if test == ONE else node.orelse, scope)
         then, otherwise = self.value(node.body, scope), self.value(node.orelse, scope)
         # In `total + 1 if done else total`, the side that is a variable is what the other has changed.
+        # Given that, `chosen` writes it once: `total + when(done, 1, 0)`.
         variables = [side for side in (node.orelse, node.body) if isinstance(side, ast.Name)]
         before = self.value(variables[0], scope) if variables else None
         is_computed = type(before) is Expression and not isinstance(before.node, Symbol)
         return chosen(test, then, otherwise, before if is_computed else None)
 
     def _and_or(self, op: ast.boolop, operands: Sequence[ast.expr], scope: Scope) -> Any:
-        """Return the operand that decides, which need be no truth: `due or 1` is a number."""
+        """Return the operand that decides, which need not be a bool: `due or 1` is a number."""
         first = self.value(operands[0], scope)
         if len(operands) == 1:
             return first
@@ -223,7 +224,7 @@ class Evaluator:
         """Return a function that is defined inside the rule."""
         parameters = definition.args
         positional = [*parameters.posonlyargs, *parameters.args]
-        # Those with a default come last.
+        # The defaults belong to the last positional parameters, so they are paired from the end.
         pairs = [
             *zip(reversed(positional), reversed(parameters.defaults), strict=False),
             *zip(parameters.kwonlyargs, parameters.kw_defaults, strict=True),

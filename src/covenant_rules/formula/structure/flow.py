@@ -53,16 +53,16 @@ def branched(test: Node, run_then: Side, run_otherwise: Side, scope: Scope) -> F
         return run_then(scope) if test == ONE else run_otherwise(scope)
     then, otherwise = run_then(scope), run_otherwise(scope)
     for holds, side, other in ((test, then, otherwise), (opposite(test), otherwise, then)):
-        kinds = {way.kind for way in side.exits}
+        kinds = {exit_.kind for exit_ in side.exits}
         if side.scope is None and not kinds:  # a guard, which only raises
             return other
         if side.scope is None and len(kinds) == 1:
-            # A side that always leaves in one way is a single case, with its own cases inside.
+            # A side that always returns, say, becomes one exit, so that its inner `if`s stay nested as written.
             kind = kinds.pop()
             value = returned_value(side) if kind is ast.Return else _scope_after(side.exits, scope)
             return Flow((Exit(holds, kind, value), *other.exits), other.scope)
-    exits = [evolve(way, test=all_hold(test, way.test)) for way in then.exits]
-    exits += [evolve(way, test=all_hold(opposite(test), way.test)) for way in otherwise.exits]
+    exits = [evolve(exit_, test=all_hold(test, exit_.test)) for exit_ in then.exits]
+    exits += [evolve(exit_, test=all_hold(opposite(test), exit_.test)) for exit_ in otherwise.exits]
     return Flow(exits, _merged(test, then.scope, otherwise.scope, scope))
 
 
@@ -71,22 +71,26 @@ def returned_value(flow: Flow) -> Any:
 
     An `if … elif …` that covers all cases seems here to return None after them, so that last exit is left out.
     """
-    cases = [Item(way.test, way.value) for way in flow.exits]
+    cases = [Item(exit_.test, exit_.value) for exit_ in flow.exits]
     if len(cases) > 1 and cases[-1].value is None:
         cases.pop()
     return first_that_holds(cases)
 
 
 def rejoined(flow: Flow, kind: type[ast.stmt], before: Scope) -> Flow:
-    """Return *flow* once its exits of *kind* have met its end again, as each `continue` meets that of a loop's body."""
+    """Return *flow* with its exits of *kind* merged into its final scope; *before* is the scope at its start.
+
+    A `continue` arrives at the end of the loop's body, and a `break` at the end of the loop. Other exits remain,
+    but are taken only if no earlier exit of *kind* was.
+    """
     joining: list[Exit] = []
     leaving = []
-    for way in flow.exits:
-        if way.kind is kind:
-            joining.append(way)
+    for exit_ in flow.exits:
+        if exit_.kind is kind:
+            joining.append(exit_)
         else:
             not_taken = (opposite(earlier.test) for earlier in joining)
-            leaving.append(evolve(way, test=all_hold(*not_taken, way.test)))
+            leaving.append(evolve(exit_, test=all_hold(*not_taken, exit_.test)))
     if flow.scope is not None:
         joining.append(Exit(ONE, kind, flow.scope))
     return Flow(leaving, _scope_after(joining, before))
@@ -95,8 +99,8 @@ def rejoined(flow: Flow, kind: type[ast.stmt], before: Scope) -> Flow:
 def _scope_after(exits: Sequence[Exit], before: Scope) -> Scope | None:
     """Return the variables where *exits* meet. The last is taken if no other is."""
     scope = None
-    for way in reversed(exits):
-        scope = _merged(way.test, way.value, scope, before)
+    for exit_ in reversed(exits):
+        scope = _merged(exit_.test, exit_.value, scope, before)
     return scope
 
 

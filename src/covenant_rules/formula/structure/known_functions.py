@@ -59,7 +59,7 @@ def call_known(function: Any, /, *args: Any, **kwargs: Any) -> Any:
 
 
 def _is_made_for_symbols(function: object) -> bool:
-    """Say whether *function* is a word of the algebra, such as `ratio`, or a stand-in, such as that for `int`."""
+    """Say whether *function* is one that this library gives to rules, such as `ratio` or its replacement for `int`."""
     return str(getattr(function, "__module__", "")).startswith("covenant_rules.formula.")
 
 
@@ -97,7 +97,7 @@ def _next(values: Any, *default: Any) -> Any:
 
 
 def _extreme(op: Op, *args: Any, default: Any = 0) -> Any:
-    """Return `min` or `max`. An item that is left out counts as the *default*, which the proof must bear out."""
+    """Return `min` or `max`. An item whose test fails counts as *default*; if that is wrong, the proof will fail."""
     items = items_of(args if len(args) > 1 else args[0]) or [Item(ONE, default)]
     values = [chosen(item.test, item.value, default) for item in items]
     figures = [value for value in values if type(value) is Expression]

@@ -166,6 +166,7 @@ def _chosen_test(test: Node, then: Node, otherwise: Node) -> Node:
 
 
 def _chosen_number(test: Node, then: Any, otherwise: Any, before: Any) -> Any:
+    """Return the choice between two numbers: as a test, a `min` or `max`, a change to *before*, or else a `when`."""
     first, second = node_of(then), node_of(otherwise)
     if first == second:
         return then

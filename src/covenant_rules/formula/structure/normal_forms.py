@@ -112,7 +112,7 @@ class NormalForms:
                 return self._sum([(factor, term)])
             case Op.DIVIDE, (term, Constant(divisor)) if divisor:
                 return self._sum([(1 / divisor, term)])
-        awaits_table = isinstance(node.data, str)
+        awaits_table = isinstance(node.data, str)  # a look-up that has only the name of its table
         if not awaits_table:
             # A side that is not taken may divide by zero.
             with suppress(ZeroDivisionError, CovenantError):
@@ -123,7 +123,7 @@ class NormalForms:
         return left if right == ZERO else self._sum([(1, left), (-1, right)])
 
     def _sum(self, multiples: Iterable[tuple[Factor, Node]]) -> Node:
-        """Return the sum of so many times each node."""
+        """Return the normal form of a sum: `(2, a), (-1, a + b)` gives `a + -1 × b`."""
         factors: dict[Node, Factor] = {}
         for times, node in multiples:
             for factor, term in map(_factor_and_term, _terms_of(node)):

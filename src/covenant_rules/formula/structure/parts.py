@@ -25,7 +25,7 @@ MAX_PRINTED_NODES = 2000
 def proved_formula(
     function: Callable[..., object], reading: Reading, words: Mapping[str, str]
 ) -> Node | None:
-    """Return the formula of *function* as it is written, for these *words* of its choices.
+    """Return the formula of *function* as it is written; *words* has the value of each setting that is a choice.
 
     None means that the traced formula serves: the source is missing, not understood, or not proved to mean the same.
     """

@@ -31,7 +31,7 @@ from covenant_rules.formula.tree import ONE, Apply, Node, Op
 
 @define
 class UnforkedTrace(Trace):
-    """The trace that symbols need around them. It has a single path, on which no divisor is zero.
+    """Answers when Python asks an `Expression` for its truth. It has a single path, on which no divisor is zero.
 
     Attributes:
         zero_divisors: for each division so far, the test that it fails.
@@ -54,7 +54,7 @@ class Interpreter:
     def __init__(self, trace: UnforkedTrace, members: Mapping[str, Sequence[Enum]]) -> None:
         self._trace = trace
         self._evaluator = Evaluator(self.call, members)
-        self._sources: dict[str, str] = {}  # by file, as the rules that were met have kept them
+        self._sources: dict[str, str] = {}  # source code by file name, kept by the rules so far
         self._closures: dict[FunctionType, Closure] = {}
 
     def call(self, function: Any, /, *args: Any, **kwargs: Any) -> Any:

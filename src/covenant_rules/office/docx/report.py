@@ -89,11 +89,12 @@ def _content(
 
     Slots are told unit by unit, since each unit measures something else there. But a slot that all units
     fill with the same indicator is told like any criterion, unless an older template *keeps_slots* with the units.
+    The field `criteria` lists all criteria, and `common_criteria` only those that get a paragraph of their own.
     """
     language = year.language
     highlights = Highlights(overview)
     outline = list(content.outline())
-    if not keeps_slots:
+    if not keeps_slots:  # a slot that all units fill alike becomes an ordinary criterion
         outline = [
             (headings, overview.as_common_criterion(content, criterion))
             for headings, criterion in outline
@@ -103,7 +104,8 @@ def _content(
     unit_paragraphs, tables = _unit_paragraphs(year, overview, content, slots)
     # Units that are told one by one may still share an indicator, even in different slots.
     totals = overview.sums(slots)
-    year.notices.note_means(totals)  # warns where a mean is printed only for lack of `merge`
+    # Warn of figures that were averaged only because the covenant does not say whether they add up.
+    year.notices.note_means(totals)
     sums = [overview.sum_words(total).summary_sentence() for total in totals]
 
     # Each criterion gets its texts. One with results also gets its leaders and a table,

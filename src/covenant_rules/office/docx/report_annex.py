@@ -144,9 +144,10 @@ def _with_changes_from_last_year(
     phrases: Phrases,
     cells: dict[Column, list[str]],
 ) -> dict[Column, str]:
-    """Append each change from last year to the phrases of its result in *cells*, and return each cell as one text.
+    """Return the text in each column of one unit's row, with the change from last year after each result.
 
-    A change names the earlier figure, which then needs no column of its own.
+    *cells* has the fragments of those texts by column, which is a figure and its head; they are extended in place.
+    A change reads "up 20 (25 %) on last year (80)". Since it names last year's figure, that column is dropped.
     """
     language = overview.language
     earlier_figures = set()

@@ -1,4 +1,7 @@
-"""Read the scoring table itself as a report: units hand it in with their self-scores, and appraisers add theirs."""
+"""Read the scoring table itself as a report: units hand it in with their self-scores, and appraisers add theirs.
+
+A *copy* is the tables that together print the covenant once.
+"""
 
 from __future__ import annotations
 

@@ -150,7 +150,10 @@ class Remarks:
         return cell.value
 
     def warnings(self, file: str, sheet: Sheet) -> tuple[Diagnostic, ...]:
-        """Return a warning for each cell, and one for all that are too many to name."""
+        """Return a warning for each of the first `MAX_NAMED_CELLS` cells, and one that counts the rest.
+
+        `cells` holds at most one cell beyond that limit, and the last warning points to it.
+        """
         warnings = []
         for index, (position, cell) in enumerate(self.cells):
             span = Span(file, *position, sheet=sheet)

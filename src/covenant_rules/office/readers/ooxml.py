@@ -66,18 +66,19 @@ class Package:
         Raises:
             ReportError: the parts so far have too many elements, or this one would hold too many at once.
         """
-        data, markup = self._read_checked(part)
+        # `data` is parsed. `searchable` is the same without the zero bytes of UTF-16, so that tags can be found in it.
+        data, searchable = self._read_checked(part)
         # Counting tags in the bytes is quick, so a file that would take too long is refused before it is parsed.
-        # Elements outside worksheets weigh more, since real files have few of them.
-        count = _count_elements(markup)
-        self.count += count * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
+        # `self.count` sums all parts so far. Elements outside worksheets weigh more, since real files have few of them.
+        in_part = _count_elements(searchable)
+        self.count += in_part * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
         too_much = ReportError(diagnostic(TOO_MANY_ELEMENTS, self.whole, part=part))
-        if self.count > MAX_ELEMENTS or markup.count(b"<row") > MAX_YIELDED:
+        if self.count > MAX_ELEMENTS or searchable.count(b"<row") > MAX_YIELDED:
             raise too_much
         name_by_tag = MemoizedFunction[str, str](lambda tag: tag.rpartition("}")[2])
         parser: Any = XMLPullParser()
-        may_hold_too_many = count > MAX_HELD  # only then is it worth counting them
-        in_memory = 0
+        may_hold_too_many = in_part > MAX_HELD  # only then is `in_memory` kept
+        in_memory = 0  # elements that were parsed and are not emptied yet
         yielded = 0
         # The last chunk is empty, and closes the parser.
         for start in track_progress(range(0, len(data) + _CHUNK, _CHUNK), "file"):

@@ -1,4 +1,7 @@
-"""One table of a PDF, joined from the pages over which it runs."""
+"""One table of a PDF, joined from the pages over which it runs.
+
+A table's *edges* are where its columns begin and end, in points from the left of the page.
+"""
 
 from __future__ import annotations
 

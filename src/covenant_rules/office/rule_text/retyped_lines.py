@@ -3,6 +3,7 @@
 “mỗi trường hợp trừ 2 điểm” (for each case take 2 points) states `{"penalty": "core.per_case", "with": {"each": 2}, …}`.
 The verb of the amount gives the effect. Until the measure of a line is known, its `from` is only a list of the names
 that the rule takes.
+An *amount* is points with their verb, such as “trừ 2 điểm” (take 2 points).
 """
 
 from __future__ import annotations
