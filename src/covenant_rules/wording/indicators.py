@@ -269,6 +269,9 @@ class _Reader:
             names = [symbol.name for symbol in symbols(operation)]
             quantities = [self.line.sources[name].quantity for name in names]
             units = {quantity.unit for quantity in quantities}
+            others = self.line.sources.keys() - self.covered - set(names)
+            if any(self.line.sources[name].quantity.unit in units for name in others):
+                continue  # "the total" of a and b in `a + b + 0.5 * c` would seem to include c
             if self.covered.isdisjoint(names) and units in ({Unit.COUNT}, {Unit.MONEY}):
                 self.covered.update(names)
                 yield Indicator(tree.substitute(operation, self.figure_formulas), quantities[0])
