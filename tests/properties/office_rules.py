@@ -29,6 +29,7 @@ CHOICES = {
         "(4 * min(done, due) / due if due else WORTH)", "(3 if due == 0 or done SIGN due else 2 * (done / due))",
         "(1 if due == 0 or due SIGN done else min((due - done) / due, 1))", "max(2 if hard else 0, WORTH if done > 2 else 0)",
         "max(done - math.floor(0.2 * due), 0)", "4 * min(max((share - 50) / 30, 0), 1)",
+        "WORTH * sum([done > FEW, share SIGN MARK])", "min(WORTH + COUNT // FEW, 4)", "share / 3", "WORTH * (done + due)",
     ],
     "STATEMENT": [
         "earned += PART", "earned -= PART", "earned += PART", "earned -= PART", "if TEST:\n    earned -= PART",

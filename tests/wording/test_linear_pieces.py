@@ -99,7 +99,10 @@ def test_limits_are_told_as_people_say_them():
     covenant = cr.load(SPECS / "tien-giang/moi-truong/mau").covenant
     found = {one.id: [*Method(one, covenant, "vi").limits()] for one in covenant.criteria}
     assert found["a1"] == ["trừ tối đa 1,5 điểm"]
-    assert found["d2"] == ["thưởng và trừ bù nhau, cao nhất 7 điểm", "thưởng và trừ bù nhau, thấp nhất −7 điểm"]
+    assert found["d2"] == [
+        "thưởng và trừ bù nhau, cao nhất 7 điểm",
+        "thưởng và trừ bù nhau, thấp nhất −7 điểm",
+    ]
 
 
 def test_a_plugins_rule_is_told_by_its_branches_and_its_shares():
@@ -107,15 +110,16 @@ def test_a_plugins_rule_is_told_by_its_branches_and_its_shares():
     year = cr.load(SPECS / "an-giang/cap-xa/2026-illustration")
     rows = [row for page in cr.questions(year, "an-bien") for row in page.rows]
     assert next(row.how for row in rows if row.number == "1.1") == (
-        "Xét lần lượt, áp dụng mức đầu tiên đủ điều kiện:\n"
-        "+ “Số nhiệm vụ đã hoàn thành” bằng hoặc cao hơn “Số nhiệm vụ được giao” và "
-        "tỷ lệ “Số nhiệm vụ chậm tiến độ” trên “Số nhiệm vụ được giao” không quá 20%: 16 điểm\n"
-        "+ “Số nhiệm vụ đã hoàn thành” bằng hoặc cao hơn “Số nhiệm vụ được giao” và "
-        "“Số nhiệm vụ chậm tiến độ” bằng 0: 16 điểm\n"
-        "+ Trường hợp khác: 0 điểm"
+        "“Số nhiệm vụ đã hoàn thành” bằng hoặc cao hơn “Số nhiệm vụ được giao” và "
+        "(tỷ lệ “Số nhiệm vụ chậm tiến độ” trên “Số nhiệm vụ được giao” không quá 20% hoặc "
+        "“Số nhiệm vụ chậm tiến độ” bằng 0): 16 điểm; trường hợp khác: 0 điểm"
     )
-    assert next(row.how for row in rows if row.number == "1.6").splitlines()[0].endswith(
-        "trên 0%: điểm cộng = số phần trăm / 10; mọi trường hợp cộng tối đa 5 điểm; cả phần này chỉ tính khi cả tiêu chí đủ điểm chuẩn"
+    assert (
+        next(row.how for row in rows if row.number == "1.6")
+        .splitlines()[0]
+        .endswith(
+            "trên 0%: điểm cộng = số phần trăm / 10; mọi trường hợp cộng tối đa 5 điểm; cả phần này chỉ tính khi cả tiêu chí đủ điểm chuẩn"
+        )
     )
 
 

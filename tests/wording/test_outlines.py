@@ -13,21 +13,28 @@ TITLES = {
     "held": "Số buổi đã họp",
     "late": "Số báo cáo chậm",
     "x": "Tỷ lệ giải ngân",
+    "y": "Chất lượng",
+    "z": "Hiệu quả",
     "done": "Có kế hoạch",
     "level": "Xếp loại",
 }
 SHARE = "tỷ lệ “Số buổi đã họp” trên “Số buổi theo quy định”"
 
 
-def words_of(body, effect="award", **titles):
+def covenant_with(body, effects, **titles):
     figures = [name for name in TITLES if re.search(rf"\b{name}\b", body)]
-    before = "from covenant_rules import Text\n" + "".join(
+    before = "from covenant_rules import Text\nFIGURES['y'] = FIGURES['z'] = FIGURES['x']\n"
+    before += "".join(
         f"FIGURES[{name!r}] = Annotated[FIGURES.get({name!r}, FIGURES['n']), Text(vi={title!r}, en={name!r})]\n"
         for name, title in (TITLES | titles).items()
     )
     rule, _ = declare(function_of(body, figures, before=before, result="Amount"))
-    task = cr.Criterion("t", "Việc", 10, lines=[cr.model.Line(**{effect: rule}, at_most=10)])
-    return cr.rule_in_words(cr.covenant_of("Giao ước", [task]), "t", language="vi")
+    lines = [cr.model.Line(**{effect: rule}, at_most=10) for effect in effects]
+    return cr.covenant_of("Giao ước", [cr.Criterion("t", "Việc", 10, lines=lines)])
+
+
+def words_of(body, effect="award", **titles):
+    return cr.rule_in_words(covenant_with(body, [effect], **titles), "t", language="vi")
 
 
 @pytest.mark.parametrize(
@@ -129,3 +136,86 @@ def test_a_title_that_cannot_simply_be_denied_stays_whole(title):
 
 def test_a_list_inside_a_group_gets_deeper_markers():
     assert nested("a:\n+ b:\n  • c\nHere d", 1) == "a:\n  • b:\n    ◦ c\n  Here d"
+
+
+@pytest.mark.parametrize("body", ["(x + y + z) / 3", "(x + y) / 7", "x / 3 if done else 0"])
+def test_a_small_divisor_of_rates_is_no_per_cent(body):
+    words = words_of(body)
+
+    assert re.search("/ [37](?!%)", words)
+    assert "theo số phần trăm" in words
+
+
+def test_two_fixed_amounts_before_steps_are_one():
+    assert (
+        "Trên 80%: được 4,5 điểm; cứ thêm đủ 2 điểm phần trăm được thêm 0,5 điểm, tổng cộng tối đa 6 điểm"
+    ) in words_of("4 + min(0.5 + 0.5 * ((x - 80) // 2), 2) if x > 80 else 0")
+
+
+def test_each_condition_under_a_factor_has_its_points():
+    assert words_of("0.5 * sum([held > 2, x >= 50])").splitlines()[1:] == [
+        "+ “Số buổi đã họp” trên 2: 0,5 điểm; không quá 2: 0 điểm",
+        "+ “Tỷ lệ giải ngân” từ 50% trở lên: 0,5 điểm; dưới 50%: 0 điểm",
+    ]
+
+
+@pytest.mark.parametrize("title", ["Đóng đoàn phí", "Chấp hành nội quy", "Tuân thủ quy trình"])
+def test_a_duty_is_denied_by_its_verb(title):
+    assert f"Không {title.lower()}: trừ" in words_of(
+        "late + (0 if done else 2)", "penalty", done=title
+    )
+
+
+def test_pass_or_fail_is_one_line_that_repeats_no_condition():
+    assert words_of("10 if done and (x >= 90 or late == 0) else 0") == (
+        "Có kế hoạch và (“Tỷ lệ giải ngân” từ 90% trở lên hoặc “Số báo cáo chậm” bằng 0): 10 điểm; "
+        "trường hợp khác: 0 điểm"
+    )
+
+
+@pytest.mark.parametrize("start", ["due", "3"])
+def test_a_step_is_called_what_its_title_counts(start):
+    words = words_of(f"2 * max(held - {start}, 0)", held="Số cây đã trồng")
+
+    assert "cứ thêm 1 cây đã trồng được 2 điểm" in words
+
+
+@pytest.mark.parametrize("effect", ["award", "bonus"])
+def test_one_rate_for_a_total_stays_a_formula(effect):
+    assert " = 0,5 × (a + b), tối đa 2 điểm" in words_of("min(0.5 * (held + late), 2)", effect)
+
+
+def test_the_cap_of_a_sum_does_not_seem_to_bind_other_lines():
+    covenant = covenant_with("min(held + 2 * late, 4)", ["award", "bonus"])
+
+    assert "(phần này tối đa 4 điểm)" in cr.rule_in_words(covenant, "t", language="vi")
+
+
+def test_a_sum_in_a_share_has_brackets_only_where_nothing_ends_it():
+    assert "Tỷ lệ tổng “" in words_of("10 if ratio(held + late, due, if_zero=0) > 0.5 else 0")
+    assert "trên tổng “" in words_of("10 if ratio(held, due + late, if_zero=0) > 0.5 else 0")
+    assert "trên tổng (“" in words_of("10 if due and held / (due + late) > 0.5 else 0")
+
+
+def test_a_rate_held_between_nothing_and_all_keeps_its_bands():
+    words = words_of("10 * clamp(clamp(100 * ratio(held, due, if_zero=1), 0, 100) / 100, 0, 1)")
+
+    assert "từ 100% trở lên: 10 điểm; dưới 100%: " in words
+
+
+def account_of(body, **figures):
+    report = {"unit": "a"} | {f"t_{name}": value for name, value in figures.items()}
+    return cr.score(cr.load(covenant_with(body, ["award"]), reports=[report]))["a"].ledger.text(
+        "vi"
+    )
+
+
+def test_the_working_of_a_difference_does_not_compare_its_figures_first():
+    assert "Cách tính: (7 − 4 − 1) × 2 = 4." in account_of(
+        "2 * max(held - due - 1, 0)", held=7, due=4
+    )
+
+
+def test_an_account_calls_only_the_sum_of_all_counts_the_total():
+    assert "Tổng số: 3" in account_of("held + late", held=1, late=2)
+    assert "Tổng số" not in account_of("held + late + 0.5 * due", held=1, late=2, due=4)

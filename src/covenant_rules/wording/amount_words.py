@@ -101,6 +101,8 @@ class AmountWords(ConditionWords):
         points = Constant(product.rate * whole.value)
         if not has_name(figure) or points.value <= 0:
             return ""
+        if whole.value <= LOWEST_TARGET:  # the 3 of `(a + b + c) / 3` is no target of 3 %
+            return ""
         if figure_quantity(figure).unit is not Unit.PERCENT:
             return ""
         total = compound_of(product.core)
@@ -187,7 +189,9 @@ class AmountWords(ConditionWords):
         is_subject = each.figure == context.subject
         counted = self._thing(each.figure) or (noun if is_subject else "")
         is_one_by_one = noun and counted and not each.is_downwards and not has_part_steps(each)
-        if is_one_by_one and isinstance(start, Constant) and start.value > 0:
+        if noun == self._say("case") and self._thing(each.figure):
+            noun = counted  # the title counts schools, say, which are no "cases"
+        elif is_one_by_one and isinstance(start, Constant) and start.value > 0:
             first = self.operand(Constant(start.value + 1))
             return self._say("each_from_nth", gain, counted, noun, first)
         side = "under" if each.is_downwards else "over"

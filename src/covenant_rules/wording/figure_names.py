@@ -189,7 +189,7 @@ class FigureNames:
 
     def _ratio(self, making: Making) -> str:
         """Return "A in per cent of B", with what a B of 0 means unless the general terms say so."""
-        text = self._share_name(*making.parts)
+        text = self._share_name(making)
         # A short name leaves the case of zero out, and so does a ratio whose whole is never zero.
         if not (self.in_full and whole_can_be_zero(making)):
             return text
@@ -203,17 +203,20 @@ class FigureNames:
         # This adds "(counted as 100 % where the divisor is 0)".
         return self._say("if_zero", text, format_figure(if_zero, PERCENT, self.language))
 
-    def _share_name(self, part: Source, whole: Source) -> str:
+    def _share_name(self, ratio: Making) -> str:
         """Return "A in per cent of B", or "the rise of A over B in per cent" for (A − B) / B."""
+        part, whole = ratio.parts
         total = self._untitled_sum(part)
         if total and list(total.numbers) == [1, -1] and total.parts[1] == whole:
             return self._say(
                 "excess_ratio", *(self._inner_name(side, total) for side in total.parts)
             )
-        key = "ratio_of_sum" if total else "ratio"
-        return self._say(key, self._name_in_ratio(part), self._name_in_ratio(whole))
+        # The remark on a whole of 0 shows where a sum ends. A share without one needs brackets for that.
+        has_value_at_zero = bool(ratio.numbers)
+        whole_name = self.name(whole) if has_value_at_zero else self._name_with_brackets(whole)
+        return self._say("ratio", self.name(part), whole_name)
 
-    def _name_in_ratio(self, source: Source) -> str:
+    def _name_with_brackets(self, source: Source) -> str:
         total = self._untitled_sum(source)
         if total is None:
             return self.name(source)

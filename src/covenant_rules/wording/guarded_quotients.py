@@ -22,7 +22,8 @@ from covenant_rules.wording.tidying import COMPARISONS
 def with_guards_used(formula: Node) -> Node:
     """Return a formula of equal value, with tests on its shares, and no limits or zero divisors that never occur."""
     quotients = _quotients_in(formula)
-    if not quotients:
+    # A bare proportion has no guard, and its limits become its bands: "100 % or more: 10 points".
+    if not quotients or _is_bare_proportion(formula):
         return formula
     walk = _Walk(quotients)
     formula = walk.visit(formula, Facts())
@@ -33,6 +34,12 @@ def with_guards_used(formula: Node) -> Node:
         return node
 
     return rewrite(formula, marked)
+
+
+def _is_bare_proportion(formula: Node) -> bool:
+    """Say whether *formula* only multiplies, divides and limits its figures."""
+    operators = {node.op for node in arrange([formula]) if isinstance(node, Apply)}
+    return operators <= {Op.MULTIPLY, Op.DIVIDE, Op.RATIO, *EXTREMES}
 
 
 def _quotients_in(formula: Node) -> list[Apply]:

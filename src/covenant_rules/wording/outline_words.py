@@ -114,7 +114,8 @@ class OutlineWords(AmountWords):
         """Return limits that bind several amounts together, and say so."""
         if context.verb is not Verb.AWARD:
             return self._say("in_total", self._ends(limit, f"_{context.verb}"))
-        return self._ends(limit, "_of_addend" if context.is_in_sum else "_of_total")
+        is_part = context.is_in_sum or self.has_other_lines
+        return self._ends(limit, "_of_addend" if is_part else "_of_total")
 
     def _limited(self, limit: Limit, context: Context) -> Entry:
         inner = limit.clause
@@ -123,7 +124,9 @@ class OutlineWords(AmountWords):
         entry = self._entry(inner, evolve(context, is_addend=False))
         if isinstance(inner, Each) and inner.base_points != ZERO:
             return Entry(f"{entry.text}, {self._ends_of_total(limit, context)}")
-        ends = self._ends(limit, "" if context.verb is Verb.AWARD else f"_{context.verb}")
+        is_lone_formula = limit is self.rule.clause and isinstance(inner, Amount)
+        needs_verb = context.verb is not Verb.AWARD and not is_lone_formula
+        ends = self._ends(limit, f"_{context.verb}" if needs_verb else "")
         if isinstance(inner, Amount | Each):
             return Entry(f"{entry.text}, {ends}")
         last = Entry(self._say("all_cases", ends))
@@ -180,7 +183,8 @@ class OutlineWords(AmountWords):
     def _case_list(self, cases: Cases, context: Context) -> Entry:
         """Return "CONDITION: OUTCOME" for each case, in one line or as a list."""
         printed = _printed_cases(cases, context)
-        is_in_line = _stays_in_line(cases, context)
+        is_whole_rule = cases is self.rule.clause
+        is_in_line = _stays_in_line(cases, context) or (is_whole_rule and _is_pass_or_fail(cases))
         subject = context.subject if cases.figure == context.subject else None
         items = [self._case(printed[0], subject, context)]
         if subject is None and (otherwise := _key_of_denial(printed, cases)):
@@ -213,6 +217,12 @@ def _stays_in_line(cases: Cases, context: Context) -> bool:
     is_plain = len(printed) == PAIR or cases.figure is not None
     is_plain = is_plain and not cases.overlap and all(_is_fixed(case.clause) for case in printed)
     return context.is_addend and is_plain
+
+
+def _is_pass_or_fail(cases: Cases) -> bool:
+    """Say whether *cases* are one test of several figures, with fixed points on either side."""
+    is_one_test = len(cases.cases) == PAIR and cases.figure is None and not cases.overlap
+    return is_one_test and all(_is_fixed(case.clause) for case in cases.cases)
 
 
 def _key_of_denial(printed: Sequence[Case], cases: Cases) -> str:
