@@ -99,10 +99,7 @@ def test_limits_are_told_as_people_say_them():
     covenant = cr.load(SPECS / "tien-giang/moi-truong/mau").covenant
     found = {one.id: [*Method(one, covenant, "vi").limits()] for one in covenant.criteria}
     assert found["a1"] == ["trừ tối đa 1,5 điểm"]
-    assert found["d2"] == [
-        "thưởng và trừ bù nhau, cao nhất 7 điểm",
-        "thưởng và trừ bù nhau, thấp nhất −7 điểm",
-    ]
+    assert found["d2"] == ["thưởng và trừ bù nhau, cao nhất 7 điểm", "thưởng và trừ bù nhau, thấp nhất −7 điểm"]
 
 
 def test_a_plugins_rule_is_told_by_its_branches_and_its_shares():

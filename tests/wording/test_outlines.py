@@ -159,9 +159,7 @@ def test_each_condition_under_a_factor_has_its_points():
 
 @pytest.mark.parametrize("title", ["Đóng đoàn phí", "Chấp hành nội quy", "Tuân thủ quy trình"])
 def test_a_duty_is_denied_by_its_verb(title):
-    assert f"Không {title.lower()}: trừ" in words_of(
-        "late + (0 if done else 2)", "penalty", done=title
-    )
+    assert f"Không {title.lower()}: trừ" in words_of("late + (0 if done else 2)", "penalty", done=title)
 
 
 def test_pass_or_fail_is_one_line_that_repeats_no_condition():
@@ -203,15 +201,11 @@ def test_a_rate_held_between_nothing_and_all_keeps_its_bands():
 
 def account_of(body, **figures):
     report = {"unit": "a"} | {f"t_{name}": value for name, value in figures.items()}
-    return cr.score(cr.load(covenant_with(body, ["award"]), reports=[report]))["a"].ledger.text(
-        "vi"
-    )
+    return cr.score(cr.load(covenant_with(body, ["award"]), reports=[report]))["a"].ledger.text("vi")
 
 
 def test_the_working_of_a_difference_does_not_compare_its_figures_first():
-    assert "Cách tính: (7 − 4 − 1) × 2 = 4." in account_of(
-        "2 * max(held - due - 1, 0)", held=7, due=4
-    )
+    assert "Cách tính: (7 − 4 − 1) × 2 = 4." in account_of("2 * max(held - due - 1, 0)", held=7, due=4)
 
 
 def test_an_account_calls_only_the_sum_of_all_counts_the_total():
