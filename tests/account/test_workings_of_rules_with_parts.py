@@ -40,7 +40,12 @@ def working(result, figures):
         ),
         (ADDITIONS, {}, "“Share” is 90 % or more: 4 points; “Done”: 2 points; 4 + 2 = 6."),
         (ADDITIONS, {"share": 10}, "“Done”: 2 points."),
-        (ADDITIONS, {"share": 10, "done": 0}, "no part gives points: 0 points."),
+        (
+            ADDITIONS,
+            {"share": 10, "done": 0},
+            "“Share” is less than 90 %: 0 points; “Done”: 0 points; “Hard” is no: 0 points; no part gives points: 0 points.",
+        ),
+        ("0 if done == 0 else min(2 + 0.5 * max(done - 1, 0), 5)", {"done": 1}, "the result is exactly 1: 2 points."),
         (HALVED, {}, "“Share” is 90 % or more: 4 points; “Done”: 2 × 2 = 4; 4 + 4 = 8."),
         (HALVED, {"hard": "yes", "done": 0}, "“Share” is 90 % or more: 4 points; “Hard” is yes: 0.5 × 4 = 2."),
     ],

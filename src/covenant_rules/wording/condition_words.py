@@ -88,16 +88,23 @@ class ConditionWords(ClauseWords):
                 and not has_name(figure)
                 and not is_benchmark(self.names[other], self.language)
             )
-        return self._rank_as_subject(other) < self._rank_as_subject(figure)
+        # A share is the unit's result, even if its name has the word "plan" for its whole.
+        if self._is_share(figure) or self._is_share(other):
+            return not self._is_share(figure)
+        # "“Held” is below “Required”" reads better than "“Required” is above “Held”".
+        figure_is_benchmark = is_benchmark(self.names[figure], self.language)
+        if figure_is_benchmark != is_benchmark(self.names[other], self.language):
+            return figure_is_benchmark
+        # The titles do not decide, so the sentence is about the earlier of the rule's parameters.
+        parameters = self.rule.line.sources if self.rule.line else ()
+        for parameter in parameters:
+            if parameter in (figure.name, other.name):
+                return parameter != figure.name
+        return False
 
-    def _rank_as_subject(self, figure: Symbol) -> tuple[bool, int]:
-        """Return a key that sorts results before benchmarks, and else follows the rule's parameters."""
+    def _is_share(self, figure: Symbol) -> bool:
         source = self.rule.figures.get(figure)
-        if source is not None and source.making is not None and source.making.kind == "ratio":
-            return False, -1  # a share is a result, whatever its whole is called
-        parameters = list(self.rule.line.sources) if self.rule.line else []
-        place = parameters.index(figure.name) if figure.name in parameters else len(parameters)
-        return is_benchmark(self.names[figure], self.language), place
+        return source is not None and source.making is not None and source.making.kind == "ratio"
 
     def _condition(self, condition: Condition, subject: Node | None) -> str:
         if isinstance(condition, InBand):
@@ -112,7 +119,7 @@ class ConditionWords(ClauseWords):
 
     def _in_band(self, test: InBand, subject: Node | None) -> str:
         quantity = figure_quantity(test.figure)
-        predicate = band_words(_as_counted(test.band, quantity), quantity, self.language)
+        predicate = band_words(as_counted(test.band, quantity), quantity, self.language)
         if test.figure == subject:
             return predicate
         name = self.operand(test.figure)
@@ -163,7 +170,7 @@ def _is_no(condition: Condition) -> bool:
     return isinstance(condition, InBand) and is_answer(condition.figure) and not is_yes(condition)
 
 
-def _as_counted(band: Band, quantity: Quantity) -> Band:
+def as_counted(band: Band, quantity: Quantity) -> Band:
     """Return "more than 0 and up to 2" of a count as "1 to 2", and "1 to less than 2" as "exactly 1"."""
     is_counted = quantity.grain == 1 and quantity.unit in (Unit.COUNT, Unit.DAY)
     if not is_counted or band.low is None or band.high is None:
