@@ -25,7 +25,7 @@ def covenant_with(body, effects, **titles):
     figures = [name for name in TITLES if re.search(rf"\b{name}\b", body)]
     before = "from covenant_rules import Text\nFIGURES['y'] = FIGURES['z'] = FIGURES['x']\n"
     before += "".join(
-        f"FIGURES[{name!r}] = Annotated[FIGURES.get({name!r}, FIGURES['n']), Text(vi={title!r}, en={name!r})]\n"
+        f"FIGURES[{name!r}] = Annotated[FIGURES.get({name!r}, FIGURES['n']), Text(vi={title!r}, en={title!r})]\n"
         for name, title in (TITLES | titles).items()
     )
     rule, _ = declare(function_of(body, figures, before=before, result="Amount"))
@@ -120,16 +120,57 @@ def test_what_has_no_shape_stays_a_formula():
     assert words_of("held * (late + 1)").startswith("Điểm = a × (b + 1), tối đa 10 điểm. Trong đó")
 
 
-@pytest.mark.parametrize("title", ["Số kỳ họp (Báo cáo chậm)", "Số liệu sai", "Báo cáo chậm"])
-def test_a_title_that_may_not_say_what_it_counts_stays_whole(title):
-    assert f"“{title}”: mỗi trường hợp được 2 điểm" in words_of("held + 2 * late", late=title)
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Số kỳ họp (Báo cáo chậm)",
+        "Số liệu sai",
+        "Diện tích rừng bị cháy",
+        "Số tiền ủng hộ",
+        "Số lượng tiền ủng hộ",
+        "Số thu ngân sách",
+    ],
+)
+def test_a_title_that_may_not_count_things_stays_whole_and_has_no_cases(title):
+    assert f"“{title}”: mỗi đơn vị tính được 2 điểm" in words_of("held + 2 * late", late=title)
+    assert "nếu vượt 3 thì cứ thêm 1 đơn vị tính được 2 điểm" in words_of("2 * max(late - 3, 0)", late=title)
 
 
-@pytest.mark.parametrize("title", ["Có kế hoạch và báo cáo", "Không vi phạm", "Cán bộ đạt chuẩn"])
+@pytest.mark.parametrize(
+    "title",
+    ["Đúng hạn (late)", "Có kế hoạch hay không", "Có nộp chậm không?", "Đã nộp báo cáo chưa", "Có/không có quy chế"],
+)
+def test_a_title_that_states_nothing_keeps_its_answer(title):
+    assert f"“{title}” là có: trừ" in words_of("late + (2 if done else 0)", "penalty", done=title)
+    assert f"“{title}” là không: trừ" in words_of("late + (0 if done else 2)", "penalty", done=title)
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Có kế hoạch và báo cáo",
+        "Không vi phạm",
+        "Cán bộ đạt chuẩn",
+        "Tổ chức Hội vững mạnh",
+        "Vi phạm được khắc phục",
+        "Chấp hành viên đạt chuẩn",
+        "Bị can bỏ trốn",
+    ],
+)
 def test_a_title_that_cannot_simply_be_denied_stays_whole(title):
     words = words_of("late + (0 if done else 2)", "penalty", done=title)
 
     assert f"Không thuộc trường hợp “{title}”: trừ 2 điểm" in words
+
+
+@pytest.mark.parametrize(
+    ("title", "step"),
+    [("Warnings", "case from case 4 on"), ("Hectares burnt", "1 unit of measure"), ("Rice given", "1 unit of measure")],
+)
+def test_only_an_english_plural_of_things_has_cases(title, step):
+    covenant = covenant_with("2 * max(late - 3, 0)", ["award"], late=title)
+
+    assert f"2 points for each {step}" in cr.rule_in_words(covenant, "t", language="en")
 
 
 def test_a_list_inside_a_group_gets_deeper_markers():
@@ -157,7 +198,7 @@ def test_each_condition_under_a_factor_has_its_points():
     ]
 
 
-@pytest.mark.parametrize("title", ["Đóng đoàn phí", "Chấp hành nội quy", "Tuân thủ quy trình"])
+@pytest.mark.parametrize("title", ["Đóng đoàn phí", "Chấp hành nội quy", "Tuân thủ quy trình", "Tổ chức hội nghị"])
 def test_a_duty_is_denied_by_its_verb(title):
     assert f"Không {title.lower()}: trừ" in words_of("late + (0 if done else 2)", "penalty", done=title)
 
@@ -199,13 +240,21 @@ def test_a_rate_held_between_nothing_and_all_keeps_its_bands():
     assert "từ 100% trở lên: 10 điểm; dưới 100%: " in words
 
 
-def account_of(body, **figures):
+def account_of(body, effect="award", **figures):
     report = {"unit": "a"} | {f"t_{name}": value for name, value in figures.items()}
-    return cr.score(cr.load(covenant_with(body, ["award"]), reports=[report]))["a"].ledger.text("vi")
+    return cr.score(cr.load(covenant_with(body, [effect]), reports=[report]))["a"].ledger.text("vi")
 
 
 def test_the_working_of_a_difference_does_not_compare_its_figures_first():
     assert "Cách tính: (7 − 4 − 1) × 2 = 4." in account_of("2 * max(held - due - 1, 0)", held=7, due=4)
+
+
+def test_a_subtotal_under_a_limit_is_no_second_bonus():
+    body = "earned = min(held, 3) + 2 * late\nreturn min(earned, 4) if done else earned"
+
+    account = account_of(body, "bonus", held=1, late=2, done=True)
+
+    assert "là có: số điểm vừa tính là 5 điểm, tối đa 4 điểm." in account
 
 
 def test_an_account_calls_only_the_sum_of_all_counts_the_total():

@@ -153,18 +153,21 @@ class AmountWords(ConditionWords):
         return counted_thing(self.names[figure], self.language)
 
     def _noun(self, figure: Node) -> str:
-        """Return the short word for one of a count or of some days, such as "report" or "case"; else ""."""
+        """Return the short word for one of a count or of some days, such as "report"; else ""."""
         unit = figure_quantity(figure).unit
         if is_tally(figure):
             return self._say("one_tallied")
         if unit is not Unit.COUNT:
             return self._say("day") if unit is Unit.DAY else ""
-        if not isinstance(figure, Symbol) or has_qualifier(self.names[figure]):
-            return self._say("case")
-        return counted_noun(self.names[figure], self.language) or self._counted_noun(figure)
+        if isinstance(figure, Symbol) and not has_qualifier(self.names[figure]):
+            if (noun := self._counted_noun(figure)) != self._say("case"):  # a month, say
+                return noun
+            if noun := counted_noun(self.names[figure], self.language):
+                return noun
+        return self._say("unit")  # hectares and money are declared as counts too
 
     def _step(self, each: Each, noun: str) -> str:
-        """Return the size of a step with its number, such as "1 case" or "full 5 percentage points"."""
+        """Return the size of a step with its number, such as "1 report" or "full 5 percentage points"."""
         if noun and (each.step == ONE or self._thing(each.figure)):
             size = f"{self.operand(each.step)} {noun}"
         elif each.threshold is None:
@@ -181,7 +184,7 @@ class AmountWords(ConditionWords):
         return self._say("each_step", gain, self._step(each, noun))
 
     def _from_threshold(self, each: Each, start: Node, gain: str, context: Context) -> str:
-        """Return "if “Held” is below “Required”, 1 point less for each 1 case short"."""
+        """Return "if “Held” is below “Required”, 1 point less for each 1 session short"."""
         is_said = context.condition in (each.beyond_start, _swapped(each, start).beyond_start)
         if self._should_swap(each.figure, start):
             each, start = _swapped(each, start), each.figure
@@ -189,8 +192,8 @@ class AmountWords(ConditionWords):
         is_subject = each.figure == context.subject
         counted = self._thing(each.figure) or (noun if is_subject else "")
         is_one_by_one = noun and counted and not each.is_downwards and not has_part_steps(each)
-        if noun == self._say("case") and self._thing(each.figure):
-            noun = counted  # the title counts schools, say, which are no "cases"
+        if noun == self._say("unit"):  # no short noun fits "from the 3rd report on"
+            noun = self._thing(each.figure) or noun
         elif is_one_by_one and isinstance(start, Constant) and start.value > 0:
             first = self.operand(Constant(start.value + 1))
             return self._say("each_from_nth", gain, counted, noun, first)

@@ -33,9 +33,10 @@ def counted_thing(name: str, language: Language) -> str:
 
 
 def counted_noun(name: str, language: Language) -> str:
-    """Return the bare noun of what a title counts, such as "report"; "" unless it is a usual one."""
-    counting = _match("noun", name, language)
-    return counting[1].lower() if counting else ""
+    """Return the usual noun for what a title counts, such as "report", or "case" for “Warnings”; else ""."""
+    if counting := _match("noun", name, language):
+        return counting[1].lower()
+    return say("clauses.case", language) if _match("plural", name, language) else ""
 
 
 def answer_text(name: str, language: Language, *, is_yes: bool) -> str:
@@ -44,6 +45,9 @@ def answer_text(name: str, language: Language, *, is_yes: bool) -> str:
     >>> answer_text("“Có kế hoạch”", "vi", is_yes=False)  # has a plan
     'không có kế hoạch'
     """
+    # Alone, “On time (late)” or “Was it late?” would not say which answer is meant.
+    if has_qualifier(name) or _match("question", name, language):
+        return say("clauses.question_yes" if is_yes else "clauses.question_no", language, name)
     deed = _match("deed", name, language)
     # "Not" before "a and b" could be read as "neither", so such a title keeps its quotes.
     if deed is None or _match("compound", name, language):
