@@ -57,7 +57,7 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
 @pytest.mark.parametrize(
     "figure",
     [
-        "có 6 đơn vị", "4 nội dung, thang điểm 1000", "6 tiêu chí, điểm chuẩn 650, điểm thưởng tối đa 40",
+        "Có 6 đơn vị", "4 nội dung, thang điểm 1000", "6 tiêu chí, điểm chuẩn 650, điểm thưởng tối đa 40",
         "6/6 đơn vị đạt điểm chuẩn ở cả 6 tiêu chí", "nhập ngũ: 100%", "75,1%, vượt 5,1 ", "80%, vượt 5 ", "77,4%, vượt 2,4 ",
         "100, vượt 20 ", "500.000", "giảm 117 ", "796/867, đạt 91,81%, vượt 16,81 ", "125/289, đạt 43,25%, vượt 13,25 ",
         "giảm 54 ", "97,55%, vượt 2,55 ", "đúng hạn: 100%, vượt 5 ", "đúng tội: 100%, vượt 5 ", "887/997, đạt 88,97%",
