@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from covenant_rules.files.tabular.cells import BLOC, DEFAULT_STAGE, STAGE, UNIT
-from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import BadCell, cell_text
 from covenant_rules.files.tabular.labels import PERIOD, stage_id
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.progress import track_progress
+
+if TYPE_CHECKING:  # a program that names its figures by id imports no reader of tables
+    from covenant_rules.files.tabular.found_table import Table
 
 BLANK_STAGE = "W512"
 UNKNOWN_PERIOD = "E617"
