@@ -147,6 +147,8 @@ class Loser:
             return True
         if self.is_office:
             return False
+        if self.has_award_of_own_group():
+            return None
         ranks = [self.rank_of(winner) for winner in self.winners]
         if self.rank is not None and any(rank is not None and self.rank <= rank for rank in ranks):
             return True
@@ -169,6 +171,12 @@ class Loser:
         if any({"not": {"award": award}} in self.unmet for award in self.held):
             return True
         return RUNNERS_UP in self.unmet
+
+    def has_award_of_own_group(self):
+        """Say whether this award is for another group, while some award is kept for the unit's own."""
+        conditions = [asked for award in self.meeting.policy["awards"] for asked in award["when"]]
+        on_groups = [asked for asked in conditions if "group" in asked.get("not", asked)]
+        return any(asked in on_groups for asked in self.unmet) and any(map(self.holds, on_groups))
 
     def has_plain_quota(self):
         """Say whether an award has the same few places in each bloc, whatever else is decided."""
