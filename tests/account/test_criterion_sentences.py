@@ -140,8 +140,8 @@ def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
     *_, grave, other = " ".join(row.how for row in page.rows).splitlines()
     assert "“Grave”" in grave
-    assert "mỗi trường hợp trừ 2 điểm, trừ tối đa 5 điểm" in grave
-    assert "mỗi trường hợp trừ 1 điểm, trừ tối đa 5 điểm" in other
+    assert "mỗi đơn vị tính trừ 2 điểm, trừ tối đa 5 điểm" in grave
+    assert "mỗi đơn vị tính trừ 1 điểm, trừ tối đa 5 điểm" in other
 
 
 def test_points_that_round_to_the_standard_say_that_they_miss_it():

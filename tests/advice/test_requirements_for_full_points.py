@@ -206,7 +206,7 @@ def test_a_plugin_without_any_wording_is_explained():
     text = scored(covenant_of({"use": "library.standard"}), figures, registry=library())["a"].ledger.text("en")
 
     assert "returned rose to 93" in text
-    assert "“lost” is more than 3 and 90/100 is less than 93 %" in text
+    assert "Working: “lost” is more than 3: 0 points." in text  # the first of its cases, as written
 
 
 @pytest.mark.parametrize(
