@@ -8,7 +8,6 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.recent import load_covenant
-from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import registry_for
 from covenant_rules.scoring.subtotals import criteria_of
@@ -125,7 +124,7 @@ def describe_targets(
     return tuple(describe_target(target, covenant) for target in targets)
 
 
-def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> str:
+def _terms_of(bloc: Bloc, rule: model.ClassRule | model.AwardRule, language: Language) -> str:
     """Return the terms of a class or an award, one sentence to a line, as the printed covenant words them."""
     # A program that only words criteria should not wait for these.
     from covenant_rules.awards.terms import PolicyTerms  # noqa: PLC0415

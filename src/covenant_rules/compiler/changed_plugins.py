@@ -12,7 +12,6 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from covenant_rules.rules.definitions import INDICATOR, USE, definition_id
-from covenant_rules.rules.published import Comparison
 from covenant_rules.text.language import word
 from covenant_rules.text.semantics import REAL_VALUES, is_replay
 
@@ -94,6 +93,8 @@ def _cause_of_change(
         return _Cause.PLUGIN
     sector = registry.sector(sector_id)
     assert sector is not None
+    from covenant_rules.rules.published import Comparison  # noqa: PLC0415
+
     comparison = Comparison(sector, committed.entries, registry)
     try:
         if comparison.change(name) is not None:

@@ -14,7 +14,6 @@ from covenant_rules.compiled.bloc import Registration, copy_with_digest
 from covenant_rules.compiler.changed_plugins import check_plugins
 from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.measures import declare_measures, declare_tasks
-from covenant_rules.compiler.covenant.registrations import compile_registrations
 from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.covenant.standard_points import check_standard_points
 from covenant_rules.compiler.covenant.wholes import part_whole_pairs
@@ -275,6 +274,8 @@ def _read_registrations(
     covenant, scope = covenant_and_scope
     scope = evolve(scope, problems=problems)
     declare_measures(shape.measures, scope)  # those that only slots need
+    from covenant_rules.compiler.covenant.registrations import compile_registrations  # noqa: PLC0415
+
     return compile_registrations(shape, covenant, scope), document
 
 

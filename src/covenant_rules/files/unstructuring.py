@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from enum import Enum
 from functools import cache
 from typing import Any, NamedTuple
@@ -15,7 +14,6 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiler.structuring import fields_by_key
 from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.formula.table import Band
-from covenant_rules.model import conditions, policy
 from covenant_rules.model.plain_converters import to_plain, to_rule_name
 from covenant_rules.model.values import Scalar, python_values
 from covenant_rules.rules.ready import Ready
@@ -24,7 +22,9 @@ from covenant_rules.text.arguments import READ_BACK_ADVICE
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import key_text
 
-COMPILED = (Bloc, Covenant, Content, Criterion, Registration, policy.Policy)
+COMPILED = (Bloc, Covenant, Content, Criterion, Registration)
+# A covenant without awards never imports these, whose many classes would slow a program's start.
+_MODULES_OF_AWARDS = ("covenant_rules.model.policy", "covenant_rules.model.conditions")
 
 
 def unstructure(value: object) -> object:
@@ -44,13 +44,10 @@ def unstructure(value: object) -> object:
             return value.id
         case Band():
             return value.written(unambiguous_text)
-        case policy.Share(least, strict):  # a required share, such as ">= 2/3"
-            sign = ">" if strict else ">="
-            return f"{sign} {least.numerator}/{least.denominator}" if least else policy.NONE
-        case policy.Base(kind, names, number):  # what a quota is a share of, such as "group a, b"
-            return f"{kind} {number or ', '.join(names)}".strip()
-    if isinstance(value, conditions.Condition):
-        return _written_condition(value)
+    if any(shape.__module__ in _MODULES_OF_AWARDS for shape in type(value).__mro__):
+        from covenant_rules.files.policy_values import unstructure_policy  # noqa: PLC0415
+
+        return unstructure_policy(value, _written_fields)
     if isinstance(value, Rule) or callable(value):
         return to_rule_name(value)
     if isinstance(value, COMPILED):
@@ -63,11 +60,6 @@ def unstructure(value: object) -> object:
 def _compiled_object_error(value: object) -> TypeError:
     """Return the error for an object that `load` has made, given where an object of the model is needed."""
     name = type(value).__name__
-    if isinstance(value, policy.Policy):
-        return TypeError(
-            f"this {name} is what `load` returns; to write one, use `covenant_rules.model.Awards`. "
-            "`model.read(model.Awards, bloc)` gives a loaded bloc's awards back"
-        )
     if isinstance(value, Bloc):
         way = "`with_frame(bloc, rows)` replaces all its reports"
     else:
@@ -75,7 +67,7 @@ def _compiled_object_error(value: object) -> TypeError:
     return TypeError(f"this {name} is what `load` returns; {way}. {READ_BACK_ADVICE}")
 
 
-def _written_fields(value: object) -> Mapping[str, object]:
+def _written_fields(value: object) -> dict[str, object]:
     """Return the fields of a model object by their keys in a file, without those that have their defaults."""
     written = {}
     shape: type = type(value)
@@ -87,9 +79,6 @@ def _written_fields(value: object) -> Mapping[str, object]:
             )
         if content is not default and content != default:
             written[key] = to_plain(content) if is_free_form else content
-    # A file must state the quota of every award, so having none is written out.
-    if isinstance(value, policy.AwardRule) and value.quota is None:
-        written["quota"] = {"at_most": policy.NONE}
     return written
 
 
@@ -112,29 +101,3 @@ def _fields_of(shape: type) -> list[_Field]:
             default = default.factory()
         fields.append(_Field(key, field.name, default, is_free_form="Free" in str(field.type)))
     return fields
-
-
-def _written_condition(condition: conditions.Condition) -> Mapping[str, object]:
-    """Return a condition as `awards.yaml` writes it: a mapping with one key, such as `{rank: "<= 3"}`."""
-    match condition:
-        case conditions.Measured(kind, band, node):  # a number, such as the points, lies in a band
-            if node is None:  # of the whole covenant
-                return {kind: band}
-            # After its id, a measure may say how its periods are combined over the year.
-            name, _, aggregate = node.partition(conditions.OVER_THE_YEAR)
-            if aggregate:
-                return {kind: {"of": name, "over": aggregate, "is": band}}
-            return {kind: {"of": name, "is": band}}
-        case conditions.Marked(kind, names):  # a recorded fact, such as being in a group
-            return {kind: True if kind == "leader" else names}
-        case conditions.Held(award, years, every, times):  # an award of earlier years
-            earlier = {"award": award, "running" if every else "within": years}
-            return {"earlier": earlier if times == 1 else {**earlier, "times": times}}
-        case conditions.Not(inner):
-            return {"not": inner}
-        case conditions.OfUnit(inner):
-            return {"unit": inner}
-        case conditions.AllOf(operands):
-            return {"all": operands}
-        case conditions.AnyOf(operands):
-            return {"any": operands}

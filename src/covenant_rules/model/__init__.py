@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING, Any
 
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.model.conditions import AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
 from covenant_rules.model.covenant import (
     Content,
     Covenant,
@@ -50,6 +49,7 @@ from covenant_rules.model.terms import (
 if TYPE_CHECKING:
     from covenant_rules.files.conversion import read, to_dict, to_yaml
     from covenant_rules.model.awards import Awards, Election
+    from covenant_rules.model.conditions import AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
     from covenant_rules.model.links import Among, Link, Links, Over, Source, Take
     from covenant_rules.model.policy import (
         Amount,
@@ -158,7 +158,7 @@ __all__ = [
 ]
 
 # Imported on first use: many years have no awards or links, and the readers stand on this package.
-_LATER_MODULES = ("awards", "links", "policy")
+_LATER_MODULES = ("awards", "links", "policy", "conditions")
 _CONVERTERS = ("read", "to_dict", "to_yaml")
 
 

@@ -132,6 +132,8 @@ class Dates:
 
 
 REGISTERED = "registered"  # in place of a setting that each unit signs
+# `late@:sum` is the measure `late` summed over the periods; no id of a period has a colon.
+OVER_THE_YEAR = "@:"
 ALWAYS = Dates()
 
 

@@ -14,8 +14,9 @@ from covenant_rules.compiled.bloc import all_measures_of
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.policy.context import RULE_SECTIONS, Context
 from covenant_rules.compiler.policy.references import references_in
-from covenant_rules.model.conditions import ANY, OVER_THE_YEAR
+from covenant_rules.model.conditions import ANY
 from covenant_rules.model.policy import ALL, LOST, ClassRule, Facts
+from covenant_rules.model.terms import OVER_THE_YEAR
 
 if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import PathKey

@@ -12,6 +12,7 @@ from covenant_rules.formula.quantity import number_from_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model import conditions, policy
 from covenant_rules.model.converters import to_band
+from covenant_rules.model.terms import OVER_THE_YEAR
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.text.diagnostics import (
     NumberError,
@@ -138,7 +139,7 @@ def _over_the_year(measure: str, way: str) -> str:
         raise SpecError(
             unknown_name_diagnostic("E216", None, word=way, words=conditions.WAYS_OVER_THE_YEAR)
         )
-    return f"{measure}{conditions.OVER_THE_YEAR}{way}"
+    return f"{measure}{OVER_THE_YEAR}{way}"
 
 
 def _band(value: Plain) -> Band:

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 
 from covenant_rules.compiled.bloc import Bloc, Report, shared_covenant
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiler.covenant.registrations import MISSING_TARGET, missing_targets
 from covenant_rules.scoring.participation import has_row_for
+from covenant_rules.text.diagnostic_order import MISSING_TARGET
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.memo import once_per_value
 
@@ -27,6 +27,8 @@ def hidden_target_warnings(bloc: Bloc) -> Sequence[Diagnostic]:
     """Return the warnings of missing targets that the exemptions in *bloc* hide; other reports may bring them back."""
     exemptions = _exemptions(bloc)
     units = [unit for unit in bloc.registrations if exemptions.get(unit.unit)]
+    from covenant_rules.compiler.covenant.registrations import missing_targets  # noqa: PLC0415
+
     warnings = (warning for unit in units for warning in missing_targets(bloc.covenant, unit))
     return [warning for warning in warnings if _is_needless(warning, exemptions)]
 

@@ -12,8 +12,6 @@ from itertools import chain
 from attrs import evolve
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE, Cell
-from covenant_rules.files.tabular.code_pages import LOST_LETTERS
-from covenant_rules.files.tabular.csv_rows import sound_rows
 from covenant_rules.files.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.found_table import Table
@@ -127,6 +125,8 @@ def skipped_rows_warning(first_cells: Sequence[Box]) -> Diagnostic:
 
 def _no_table(grids: Sequence[Grid], file_name: str, vocabulary: Vocabulary) -> Diagnostic:
     """Return the error for a file without a table of reports; for a CSV file or frame, with the likely cause."""
+    from covenant_rules.files.tabular.code_pages import LOST_LETTERS  # noqa: PLC0415
+
     is_csv_or_frame = len(grids) == 1 and grids[0].sheet is None
     if is_csv_or_frame:
         (grid,) = grids
@@ -161,6 +161,8 @@ def _cells(
                 problems += errors
             continue
         if grid.delimiter:  # a CSV file, in which cells may have shifted
+            from covenant_rules.files.tabular.csv_rows import sound_rows  # noqa: PLC0415
+
             table.rows = list(sound_rows(table, vocabulary, problems))
         read = task_cells if TASK in table.layout.roles else figure_cells
         yield from read(table, vocabulary, problems)
