@@ -17,7 +17,7 @@ def unstructure_policy(value: object, fields_of: Callable[[object], dict[str, ob
     if isinstance(value, conditions.Condition):
         return _written_condition(value)
     if isinstance(value, policy.Policy):
-        return TypeError(
+        raise TypeError(
             "this Policy is what `load` returns; to write one, use `covenant_rules.model.Awards`. "
             "`model.read(model.Awards, bloc)` gives a loaded bloc's awards back"
         )
