@@ -246,3 +246,22 @@ def test_a_duration_is_divided_into_whole_days(body, points):
     function, rule = declared(body, "start end")
 
     assert rule.points("2026-04-20", "2026-04-29") == function(date(2026, 4, 20), date(2026, 4, 29)) == points
+
+
+@pytest.mark.parametrize(
+    ("kinds", "body", "values"),
+    [
+        ("score " * 6, "5 if a + b + c + d + e + f >= 18 else a == b == c == d == e == f", ["tốt"] * 6),
+        ("up up up down down", "5 if a == d and b == e and c == d and a == b else 0", "wwwww"),
+    ],
+)
+def test_a_difference_on_few_of_many_combinations_is_found(kinds, body, values):
+    figures = "abcdef"[: len(values)]
+    before = f"""{BEFORE}
+FIGURES["up"] = Annotated[str, Quantity("level", names=tuple("wxyz"))]
+FIGURES["down"] = Annotated[str, Quantity("level", names=tuple("zyxw"))]
+FIGURES |= dict(zip("{figures}", map(FIGURES.get, {kinds.split()})))"""
+
+    _, rule = declared(body, " ".join(figures), before=before)
+
+    assert rule.points(*values) == 5

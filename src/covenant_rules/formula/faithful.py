@@ -22,7 +22,7 @@ from covenant_rules.formula.agreement import MANY_SAMPLES
 from covenant_rules.formula.levels import NO_SUCH_LEVEL, ORDER_OF_NAMES
 from covenant_rules.formula.paths import MAX_PATHS, TOO_MANY_PATHS, Trace
 from covenant_rules.formula.places import definition_place
-from covenant_rules.formula.real_levels import LevelType, RealLevels, is_own_number
+from covenant_rules.formula.real_levels import LevelType, RealLevels, acts_as_rank, is_own_number
 from covenant_rules.formula.tree import ZERO, Node
 from covenant_rules.text.diagnostics import CovenantError, FormulaError, diagnostic
 
@@ -95,12 +95,16 @@ def _is_right_on_drawn_levels(guessed: Traced, types: Mapping[str, LevelType]) -
     """Say whether samples confirm a rule that computes with the ranks of many levels.
 
     A sum of six ranks has one path, but 729 on real values, and a plugin's loading has a limit of time.
-    Samples are not trusted where a rank was looked up, since a wrong guess there may show on one combination only.
+    Samples are not trusted where a rank was looked up, or may mean something else than the real value, as with two
+    scales or `GOOD = 3`. A wrong guess there may show on one combination only.
     """
     guessing = guessed.reader
     paths = guessed.trace.paths
     are_few = _combinations(types) <= max(FEW_COMBINATIONS, len(paths))
     if are_few or guessing.literally or guessing.spellings.has_sought_a_rank:
+        return False
+    scale, *other_scales = {own_type.values for own_type in types.values()}
+    if other_scales or not all(acts_as_rank(real, rank) for rank, real in enumerate(scale)):
         return False
     watching = _with_levels(guessing, types, plain=set())
     return not watching.trial(guessed.formula).differs_on(paths, LEAST_SAMPLES)

@@ -96,6 +96,15 @@ def is_own_number(real: object) -> bool:
     return isinstance(real, Number) or _defines_any(real, _ARITHMETIC)
 
 
+def acts_as_rank(real: str | Enum, rank: int) -> bool:
+    """Say whether a level's *real* value has no number, order or equality other than those of its *rank*."""
+    if _defines_any(real, (*_ARITHMETIC, "__lt__", "__eq__")):
+        return False
+    if isinstance(real, str):
+        return not real.isdecimal()
+    return not is_own_number(real) or real.value == rank
+
+
 def _defines_any(real: object, methods: Sequence[str]) -> bool:
     return any(isinstance(getattr(type(real), name, None), FunctionType) for name in methods)
 
