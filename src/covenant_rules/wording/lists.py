@@ -7,6 +7,8 @@ from collections.abc import Iterator
 
 from attrs import frozen
 
+from covenant_rules.compiled.titles import upper_first
+
 INDENT = "  "
 ITEM_MARKERS = "+•◦"  # by depth; deeper lists reuse the last
 
@@ -54,4 +56,4 @@ def capital(text: str) -> str:
     """Return *text* as the beginning of a sentence; a letter of a formula stays small."""
     if re.match(r"(.|[a-z]\d+) ", text):
         return text
-    return text[:1].upper() + text[1:]
+    return upper_first(text)

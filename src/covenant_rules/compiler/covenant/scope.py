@@ -86,7 +86,8 @@ class LineScope:
         """Return the scope inside a content or criterion, which may override the defaults for unknown figures."""
         if when_missing is None and when_invalid is None:
             return self
-        missing, invalid = when_missing or self.when_missing, when_invalid or self.when_invalid
+        missing = when_missing or self.when_missing
+        invalid = when_invalid or self.when_invalid
         return evolve(self, when_missing=missing, when_invalid=invalid)
 
     def knows(self, name: str) -> bool:

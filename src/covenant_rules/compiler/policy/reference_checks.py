@@ -93,7 +93,8 @@ def _check_names_in_facts(context: Context, known: Mapping[str, Collection[str]]
             context.require_known(
                 reference.sort, reference.name, known[reference.sort], reference.path
             )
-        parent, last_key = reference.path[:-1], reference.path[-1]
+        parent = reference.path[:-1]
+        last_key = reference.path[-1]
         is_list_item = isinstance(last_key, int)
         if is_list_item and (parent, reference.name) in seen:
             context.problems.add(WRITTEN_TWICE, reference.path, id=reference.name)

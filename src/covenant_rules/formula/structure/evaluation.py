@@ -215,7 +215,10 @@ class Evaluator:
         kwargs: dict[str, Any] = {}
         for keyword in node.keywords:
             value = self.value(keyword.value, scope)
-            kwargs |= value if keyword.arg is None else {keyword.arg: value}
+            if keyword.arg is None:  # `**settings`
+                kwargs |= value
+            else:
+                kwargs[keyword.arg] = value
         if function is str or isinstance(function, EnumType):  # as in `Grade(level)`
             args = tuple(map(self._real, args))
         return on_each_side(lambda callee: self.call(callee, *args, **kwargs), function)

@@ -16,7 +16,7 @@ from covenant_rules.formula.structure.merging import on_each_side
 from covenant_rules.formula.structure.operators import rank_if_level
 from covenant_rules.formula.structure.statements import Interpreter, UnforkedTrace
 from covenant_rules.formula.tracing import check_tables
-from covenant_rules.formula.tree import Apply, Node, arrange
+from covenant_rules.formula.tree import Node, expanded_size
 
 # Words repeat a part wherever it is used, so each `if total > 5: total -= 1` doubles them.
 MAX_PRINTED_NODES = 2000
@@ -31,7 +31,7 @@ def proved_formula(
     """
     try:
         formula = interpreted_formula(function, reading, words)
-        if _printed_nodes(formula) > MAX_PRINTED_NODES:
+        if expanded_size(formula) > MAX_PRINTED_NODES:
             return None
         # Both sides of a choice are computed. These raise if one may divide by zero, or miss the rows of a table.
         ranges_for_sample_points(formula)
@@ -61,12 +61,3 @@ def interpreted_formula(
 
     trace.explore(formula)
     return trace.paths[0].result
-
-
-def _printed_nodes(formula: Node) -> int:
-    """Return the size of *formula*, in which a shared part counts each time that it is used."""
-    sizes: dict[Node, int] = {}
-    for node in arrange([formula]):
-        args = node.args if isinstance(node, Apply) else ()
-        sizes[node] = 1 + sum(sizes[arg] for arg in args)
-    return sizes[formula]
