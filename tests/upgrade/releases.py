@@ -27,6 +27,7 @@ RELEASES = {
     "9ce31bdb": 14,
     "cd5652c2": 14,
     "e5aeb3f6": 14,
+    "4cbe925c": 15,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
