@@ -1,4 +1,4 @@
-"""How many examples a property draws: a tenth in an ordinary run, all in a thorough one, few in `run.py test`.
+"""How many examples a property draws: a tenth in an ordinary run, all in a thorough one, few in `just check`.
 
 `COVENANT_RULES_THOROUGH=1 python -m pytest -n auto tests/properties` draws all of them: 1,000 for scoring,
 caps, ranking and loading.
