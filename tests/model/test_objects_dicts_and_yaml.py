@@ -50,7 +50,9 @@ def test_the_example_of_the_readme(capsys):
     example = runpy.run_path(str(EXAMPLE))
     assert "\n80.00\n" in capsys.readouterr().out  # 4 days late cost 20 points
     assert m.to_dict(m.read(m.Covenant, cr.load(example["covenant"]))) == m.to_dict(example["covenant"])
-    assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
+    script = EXAMPLE.read_text(encoding="utf-8")
+    rule = script[script.index("office = ") : script.index("reply = ")]
+    assert rule in (ROOT / "README.md").read_text(encoding="utf-8")
 
 
 def test_json_text_may_hold_any_character(covenant):

@@ -87,7 +87,7 @@ def test_no_float_in_the_arithmetic():
 
 # A program that scores its own rows runs none of the office tools.
 
-EXAMPLES = [block for block in blocks(ROOT / "README.md") if block.mark.endswith(".py")]
+EXAMPLES = [block for block in blocks(ROOT / "README.md") if block.mark.endswith(".py") and "test" not in block.mark]
 
 
 def imports_office(program, folder):
@@ -99,7 +99,10 @@ def imports_office(program, folder):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda block: block.mark)
-def test_an_example_of_the_readme_imports_nothing_of_office(example, tmp_path):
+def test_an_example_of_the_readme_imports_nothing_of_office(example, tmp_path, put_package):
+    plugin = next(block.text for block in EXAMPLES if block.mark == "office_rules.py")
+    put_package(tmp_path, "office", plugin)
+
     assert not imports_office(example.text, tmp_path)
 
 

@@ -1,4 +1,4 @@
-"""The README's script with a rule in Python."""
+"""The README's rule, used within one program."""
 
 from typing import Annotated
 
