@@ -245,3 +245,12 @@ def test_ready_criteria_and_slots_have_their_own():
     rows = [row for page in cr.questions(bloc, "xa-a") for row in page.rows if row.kind == "criterion"]
 
     assert [row.how.partition("Tài liệu kiểm chứng: ")[2] for row in rows] == ["Biểu thống kê", "", "Quyết định giao"]
+
+
+def test_documents_before_the_points_do_not_become_the_titles():
+    table = "Tài liệu kiểm chứng|Cách chấm|Điểm chuẩn|Nội dung\nBiên bản họp|Mỗi lần vắng trừ 2 điểm|20|Dự họp khối"
+    draft = cr.import_table(as_csv(rows_of(table)))
+
+    (criterion,) = criteria_of(draft.definition())
+    assert (criterion["title"], criterion["documents"]) == ("Dự họp khối", "Biên bản họp")
+    assert [row.rule for row in draft.rows] == ["read"]
