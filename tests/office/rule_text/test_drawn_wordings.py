@@ -6,6 +6,7 @@ The points that they must give are computed here from the drawn numbers, never f
 from __future__ import annotations
 
 import os
+import re
 from fractions import Fraction
 from itertools import product
 
@@ -13,8 +14,10 @@ import pytest
 from attrs import frozen
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from tests.office.drafting.tables import as_csv
 from tests.office.rule_text.worded import PLACES, imported, is_listed, totals
 
+import covenant_rules as cr
 from covenant_rules.text.language import fold_for_search
 
 EXAMPLES = 2_000 if os.environ.get("COVENANT_RULES_THOROUGH") else 80
@@ -171,13 +174,37 @@ def test_a_worded_rule_gives_its_points_at_the_thresholds(drawn):
     rule, text, place = drawn
     result = imported(said(rule.points), text, place)
 
+    is_bare_rate = re.fullmatch(r"\W*[\d,]+ điểm/1 [\w ]+", text)
+    if place == "notes" and is_bare_rate:
+        assert is_listed(result)
+        return
     assert [row.rule for row in result.rows if row.rule] == ["read"]
     assert totals(result.definition(), [*rule.probes]) == [*rule.probes.values()]
 
 
-@pytest.mark.parametrize("text", ["0,75 điểm/1 lần", "0,75 điểm/báo cáo", "0,75đ/vụ việc"])
-def test_a_note_that_is_only_a_rate_is_read_as_the_rule(text):
-    assert totals(imported("24", text, "notes").definition(), [[3], [99]]) == [Fraction(9, 4), 24]
+@pytest.mark.parametrize(
+    "text", ["0,75 điểm/1 lần", "0,75đ/vụ việc", "-1 điểm/lần", "2 điểm mỗi lần vắng họp mà không có lý do chính đáng"]
+)
+@pytest.mark.parametrize(("method", "points"), [("", 3), ("Mỗi lần chậm trừ 1 điểm", 24 - 3)])
+def test_a_note_that_is_only_a_rate_is_a_question_about_its_row(text, method, points):
+    table = [
+        ["TT", "Nội dung", "Điểm", "Cách chấm", "Ghi chú"],
+        ["1", "Báo cáo", "24", method, text],
+        ["2", "Dự họp", "76", "Mỗi lần vắng trừ 2 điểm", "Theo biên bản"],
+    ]
+    result = cr.import_table(as_csv(table))
+
+    (questioned,) = (row for row in result.rows if row.questions)
+    assert questioned.title == "Báo cáo"
+    assert any(text in question.vi for question in questioned.questions)
+    assert totals(result.definition(), [[3, 0]]) == [points + 76]  # without a method, the 3 points are typed
+
+
+@pytest.mark.parametrize("method", ["", "Mỗi lần chậm trừ 2 điểm"])
+def test_a_rate_with_its_verb_counts_once(method):
+    table = [["TT", "Nội dung", "Điểm", "Cách chấm", "Ghi chú"], ["1", "Báo cáo", "24", method, "Trừ 2 điểm/lần"]]
+
+    assert totals(cr.import_table(as_csv(table)).definition(), [[3]]) == [24 - 3 * 2]
 
 
 DAMAGES = {
