@@ -84,6 +84,8 @@ def to_yaml(value: object) -> str:
 def to_dict(value: object) -> dict[str, Any]:
     """Return an object of the model as dicts and lists; numbers are text, so JSON keeps them exact.
 
+    To edit a table later, store the criteria that you give to `covenant_of`, and not its result.
+
     >>> from covenant_rules import model
     >>> to_dict(model.Criterion("1.1", "Dự họp", 4, graded=1))
     {'id': '1.1', 'title': 'Dự họp', 'points': '4', 'graded': '1'}
