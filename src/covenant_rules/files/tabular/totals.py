@@ -12,7 +12,7 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.labels import is_total
+from covenant_rules.files.tabular.labels import is_total, names_maxima
 from covenant_rules.formula.amounts import numbers_by_decimal_mark, split_amount
 from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
@@ -49,6 +49,8 @@ def label_kind(text: str) -> Label:
     >>> [label_kind(text).name for text in ("Cộng", "Công", "Cong", "Tổng hợp")]
     ['TOTAL', 'NAME', 'DOUBTFUL', 'DOUBTFUL']
     """
+    if names_maxima(text):  # `Điểm chuẩn` (standard points) is skipped as a total is
+        return Label.TOTAL
     if not is_total(text):
         return Label.NAME
     # Old records took each such label for a total.
