@@ -5,6 +5,7 @@ from __future__ import annotations
 import tempfile
 from pathlib import Path
 
+import openpyxl
 import pytest
 from attrs import evolve
 from hypothesis import given, settings
@@ -13,6 +14,7 @@ from tests.office.forms import person
 from tests.support import strategies as some
 from tests.support.cells import cells_of
 
+import covenant_rules as cr
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.readers import read_reports
@@ -132,3 +134,14 @@ def plain(cell, text):
     cell.value = text or None
     if text:
         cell.data_type = "s"
+
+
+def test_a_level_stands_in_a_cell_of_text_so_that_excel_does_not_convert_it(tmp_path):
+    level = cr.Criterion("level", "Level", 10, rule="core.levels", with_={"levels": {"1-2": 0, "50%": 7, "3": 10}})
+    covenant = cr.covenant_of("K", [level])
+    path = tmp_path / "form.xlsx"
+    cr.write_form(cr.load(covenant, reports=[{"unit": "an", "level": "50%"}]), path, prefill="final")
+
+    rows = openpyxl.load_workbook(path).worksheets[0].iter_rows()
+    assert [cell.number_format for row in rows for cell in row if cell.value == "50%"] == ["@"]
+    assert cr.score(cr.load(covenant, reports=path))["an"].total == 7
