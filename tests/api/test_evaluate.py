@@ -5,6 +5,7 @@ from decimal import Decimal
 from fractions import Fraction
 from io import BytesIO
 
+import numpy as np
 import polars as pl
 import pytest
 
@@ -193,3 +194,17 @@ def test_the_decimal_of_a_criterion_is_rounded():
     criterion = cr.Criterion("1", "Target", 10, rule="core.achievement", with_={"target": 3})
 
     assert cr.evaluate(criterion, {"actual": 2}).decimal == Decimal("6.67")
+
+
+def test_the_fields_of_a_posted_form_are_read():
+    class QueryDict(dict):
+        """Like Django's, it keeps a list for each key, and gives its last item."""
+
+        def items(self):
+            return [(key, values[-1]) for key, values in super().items()]
+
+    assert cr.evaluate(ON_TIME, QueryDict(value=["50"])).points == 30
+
+
+def test_a_masked_figure_is_missing():
+    assert cr.evaluate(ON_TIME, {"value": np.ma.masked}).card.missing == ("value",)

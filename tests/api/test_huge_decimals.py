@@ -65,6 +65,16 @@ def test_a_covenant_names_the_place(huge):
         assert error_paths(covenant) == [f"contents[0].criteria[0].{path}"]
 
 
+def test_a_whole_number_that_python_cannot_print_is_refused_alike():
+    huge = 10**5000
+    for key in ("files", "level"):
+        test_a_figure_is_refused_at_its_row(huge, key)
+        test_one_report_is_refused(huge, key)
+    test_a_figure_is_refused_at_its_row(huge, "agreed:files")
+    test_a_covenant_names_the_place(huge)
+    test_a_frame_names_the_cell(huge)
+
+
 def test_points_and_limits_do_not_compute_with_it(huge):
     points = cr.evaluate(COVENANT, {"files": 50, "level": 2}).range
 
