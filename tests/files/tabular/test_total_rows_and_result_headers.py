@@ -176,3 +176,58 @@ def test_results_beside_self_scores_are_named_with_a_remedy_that_works(header):
 
     assert (totals(bloc), codes(bloc)) == ({"Xã Một": 100}, {"W959"})
     assert totals(load(workbook([row[:3] for row in rows]))) == {"Xã Một": 85}
+
+
+def totals_on_each_route(name, folder, **parts):
+    """Yield the sorted totals and the warnings of a table in which *name* has full points, and An has 40."""
+    wide = csv(["Đơn vị", VISITS, RATE], [name, 100, 100], ["An", 30, 50])
+    rows = [{"unit": name, "x": 100, "r": 100}, {"unit": "An", "x": 30, "r": 50}]
+    long = [{"unit": row["unit"], "measure": key, "value": row[key]} for row in rows for key in "xr"]
+    for reports in (wide, rows, long, pl.DataFrame(rows)):
+        bloc = cr.load(covenant(), reports=reports, **parts)
+        yield sorted(totals(bloc).values()), codes(bloc)
+    bloc = cr.load(covenant(), **parts)
+    for table in (rows, long):
+        scores = cr.score(bloc, pl.DataFrame(table))
+        yield sorted(scores.table["total"]), {warning.code for warning in scores.warnings}
+    (folder / "in.csv").write_bytes(wide)
+    done = cr.batch(bloc, folder / "in.csv", folder / "out.csv")
+    yield sorted(pl.read_csv(folder / "out.csv")["total"]), {warning.code for warning in done.warnings}
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize("units", [None, [m.Registration("An", "An")]])
+@pytest.mark.parametrize("label", ["Điểm chuẩn", "SỐ ĐIỂM TỐI ĐA:", "Thang điểm 100", "diem chuan"])
+def test_a_row_of_standard_points_is_skipped_with_a_warning(label, units, tmp_path):
+    for points, warnings in totals_on_each_route(label, tmp_path, registrations=units):
+        assert points == [40]
+        assert "W614" in warnings
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize(
+    ("name", "unit"),
+    [("Điểm chuẩn", "dc"), ("Thang điểm", "td"), ("Thắng Diễm", None), ("Kế hoạch", None), ("Điểm trường 1", None)],
+)
+def test_a_registered_unit_or_a_similar_name_is_not_taken_for_standard_points(name, unit, tmp_path):
+    units = [m.Registration(unit, name), m.Registration("An", "An")] if unit else None
+
+    for points, warnings in totals_on_each_route(name, tmp_path, registrations=units):
+        assert points == [40, 100]
+        assert "W614" not in warnings
+
+
+@pytest.mark.parametrize("label", ["Điểm chuẩn", "Thang điểm"])
+def test_a_column_of_standard_points_is_a_unit_only_if_registered(label):
+    table = csv(["Chỉ tiêu", label, "An", "Ba"], [VISITS, 100, 30, 10], [RATE, 100, 50, 10])
+    units = [m.Registration(unit, title) for unit, title in (("u", label), ("An", "An"), ("Ba", "Ba"))]
+
+    assert totals(load(table)) == {"An": 40, "Ba": 10}
+    assert totals(cr.load(covenant(), reports=table, registrations=units)) == {"u": 100, "An": 40, "Ba": 10}
+
+
+@pytest.mark.parametrize("row", [{"unit": "an"}, {"unit": "an", "stage": "final", "note": "x"}])
+def test_names_without_a_column_of_figures_get_a_warning(row):
+    assert "W615" in codes(load([row]))
+    assert "W615" in codes(load(pl.DataFrame([row])))
+    assert "W615" not in codes(load([row | {"x": None}]))
