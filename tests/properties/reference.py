@@ -127,7 +127,11 @@ class Year:
                     )
                 elif content.combine is Combine.SUM and content.id not in self.report.stated:
                     # nobody in the content is left to make up for what is rescaled there
-                    empty = all(c.id in self.absent and c.not_applicable in LEAVING for c in content.criteria)
+                    empty = all(
+                        c.id in self.absent and c.not_applicable in LEAVING
+                        for c in content.criteria
+                        if not only_informs(c)
+                    )
                     scaled = {NotApplicable.RESCALE_SHEET, *([NotApplicable.RESCALE] if empty else [])}
                     for c in content.criteria:
                         if c.id in self.absent:
@@ -162,7 +166,7 @@ class Year:
         counting = [
             (child, parts)
             for child, parts in zip(children, earned, strict=True)
-            if not (child.id in self.absent and child.not_applicable in LEAVING)
+            if not (child.id in self.absent and child.not_applicable in LEAVING) and not only_informs(child)
         ]
         if not counting:
             return NONE
@@ -208,7 +212,9 @@ class Year:
         if at is Stage.TOTAL or (at is Stage.CONTENT and not is_content):
             return node.points
         if is_content:
-            parts = [(child.points, self.full(child), child.weight) for child in node.criteria]
+            parts = [
+                (child.points, self.full(child), child.weight) for child in node.criteria if not only_informs(child)
+            ]
         else:
             parts = [self.full_item(item) for item in node.items if item.effect is Effect.AWARD]
         exact, as_earned = both_combined(parts, node.combine)
@@ -403,3 +409,8 @@ def limited(earned, limits):
         forgiven = min(too_little, penalty)
         award, penalty = award + (too_little - forgiven), penalty - forgiven
     return Earned(award, bonus, penalty, points, with_bonus, with_penalty)
+
+
+def only_informs(node):
+    """Say whether a node is one of those that `add_information` puts into a drawn year."""
+    return node.title.vi == "Cờ thi đua"

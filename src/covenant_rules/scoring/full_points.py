@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from covenant_rules.compiled.covenant import Content, Criterion, Effect, Group, Item
+from covenant_rules.compiled.unscored import scored_among
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, Node, Op
 from covenant_rules.model.caps import Parts
@@ -46,7 +47,7 @@ def _of_children(node: Content | Criterion, rounding: Rounding | None) -> Node:
         scoring_lines = [item for item in node.items if item.effect is Effect.AWARD]
         return _of_lines(scoring_lines, node.combine, rounding)
     children = []
-    for criterion in node.criteria:
+    for criterion in scored_among(node.criteria):
         points = full_points(criterion, rounding) if rounding else tree.amount(criterion.points)
         children.append(
             Child(Parts(points), criterion.points, criterion.weight, not_applicable=None)

@@ -74,7 +74,7 @@ def _either(condition: Condition, then: Node, otherwise: Clause) -> Clause:
     return first_of([Case(condition, Amount(then))], otherwise)
 
 
-def _full(points: Node) -> Clause:
+def _full(points: Node, **_for_information: object) -> Clause:
     return Amount(points)
 
 

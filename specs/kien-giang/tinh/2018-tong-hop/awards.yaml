@@ -1,4 +1,5 @@
-# ILLUSTRATION (minh họa): the article gives 55,31 % of non-leaders against a goal of 60 %. Here they are five of nine.
+# ILLUSTRATION (minh họa): made-up proposals, five of nine for non-leaders, against the article's goal of 60 %.
+# The awards that were conferred already, with the article's 55,31 %, are content 2 of the covenant.
 covenant: kien-giang-tong-hop
 source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 compare: rounded

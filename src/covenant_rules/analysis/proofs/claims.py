@@ -17,6 +17,7 @@ from covenant_rules.analysis.proofs.best_values import Best, best_values, other_
 from covenant_rules.analysis.proofs.reports import measures_read_by
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
 from covenant_rules.compiled.switches import split_variable_name
+from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.formula import tree
 from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.quantity import Unit
@@ -96,7 +97,7 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
 
     A figure by which another is divided gets no direction, since it is what the other is measured against.
     """
-    if line.effect is Effect.VETO:  # it changes no points
+    if line.effect is Effect.VETO or is_for_information(line):  # it changes no points
         return {}
     sources = [source.node for source in line.sources.values()]
     moves = directions(ranges([line.formula, *sources]))

@@ -149,7 +149,7 @@ def replace_rule(
         )
         raise SpecError(problem) from None
     # A target's bonus of “2% điểm chuẩn” (2 % of the standard points) is stored as 1 point, if those are 50.
-    if writer.indicator and not keeps_percents:
+    if writer.indicator.get("with") and not keeps_percents:
         settings = writer.indicator["with"]
         settings.update(percents_in_points(settings, writer.points))
 

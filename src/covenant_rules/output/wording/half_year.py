@@ -11,6 +11,7 @@ from collections.abc import Container, Sequence
 from covenant_rules.awards.conclude import Conclusions
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import numbered_title
+from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.wording.awards import receivers
 from covenant_rules.scoring.evidence import evidence_of, has_reported
@@ -46,7 +47,7 @@ def year_end_criteria(standings: Standings) -> list[Criterion]:
     """Return the criteria that are open for most of the units that reported a half-year; none at other stages."""
     if not is_half_year_of_bloc(standings):
         return []
-    reported = reporting_cards(standings)
+    reported = [card for card in reporting_cards(standings) if not _only_informs(card, standings)]
     # A unit whose total is final is not counted as waiting, even if a cap hides an open criterion in that total.
     waiting = [card for card in reported if card.status is not Status.FINAL]
     return [
@@ -54,6 +55,18 @@ def year_end_criteria(standings: Standings) -> list[Criterion]:
         for criterion in standings.covenant.criteria
         if 2 * sum(is_open(card, criterion) for card in waiting) > len(reported)
     ]
+
+
+def _only_informs(card: Scorecard, standings: Standings) -> bool:
+    """Say whether all that a unit sent is figures for information, which must not decide whether June ranks."""
+    evidence = evidence_of(standings.bloc, standings.stage).of(card.unit)
+    if evidence.report.stated or standings.bloc.links.member_blocs:
+        return False
+    lines = list(evidence.shared_covenant.lines)
+    unscored = {name for line in lines if is_for_information(line) for name in line.measures}
+    unscored -= {name for line in lines if not is_for_information(line) for name in line.measures}
+    sent = (*evidence.report.values, *evidence.merged_figures)
+    return all(name.partition("@")[0] in unscored for name in sent)
 
 
 def is_open(card: Scorecard, criterion: Criterion) -> bool:

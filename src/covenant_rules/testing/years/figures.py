@@ -1,4 +1,4 @@
-"""Three features that are worked into a finished drawn year: computed figures, wholes, and deciding figures.
+"""What is worked into a finished drawn year: computed figures, wholes, deciding figures and those for information.
 
 A *computed figure* is a measure that a rule works out from others. A *whole* is a measure of which another is a part,
 and which that may not exceed. A *deciding figure* earns no points, but breaks a tie or decides an award.
@@ -17,7 +17,7 @@ from covenant_rules.formula.reading import Shape
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
 from covenant_rules.testing.years.lines import draw_number, write_table
-from covenant_rules.testing.years.year import BlocYear, Document
+from covenant_rules.testing.years.year import BlocYear, Document, report_row
 
 STANDARD = 4  # the most points of an inner figure
 
@@ -112,6 +112,25 @@ def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
     else:
         year.covenant["ranking"]["tie_breakers"].append({tape.of(("highest", "lowest")): deciding})
     return evolve(year, rows=year.rows + copied_rows)
+
+
+def add_information(year: BlocYear) -> BlocYear:
+    """Return *year* with a figure for information, `flags`, in its first content and in a content of its own."""
+    covenant = year.covenant
+    flags = {"title": "Số cờ", "unit": "count", "low": 0, "high": 99, "merge": "sum"}
+    covenant["measures"]["flags"] = flags
+    node = {"title": "Cờ thi đua", "points": Fraction(0)}
+    indicator = {"figure": "flags", "better": "higher"}
+    covenant["contents"][0]["criteria"].append(node | {"id": "1.0", "indicator": indicator})
+    copy = node | {"id": "F.1", "like": "1.0"}
+    covenant["contents"].append(node | {"id": "F", "criteria": [copy]})
+    keys = [f"flags@{period['id']}" for period in covenant.get("periods", ())] or ["flags"]
+    # One row of each report that has figures lends its unit and stage.
+    reports = {
+        (row["unit"], row.get("stage")): row for row in year.rows if ":" not in row["measure"]
+    }
+    rows = [row | report_row(row["unit"], key, "3") for row in reports.values() for key in keys]
+    return evolve(year, rows=year.rows + rows)
 
 
 def _reported_measures(drawing: Drawing, year: BlocYear) -> list[str]:

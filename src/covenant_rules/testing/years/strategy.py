@@ -14,7 +14,12 @@ from covenant_rules.rules.sector import Sector
 from covenant_rules.testing.samples import Tape, tape_strategy
 from covenant_rules.testing.years.covenant import draw_covenant
 from covenant_rules.testing.years.drawing import Drawing, Feature
-from covenant_rules.testing.years.figures import add_deciding_figure, add_figures, add_whole
+from covenant_rules.testing.years.figures import (
+    add_deciding_figure,
+    add_figures,
+    add_information,
+    add_whole,
+)
 from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.policy import draw_policy
 from covenant_rules.testing.years.registrations import draw_registrations
@@ -113,7 +118,12 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
         year = add_deciding_figure(drawing, year)
     if linked:
         year = draw_linked_year(tape, year)
-    return year if complete else withhold(tape, year)
+    if not complete:
+        year = withhold(tape, year)
+    # It comes with other rare keys, and has no draw of its own, so that each seed keeps the rest of its year.
+    if not linked and "scale" in covenant and covenant["rounding"]["decimals"] == 1:
+        year = add_information(year)
+    return year
 
 
 def _at_stage(stage: str, rows: list[Row]) -> list[Row]:
