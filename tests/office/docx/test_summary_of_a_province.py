@@ -8,7 +8,7 @@ from itertools import permutations
 import openpyxl
 import pytest
 from attrs import evolve
-from tests.office.docx.provinces import bloc, indicator, prose, report, summary
+from tests.office.docx.provinces import RATE, bloc, indicator, prose, report, summary, targets_of
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -30,7 +30,12 @@ def test_the_example_has_the_numbers_of_its_article():
         "51,71%.*45,03%",
         "57,75%.*15,35%",
         "19.972.*57,06%.*tăng 3.604",
-        "34,52%",
+        "34,52%.*Chỉ tiêu là 35%",
+        r"Khen cấp Nhà nước:.* 82\..*Bà mẹ.* 74\..*Cờ.* 8\.",
+        "Khen cấp tỉnh.*60%.* 3.304.*55,31%",
+        r"nông thôn mới”:.*tập thể.* 8\..*cá nhân.* 81\.",
+        "vì người nghèo.* 118.*tập thể.* 56.*cá nhân.* 62",
+        "Doanh nghiệp Kiên Giang.* 115",
         "497.*tăng 44",
         "101.*giảm 10",
     ):
@@ -45,6 +50,14 @@ def test_only_like_is_added_to_like(unlike):
     text = summary(bloc("north", NORTH), bloc("south", SOUTH, **unlike))
 
     assert re.findall(r"Jobs.* in (\d) units came to (\S+),", text) == [("2", "800"), ("2", "1,000")]
+
+
+@pytest.mark.parametrize(("target", "named"), [(60, ["60"]), (70, [])])
+def test_the_target_of_a_rate_is_named_only_if_all_units_share_it(target, named):
+    slots = targets_of(1000) | {"2": indicator("Answers", RATE, "higher", target)}
+    south = bloc("south", SOUTH, in_slots=True, registered={"Cam": {"slots": slots}})
+
+    assert re.findall(r"The target is (\d+)", summary(bloc("north", NORTH), south)) == named
 
 
 def test_no_unit_counts_twice():

@@ -11,13 +11,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from fractions import Fraction
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter, title_with_period
+from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
@@ -89,6 +90,7 @@ class Addend:
     reference: Fraction
     before: Before | None
     pooling: Pooling
+    is_for_information: bool = False
 
 
 @frozen
@@ -148,9 +150,10 @@ def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
         # Where covenants disagree, a stated mean wins over a sum, and a sum over a mean that is only the default.
         pooling = max(addend.pooling for addend in by_unit.values())
         total = Sum(topic, list(by_unit.values()), pooling)
-        # A sum of nothing but zeros, in both years, is not worth a sentence.
+        # A sum of nothing but zeros, in both years, is not worth a sentence, unless it is all that was asked for.
         earlier_values = (before.value for _, before in total.with_earlier_sums())
-        if total.value or total.reference or any(earlier_values):
+        is_asked_for = any(addend.is_for_information for addend in total.addends)
+        if is_asked_for or total.value or total.reference or any(earlier_values):
             yield total
 
 
@@ -245,7 +248,8 @@ class UnitFigures:
             is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
             if is_amount and not is_bare_penalty:
                 no_goal = Fraction(0)
-                yield Addend(Topic(figure), self.unit, outcome.result, no_goal, before, pooling)
+                addend = Addend(Topic(figure), self.unit, outcome.result, no_goal, before, pooling)
+                yield evolve(addend, is_for_information=is_for_information(outcome.line))
             return
         # A better place is a smaller number, so a count of which more is better is an amount too.
         if outcome.reference is not None and (is_amount or indicator.more_is_better):
