@@ -184,6 +184,17 @@ def test_rows_on_an_edge_are_rounded_and_compared_exactly(count, high, sign):
         assert run(tree.rounded(value, 0, mode), **columns) == [round_exact(sign * total, 0, mode) for total in sums]
 
 
+@pytest.mark.parametrize("sign", [1, -1])
+def test_a_wide_divisor_on_an_edge_or_next_to_zero_is_exact(sign):
+    columns, sums = next_to_a_half(4, 2**40, seed=2)
+    for less in (0, sums[0]):
+        divisor = tree.multiply(tree.constant(sign), tree.subtract(shares(5, 2**40), tree.constant(less)))
+        quotient = tree.ratio(tree.constant(5), divisor, tree.ONE)
+        capped = tree.apply(Op.MAXIMUM, tree.minimum(quotient, tree.constant(9)), tree.constant(-9))
+        expected = [1 if total == less else max(min(5 * sign // (total - less), 9), -9) for total in sums]
+        assert run(tree.rounded(capped, 0, RoundingMode.FLOOR), **columns) == expected
+
+
 def test_only_rows_next_to_an_edge_need_wide_integers(monkeypatch):
     dice = Random(1)
     on_edge, _ = next_to_a_half(4, 2**40, seed=1)

@@ -80,7 +80,8 @@ def compile_formulas(
         if symbol.quantity.grain is None:
             # It has no fixed denominator, so the program gets its own, which is at least 1, as a second input.
             shapes[symbol.name + DENOMINATOR_SUFFIX] = Shape(numerator_bounds=(1, LARGEST))
-    program = lower_to_program({str(number): root for number, root in enumerate(roots)}, shapes)
+    named = {str(number): root for number, root in enumerate(roots)}
+    program = lower_to_program(named, shapes, with_estimates=False)
     if program.needs_fractions:  # as for a square root or a logarithm
         raise UnsupportedFormulaError
     source = _function_source(program, inputs, cell_count=len(readers))
