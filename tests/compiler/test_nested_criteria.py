@@ -103,3 +103,12 @@ def tower(height):
 )
 def test_a_heading_is_nothing_but_a_sum(definition, codes):
     assert {problem.code for problem in cr.check(definition, registrations=UNITS)} == codes
+
+
+def test_headings_deeper_than_the_stack_are_refused():
+    criterion = cr.Criterion("leaf", "Leaf", 1, graded=1)
+    for level in range(3000):
+        criterion = cr.Criterion(f"h{level}", "Heading", 1, criteria=[criterion])
+
+    with pytest.raises(cr.SpecError, match="E261"):
+        cr.covenant_of("K", [criterion])
