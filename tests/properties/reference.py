@@ -127,11 +127,7 @@ class Year:
                     )
                 elif content.combine is Combine.SUM and content.id not in self.report.stated:
                     # nobody in the content is left to make up for what is rescaled there
-                    empty = all(
-                        c.id in self.absent and c.not_applicable in LEAVING
-                        for c in content.criteria
-                        if not only_informs(c)
-                    )
+                    empty = all(c.id in self.absent and c.not_applicable in LEAVING for c in content.criteria)
                     scaled = {NotApplicable.RESCALE_SHEET, *([NotApplicable.RESCALE] if empty else [])}
                     for c in content.criteria:
                         if c.id in self.absent:
@@ -166,7 +162,7 @@ class Year:
         counting = [
             (child, parts)
             for child, parts in zip(children, earned, strict=True)
-            if not (child.id in self.absent and child.not_applicable in LEAVING) and not only_informs(child)
+            if not (child.id in self.absent and child.not_applicable in LEAVING)
         ]
         if not counting:
             return NONE
@@ -212,9 +208,7 @@ class Year:
         if at is Stage.TOTAL or (at is Stage.CONTENT and not is_content):
             return node.points
         if is_content:
-            parts = [
-                (child.points, self.full(child), child.weight) for child in node.criteria if not only_informs(child)
-            ]
+            parts = [(child.points, self.full(child), child.weight) for child in node.criteria]
         else:
             parts = [self.full_item(item) for item in node.items if item.effect is Effect.AWARD]
         exact, as_earned = both_combined(parts, node.combine)
@@ -409,8 +403,3 @@ def limited(earned, limits):
         forgiven = min(too_little, penalty)
         award, penalty = award + (too_little - forgiven), penalty - forgiven
     return Earned(award, bonus, penalty, points, with_bonus, with_penalty)
-
-
-def only_informs(node):
-    """Say whether a node is one of those that `add_information` puts into a drawn year."""
-    return node.title.vi == "Cờ thi đua"

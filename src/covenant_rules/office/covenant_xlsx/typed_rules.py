@@ -17,8 +17,8 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnos
 LINES_REPLACED = "W966"
 # A choice from the list ends with the id of its rule, such as `core.declining` or `core.declining@1`.
 _ENDS_WITH_ID = re.compile(r"(?:.*\s)?[a-z_]\w*\.[a-z_][\w.]*(?:@\S+)?", re.ASCII | re.DOTALL)
-# A digit, `điểm` (points), `tỷ lệ` (proportion), `chấm` (to score), or a slash.
-_ABOUT_POINTS = re.compile(r"\d|điểm|t[ỷỉ] lệ|chấm|/", re.IGNORECASE)
+# A digit, `điểm` (points), `tỷ lệ` (proportion), `chấm` (to score), a slash, or the end of a figure for information.
+_ABOUT_POINTS = re.compile(r"\d|điểm|t[ỷỉ] lệ|chấm|/|: not scored", re.IGNORECASE)
 _ENTERED = ("core.graded", "core.levels")  # the rules by which a person gives the points
 
 

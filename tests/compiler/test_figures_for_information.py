@@ -1,0 +1,151 @@
+"""A figure for information is asked for and added up on every route, and costs nothing."""
+
+import re
+
+import openpyxl
+import polars as pl
+import pytest
+from attrs import evolve
+from tests.office.docx.provinces import report, summary
+
+import covenant_rules as cr
+from covenant_rules import model
+from covenant_rules.cli import run
+
+PLAN = cr.Criterion("plan", "Plan", 100, rule="core.percentage")
+FLAGS = cr.Criterion("flags", "Flags", 0, indicator=model.Indicator("flags", "higher"))
+ROWS = [
+    {"unit": "a", "plan": 90, "flags": 12},
+    {"unit": "b", "plan": 80, "flags": 3},
+    {"unit": "c", "plan": 95, "flags": None},
+]
+TABLE = "STT;Tiêu chí;ĐVT;Điểm\n1;Nhiệm vụ;;60\n2;Phong trào;;40\n3;Khách du lịch;lượt;\n"
+SENTENCE = "Hỏi “Khách du lịch (lượt)”, cộng lại: không tính điểm"
+
+
+def load(criteria=(PLAN, FLAGS), rows=ROWS, **terms):
+    return cr.load(cr.covenant_of("Covenant", criteria, edition="2026", source="Rules", **terms), reports=rows)
+
+
+def asked(bloc, unit="a"):
+    return {row.key: row for page in cr.questions(bloc, unit) for row in page.rows if row.kind == "measure"}
+
+
+@pytest.mark.parametrize("combine", ["sum", "mean", "best_of"])
+@pytest.mark.parametrize("when_missing", ["pending", "zero", "not_classified"])
+def test_a_blank_costs_nothing_in_rows_or_in_a_frame(when_missing, combine):
+    bloc = load(when_missing=when_missing, combine=combine)
+
+    assert not bloc.warnings
+    assert [(result.total, result.rank) for result in cr.score(bloc)] == [(95, 1), (90, 2), (80, 3)]
+    for frame in (pl.DataFrame(ROWS), pl.DataFrame(ROWS).drop("flags")):
+        scored = cr.score(bloc.covenant, frame)
+        assert not scored.warnings
+        assert scored.table.sort("unit").select("total", "rank", "status").rows() == [
+            (90, 2, "final"),
+            (80, 3, "final"),
+            (95, 1, "final"),
+        ]
+
+
+def test_a_content_with_only_such_a_figure_left_is_still_made_up_for():
+    forest = evolve(PLAN, id="forest", points=50, not_applicable="rescale")
+    contents = [model.Content("1", "Work", 100, [PLAN]), model.Content("2", "Land", 50, [forest, FLAGS])]
+    rows = [ROWS[0] | {"not_applicable:forest": "yes", "note": "no forest"}]
+
+    assert cr.score(load(contents, rows))["a"].total == 90 * 150 / 100
+
+
+def test_units_that_send_nothing_else_do_not_turn_june_into_a_review():
+    rows = [ROWS[0], {"unit": "b", "flags": 1}, {"unit": "c", "flags": 2}]
+
+    assert not cr.is_progress_review(cr.score(load(rows=[row | {"stage": "half_year"} for row in rows])))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("flags", [(12, 3), (0, 0)])
+def test_both_papers_add_it_up_and_name_the_blank(flags):
+    rows = [row | {"flags": count} for row, count in zip(ROWS, [*flags, None], strict=True)]
+    north = cr.score(load(rows=rows))
+    south = cr.score(load(rows=[rows[0] | {"unit": "d"}], covenant="south"))
+
+    assert f"For 2 units together: {sum(flags)}. Left blank by 1/3 units: c." in report(north)
+    assert f"Flags in 3 units came to {sum(flags) + flags[0]}. Left blank by 1/4 units: c." in summary(north, south)
+
+
+@pytest.mark.slow
+def test_reported_per_cents_are_not_added():
+    measures = {"flags": model.Measure("Flags", "percent", low=0, high=100)}
+    rows = [row | {"bloc": row["unit"]} for row in ROWS]
+
+    assert re.search(
+        r"Flags: .*2 units range from 3\s?% to 12\s?%. Left blank",
+        summary(cr.score(load(rows=rows, measures=measures))),
+    )
+
+
+def test_a_copy_asks_for_its_own_figure_and_both_last_into_next_year():
+    medals = cr.Criterion("medals", "Medals", 0, like="flags")
+    bloc = load([PLAN, FLAGS, medals], combine="mean")
+    following = cr.load(cr.next_year(bloc)["covenant"], reports=ROWS)
+
+    assert list(asked(bloc)) == list(asked(following)) == ["plan", "flags", "medals"]
+    assert "không tính điểm" in asked(following)["medals"].how
+
+
+@pytest.mark.parametrize(
+    ("criteria", "code"),
+    [
+        ([evolve(FLAGS, points=5)], "E276"),
+        ([FLAGS, cr.Criterion("copy", "Copy", 5, like="flags")], "E276"),
+        ([evolve(FLAGS, when_missing="not_classified")], "E256"),
+    ],
+)
+def test_a_forgotten_target_or_an_idle_key_is_refused(criteria, code):
+    with pytest.raises(cr.CovenantError, match=code):
+        load([PLAN, *criteria])
+
+
+def test_forgotten_points_are_reported():
+    bloc = load([PLAN, evolve(FLAGS, with_={"target": 4})])
+
+    assert "W317" in [warning.code for warning in bloc.warnings]
+
+
+def test_import_offers_the_sentence_and_does_not_apply_it():
+    covenant = cr.import_table(TABLE.encode()).definition()
+
+    assert SENTENCE in str(covenant)
+    assert len(cr.load(covenant).covenant.measures) == 2
+    assert len(cr.load(cr.apply_wording(covenant, "3", SENTENCE)).covenant.measures) == 3
+    with pytest.raises(cr.CovenantError, match="E963"):
+        cr.apply_wording(covenant, "2", SENTENCE)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sentence", [SENTENCE, 'Ask "Khách du lịch (lượt)", summed: not scored.'])
+def test_a_new_row_of_the_workbook_lasts_and_is_on_the_form(tmp_path, monkeypatch, sentence):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "table.csv").write_text(TABLE.partition("3;")[0], encoding="utf-8")
+    run(["import", "table.csv", "--out", "cum", "--lang", "en"])
+    book = openpyxl.load_workbook("cum/covenant.xlsx")
+    criteria = book["Criteria"]
+    last = max(cell.row for cell in criteria["C"] if cell.value)
+    for cell, typed in zip(criteria[last + 1], ["3", "Du lịch", "Criterion", 0, sentence], strict=False):
+        cell.value = typed
+    book["Units"]["A3"] = "Xã A"
+    book.save("cum/covenant.xlsx")
+    typed = cr.load("cum")
+    assert run(["sheet", "cum", "--out", "cum/covenant.xlsx", "--replace", "--lang", "vi"]) == 0
+    rewritten = cr.load("cum")
+
+    assert not typed.warnings
+    assert not rewritten.warnings
+    assert asked(typed, "xa-a").keys() == asked(rewritten, "xa-a").keys()
+    assert SENTENCE in cells_of("cum/covenant.xlsx")
+    cr.write_form(rewritten, "form.xlsx")
+    assert "có thể để trống" in cells_of("form.xlsx")
+
+
+def cells_of(workbook):
+    return str([list(sheet.values) for sheet in openpyxl.load_workbook(workbook)])
