@@ -6,7 +6,7 @@ import openpyxl
 import polars as pl
 import pytest
 from attrs import evolve
-from tests.office.docx.provinces import report, summary
+from tests.office.docx.provinces import prose, report, summary
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -71,6 +71,14 @@ def test_both_papers_add_it_up_and_name_the_blank(flags):
 
     assert f"For 2 units together: {sum(flags)}. Left blank by 1/3 units: c." in report(north)
     assert f"Flags in 3 units came to {sum(flags) + flags[0]}. Left blank by 1/4 units: c." in summary(north, south)
+
+
+@pytest.mark.slow
+def test_the_covenant_to_sign_does_not_say_that_points_wait_for_it():
+    signed = cr.papers(cr.score(load(when_missing="zero")), language="vi")["giao-uoc.docx"]
+
+    assert "Số liệu thiếu" in prose(signed)
+    assert "chờ bổ sung" not in prose(signed)
 
 
 @pytest.mark.slow
