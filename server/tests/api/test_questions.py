@@ -6,6 +6,7 @@ from covenant_rules import model
 from django.test import Client
 
 from ..conftest import FOLDER
+from ..sample_years import UNITS, covenant
 
 CRITERIA = [
     cr.Criterion("rate", "On time", 60, rule="core.achievement", with_={"target": "registered"}),
@@ -84,8 +85,8 @@ def test_the_words_are_those_of_python(stage):
 
 
 def test_a_unit_gets_its_form_whatever_others_have_reported():
-    covenant = model.to_dict(cr.covenant_of("Covenant", CRITERIA[1:]))
-    body = {"covenant_object": covenant, "unit": "new"}
+    terms = model.to_dict(cr.covenant_of("Covenant", CRITERIA[1:]))
+    body = {"covenant_object": terms, "unit": "new"}
 
     answer = post("questions", body | {"rows": [{"unit": "other", "late": "wrong"}]})
 
@@ -95,3 +96,24 @@ def test_a_unit_gets_its_form_whatever_others_have_reported():
 def test_a_unit_that_is_not_registered_is_refused():
     answer = post("questions", YEAR | {"unit": "b"})
     assert (answer.status_code, answer.json()[0]["code"]) == (422, "E550")
+
+
+@pytest.mark.parametrize(("kind", "suffixes"), [("bloc", [""]), ("bloc with months", ["@t1", "@t2"])])
+def test_a_unit_is_not_asked_for_marks_whose_keys_a_host_takes_from_the_covenant(kind, suffixes):
+    terms = covenant(kind)
+    terms["measures"]["mark-c"]["juror"] = True  # an outsider
+    units = {"covenant": "thu", "units": [{"unit": unit, "title": unit} for unit in UNITS]}
+    year = {"covenant_object": terms, "registrations_object": units}
+
+    fields = fields_of(post("questions", year | {"unit": "a"}).json())
+    assert list(fields) == [f"rate{suffix}" for suffix in suffixes]
+
+    marks = [name for name, measure in terms["measures"].items() if measure.get("juror") not in (None, "a")]
+    keys = [name + suffix for name in marks for suffix in suffixes]
+    row = {"unit": "a"} | dict.fromkeys(fields, 50)
+
+    def result_of(row):
+        return next(unit for unit in post("score", year | {"rows": [row]}).json()["units"] if unit["unit"] == "a")
+
+    assert sorted(result_of(row)["missing"]) == keys
+    assert result_of(row | dict.fromkeys(keys, 35))["total"]["value"]["exact"] == str(60 // 2 + 35)

@@ -60,6 +60,12 @@ def test_every_route_has_the_limit(prefix, rows, route):
     assert_counts_as(5 * 36 if route == "record" else 36, f"{prefix}/{route}", body)
 
 
+@pytest.mark.parametrize("parts", [{}, {"registrations_object": REGISTRATIONS}])
+def test_a_form_counts_five_times_with_or_without_registrations(parts):
+    body = {"covenant_object": COVENANT | {"periods": PERIODS}, "unit": "an", **parts}
+    assert_counts_as(5 * len(CRITERIA) * len(PERIODS), "/api/v1/questions", body)
+
+
 def test_a_source_counts_and_so_do_the_units_taken_from_it():
     source = {"name": "bloc", "record": cr.record(cr.load(COVENANT, reports=ROWS)).decode()}
     links = {"sources": {"bloc": {}}, "units": ["bloc"]}
