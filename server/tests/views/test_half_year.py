@@ -54,6 +54,13 @@ def test_a_review_of_progress_is_published_without_ranks_or_a_question(bloc, for
     assert "Xếp hạng" not in summary.text
 
 
+@pytest.mark.parametrize(("figures", "is_listed"), [(IN_PART, False), (IN_FULL, True)])
+def test_a_review_does_not_list_the_ranking_but_keeps_its_address(bloc, figures, is_listed):
+    head = june(bloc, [figures] * 3)
+    assert ("Bảng xếp hạng" in head.get("papers").text) == is_listed
+    assert head.get("papers?name=xep-hang.xlsx").content.startswith(b"PK")
+
+
 def test_a_scored_half_year_keeps_its_ranks(bloc):
     head = june(bloc, [IN_FULL] * 3)
     assert has_rank_column(head.get())
