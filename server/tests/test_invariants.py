@@ -20,8 +20,7 @@ from zipfile import ZipFile
 import covenant_rules as cr
 import pytest
 from django.core.cache import cache
-from django.db import connection, transaction
-from hypothesis import HealthCheck, settings
+from django.db import transaction
 from hypothesis import strategies as st
 from hypothesis.stateful import (
     RuleBasedStateMachine,
@@ -37,12 +36,13 @@ from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state import results
 from covenant_rules_server.state.progress import progress_of_all
-from covenant_rules_server.state.snapshots import CHECKPOINT, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 
 from .followers import assert_decided, do_next_thing, finish
 from .pages import text_of
 from .people import Person, upload
 from .sample_years import KINDS, NAMES, UNITS, open_sample
+from .sequences import sequence_settings, undo_acts
 
 units = st.sampled_from(UNITS)
 periods = st.sampled_from(["t1", "", "t2"])
@@ -503,15 +503,7 @@ class Sequence(Promises):
             self.closed.clear()
 
     def teardown(self):
-        """Undo the acts, but give none of their ids again: the caches go by ids, and stay warm for the next sequence."""
-        connection.needs_rollback = False
-        with connection.cursor() as cursor:
-            [highest] = cursor.execute("SELECT max(seq) FROM sqlite_sequence").fetchone()
-            transaction.savepoint_rollback(self.savepoint)
-            transaction.savepoint_commit(self.savepoint)
-            cursor.execute("DELETE FROM sqlite_sequence")
-            for table in connection.introspection.django_table_names():
-                cursor.execute("INSERT INTO sqlite_sequence VALUES (%s, %s)", [table, highest + CHECKPOINT])
+        undo_acts(self.savepoint)
 
 
 def play(office, acts):
@@ -539,14 +531,7 @@ def test_a_sequence_that_once_broke_a_promise(any_database, database, name):
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_promises_hold_whatever_anybody_does(any_database, database, pytestconfig, kind):
-    options = settings(
-        max_examples=pytestconfig.getoption("sequences"),
-        stateful_step_count=1 + pytestconfig.getoption("acts"),  # `begin` counts as a step
-        derandomize=pytestconfig.getoption("hypothesis_seed") is None,
-        deadline=None,
-        database=None,
-        suppress_health_check=list(HealthCheck),
-    )
+    options = sequence_settings(pytestconfig)
     opening = Promises(kind, open_sample(kind, with_awards=True))
     for name, acts in OPENINGS.items():
         print(f"{kind}: from the year {name}", flush=True)

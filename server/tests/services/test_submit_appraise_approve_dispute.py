@@ -237,3 +237,34 @@ def test_after_a_cut_the_points_that_count_stand_beside_the_claim(bloc, reader, 
     assert f"Hồ sơ {criterion}" in text
     assert total in text
     assert "Trồng cây 40 / 40 (" not in text
+
+
+def marks_on(page):
+    """Return the marks of each marked row, after checking that the list at the top leads to just those rows."""
+    rows = [row for row in page.main.find_class("field") if "marked" in row.classes]
+    assert page.main.xpath(".//*[@id='marked']//a/@href") == [f"#{row.get('id')}" for row in rows]
+    return {row.get("id"): " ".join(row.find_class("status")[0].getparent().text_content().split()) for row in rows}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("then", ["appraise", None])
+def test_a_cut_and_all_that_changed_since_are_marked_until_the_next_confirmation(bloc, then):
+    clerk, appraiser = bloc.enter("xa-a"), bloc.enter("@appraiser")
+    clerk.fill("xa-a", then="hand-in")
+    assert marks_on(appraiser.get("units/xa-a")) == {}
+    appraiser.fill("xa-a", {"rate": "75", "trees": "1500", "plan": "có"}, "theo sổ", then=then)  # two are upheld
+    cut = {"rate": "Thẩm định đã sửa 75"}
+    assert marks_on(clerk.get("units/xa-a")) == cut
+
+    clerk = bloc.enter("xa-b")
+    clerk.fill("xa-b", then="hand-in")
+    appraiser.fill("xa-b", {"rate": "75"}, "theo sổ", then=then)
+    for change in ({"trees": "900"}, {"plan": "không"}):
+        appraiser.post("units/xa-b/send-back", {"reason": "giải trình"})
+        assert marks_on(clerk.get("units/xa-b")) == cut
+        clerk.fill("xa-b", change, then="hand-in")
+    assert marks_on(appraiser.get("units/xa-b")) == cut | {"trees": "Phải xem lại 900", "plan": "Phải xem lại không"}
+    assert marks_on(appraiser.fill("xa-b", then="appraise")) == cut
+
+    file = upload("phieu.csv", "unit,measure,value\nxa-b,trees,7\n")
+    assert marks_on(appraiser.post("units/xa-b/upload", {"report": file})) == cut | {"trees": "Phải xem lại 7"}

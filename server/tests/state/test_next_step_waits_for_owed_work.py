@@ -135,6 +135,34 @@ def test_the_head_is_asked_once_and_only_about_forms_on_which_others_owe_work(da
     assert words(head) == "Xem kết quả đã công bố"
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("signature", ["appraise", "approve", None])
+def test_the_head_is_asked_about_a_month_with_figures_that_nobody_signed_for(database, signature):
+    sample = open_sample("staff", locks=False)
+    clerk, appraiser, head = (sample.people[who].at(sample.rounds["t1"]) for who in ("c", "appraiser", "head"))
+    clerk.fill("c", {"rate@t1": "90"}, then="hand-in")
+    if signature == "appraise":
+        appraiser.fill("c", then="appraise")
+    elif signature == "approve":
+        head.approve("c")
+    page = head.at(sample.rounds[""]).submit("", {"unit": "c", "pressed": ""}, having="approve")
+    questions = page.main.xpath(".//div[@role='alert']//li/text()")
+    assert questions == ([] if signature else ["Tên-Chi: số liệu ở phiếu Tháng 1 chưa được thẩm định"])
+
+
+def test_the_head_is_asked_about_a_figure_for_the_whole_year_only_if_it_counts_in_the_month(database):
+    sample = open_sample("staff", locks=False)
+    head = sample.people["head"]
+    sample.year.rounds.filter(kind="period").delete()
+    sample.people["c"].fill("c", {"not_applicable:1.1": "có"}, "mới về")
+    head.submit("setup/settings", {"add-period": "on"})
+    sample.people["b"].fill("b", {"not_applicable:1.1": "có"}, "mới về")
+    head.at(sample.year.rounds.get(period="t1"))
+    page = head.submit("", {"unit": ["b", "c"], "pressed": ""}, having="approve")
+    questions = page.main.xpath(".//div[@role='alert']//li/text()")
+    assert questions == ["Tên-Chi: số liệu ở phiếu Tổng kết chưa được thẩm định"]
+
+
 def test_a_program_of_an_earlier_release_is_not_asked(database):
     head = open_sample("bloc").people["head"]
     head.post("approve", {"seen": head.get().form("approve")[1]["seen"], "unit": "a"})

@@ -36,7 +36,9 @@ class FormRow:
 
     Attributes:
         counted: the stored value that counts for the points.
-        due: whether it needs attention: it is missing, wrong, disputed, or was changed after the appraisal.
+        due: whether it needs attention: it is missing, wrong, or *to_review*.
+        to_review: whether it is disputed, was changed after the appraisal, or comes from the appraiser's file.
+        overruled: whether the appraiser's value counts in place of what the unit entered or left empty.
         criterion: the title of the criterion that stands right above it, if one does.
         indicator: for a cell of a slot, the description of the ready or kept indicator of its row.
         ends_slot: whether it is the last cell of a slot, after which the row has its files and its *reason*.
@@ -48,6 +50,8 @@ class FormRow:
     editable: bool = False
     unsaved: bool = False
     due: bool = False
+    to_review: bool = False
+    overruled: bool = False
     missing: bool = False
     problem: str = ""
     criterion: str = ""
@@ -164,13 +168,16 @@ def form_sections(
     files = _files_by_key(snapshot, unit)
     answers = snapshot.answers(unit)
     counted = answers.at(FINAL)
-    # The rows that need attention: missing, refused, disputed, or changed after the appraisal.
-    due = {*missing, *problems, *rights.progress.undecided, *rights.progress.changed}
+    uploaded = typed.keys() - problems.keys() if rights.stage == FINAL else set()
+    to_review = {*uploaded, *rights.progress.undecided, *rights.progress.changed}
+    due = {*missing, *problems, *to_review}
 
     def row_of(question: Question) -> FormRow:
         """Return a question's row. Its field holds what was just typed, or else what is stored for the reader."""
         key = question.key
         stored = answers.shown(rights.stage, key) if rights.stage else Answer()  # a mere reader has no stage
+        claimed = answers.own.get(key, Answer()).value
+        differs = key in answers.decided and saved_value(question, counted[key].value) != saved_value(question, claimed)
         return FormRow(
             question,
             answer=typed.get(key, stored),
@@ -178,6 +185,8 @@ def form_sections(
             editable=bool(rights.stage) and not rights.refusal(question),
             unsaved=key in typed,
             due=key in due,
+            to_review=key in to_review,
+            overruled=differs and bool(answers.own),  # an office that fills in the whole form overrules nobody
             missing=key in missing,
             problem=problems.get(key, ""),
             history=history.get(key, ()),
