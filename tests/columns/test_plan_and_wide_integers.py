@@ -195,7 +195,8 @@ def test_a_wide_divisor_on_an_edge_or_next_to_zero_is_exact(sign):
         assert run(tree.rounded(capped, 0, RoundingMode.FLOOR), **columns) == expected
 
 
-def test_only_rows_next_to_an_edge_need_wide_integers(monkeypatch):
+@pytest.mark.parametrize("mode", RoundingMode)
+def test_only_rows_next_to_an_edge_need_wide_integers(mode, monkeypatch):
     dice = Random(1)
     on_edge, _ = next_to_a_half(4, 2**40, seed=1)
     columns = {name: cells[:3] + [dice.randrange(2**39, 2**40) for _ in range(500)] for name, cells in on_edge.items()}
@@ -208,7 +209,8 @@ def test_only_rows_next_to_an_edge_need_wide_integers(monkeypatch):
         return result
 
     monkeypatch.setattr(program, "_computed", counting)
-    run(tree.rounded(shares(5, 2**40), 0, RoundingMode.HALF_UP), **columns)
+    decimals = 0 if mode in (RoundingMode.HALF_UP, RoundingMode.HALF_EVEN) else 1  # a half is then an edge
+    run(tree.rounded(shares(5, 2**40), decimals, mode), **columns)
     assert max(lengths) == 3
 
 
@@ -256,7 +258,7 @@ def test_a_fraction_is_written_as_a_decimal_wherever_it_is_one(scale):
     assert exact_column(tops, bottoms, None).to_list() == ["0", "10", "-1.25", "1/3", "0.00000095367431640625"]
 
 
-@pytest.mark.parametrize("bits", [8, 51, 52, 53, 62, 63, 66])
+@pytest.mark.parametrize("bits", [8, 31, 32, 51, 52, 53, 62, 63, 66])
 def test_fractions_of_any_width_are_written_in_lowest_terms(bits):
     dice = Random(bits)
     pairs = [(1 - 2**bits, 2**bits - 1), (0, 2**bits), (2**bits - 1, 1)]
