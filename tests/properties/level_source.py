@@ -8,7 +8,7 @@ import sys
 from collections import Counter
 from datetime import date
 from fractions import Fraction
-from itertools import product
+from itertools import cycle, product
 from random import Random
 from typing import NamedTuple
 
@@ -27,6 +27,7 @@ Grade = enum.Enum("Grade", {"POOR": "poor", "FAIR": "fair", "GOOD": "good"})
 Conduct = enum.Enum("Conduct", ["FAIR", "GOOD", "BEST"])
 Label = enum.StrEnum("Label", {"KEM": "Kém", "KHA": "Khá", "TOT": "Tốt"})
 Place = enum.IntEnum("Place", ["FIRST", "SECOND", "THIRD"])
+Count = Annotated[int, Quantity("count", low=0, high=1000)]
 
 def level(kind, *names):
     return Annotated[kind, Quantity("level", names=names)]
@@ -88,11 +89,14 @@ OPENINGS = (
     "if share > 97.5 and b != SECOND:\n        return 1\n    ",
 )
 ENDINGS = ("", "", " * (share > 40)", " + pick(OTHERS, other)", " + (mode == 'strict')")
+# Narrow bands of a quotient, which figures that are drawn apart seldom meet, each with a part of `DUE` inside it.
+DUE = 200
+BANDS = {"due > 0 and 0.9 <= done / due < 0.95": 181, "1.05 * due <= done < 1.1 * due": 213}
 TABLE = Table(("value",), (Row((Band.parse(">= 3", Fraction),), Fraction(2)),), Fraction(1))
 
 
-def write(dice):
-    """Return the source of a rule, and the kinds of its figures other than `share`."""
+def write(dice, band):
+    """Return the source of a rule, and the kinds of its figures that are no numbers. They count only in the *band*."""
     first = dice.choice(LEVELS)
     second = dice.choice([first, dice.choice([kind for kind in LEVELS if _can_meet(first, kind)])])
     kinds = {"a": first, "b": second, "c": first, "other": dice.choice([ANSWER, DAY])}
@@ -101,7 +105,8 @@ def write(dice):
     def table(keys):
         return "{" + ", ".join(f"{key}: {dice.randint(1, 5)}" for key in keys) + "}"
 
-    body = f"{dice.choice(OPENINGS)}return {dice.choice(POINTS)}{dice.choice(ENDINGS)}"
+    guard = f"if not ({band}):\n        return 0\n    " if band else ""
+    body = f"{dice.choice(OPENINGS)}{guard}return {dice.choice(POINTS)}{dice.choice(ENDINGS)}"
     for word, text in {
         "WORTH": dice.choice(WORTHS),
         "ALL": "(a, b, c)",
@@ -119,7 +124,7 @@ TABLE = {table(dice.sample(values, len(values) - 1))}
 WHOLE = {table(values)}
 OTHERS = {table(kinds["other"].written[1:])}
 
-def rule({parameters}, share: Annotated[Number, Quantity("percent", low=0, high=100)], /, *,
+def rule({parameters}, share: Annotated[Number, Quantity("percent", low=0, high=100)], done: Count, due: Count, /, *,
          mode: Literal[{modes}], table: Annotated[Table, TableOver(Shape.BANDS, ("share",))]) -> Signed:
     {body}
 """
@@ -132,10 +137,10 @@ def _can_meet(first, second):
     return not is_mixed or set(first.reported).isdisjoint(second.reported)
 
 
-def judge(seed):
+def judge(seed, band=""):
     """Return `equal` or the code of the refusal, for the rule of *seed*."""
     dice = Random(seed)
-    source, kinds = write(dice)
+    source, kinds = write(dice, band)
     plain = function_of(source)
     sector = Sector("own", vi="Riêng", en="Own", api=1)
     declared = sector.rule(vi="Quy tắc", en="Rule")(function_of(source, has_file=True))
@@ -146,17 +151,18 @@ def judge(seed):
     pairs = [list(zip(kind.written, kind.reported, strict=True)) for kind in kinds.values()]
     (mode,) = (parameter for parameter in rule.settings if parameter.choices)
     for number, figures in enumerate(product(*pairs)):
-        share = dice.choice([0, 41, 98])
+        numbers = (dice.choice([0, 41, 98]), BANDS.get(band, 0), DUE)
         settings = {"mode": dice.choice(mode.choices), "table": TABLE}
-        expected = plain(*(eval(written, plain.__globals__) for written, _ in figures), share, **settings)
+        expected = plain(*(eval(written, plain.__globals__) for written, _ in figures), *numbers, **settings)
         reported = [value for _, value in figures]
-        shown = f"seed {seed}: {reported}, {share}\n{source.removeprefix(HEADER)}"
-        assert rule.points(*reported, share, **settings) == expected, shown
+        shown = f"seed {seed}: {reported}, {numbers}\n{source.removeprefix(HEADER)}"
+        assert rule.points(*reported, *numbers, **settings) == expected, shown
         if seed % 3 == 0 and number % 7 == 0:  # a direct call traces the rule again, and copies it each time
-            assert declared(*reported, share, **settings) == expected, shown
+            assert declared(*reported, *numbers, **settings) == expected, shown
     return "equal"
 
 
 if __name__ == "__main__":
     count, first_seed = map(int, [*sys.argv[1:], 0][:2])
-    print(dict(Counter(map(judge, range(first_seed, first_seed + count))).most_common()))
+    verdicts = map(judge, range(first_seed, first_seed + count), cycle(["", *BANDS]))
+    print(dict(Counter(verdicts).most_common()))

@@ -34,6 +34,14 @@ def test_levels_in_a_loop_or_a_set_give_what_python_gives(seed):
     assert level_source.judge(seed) == "equal"
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(400) // 4))
+def test_levels_inside_a_band_of_a_quotient_give_what_python_gives(seed):
+    band = list(level_source.BANDS)[seed % 2]
+
+    assert level_source.judge(seed, band) == "equal"
+
+
 @pytest.mark.parametrize("seed", SOUND_SEEDS)
 def test_every_route_gives_what_the_function_gives(seed):
     """Scores, ranges, columns, accounts and records, also where a guarded divisor is zero."""

@@ -10,7 +10,7 @@ from tests.support.own_rules import declare, function_of
 import covenant_rules as cr
 from covenant_rules.formula.reading import Reader
 from covenant_rules.plugin import Band, Row, Table
-from covenant_rules.rules.rule import fingerprint_of, reading_by_guess
+from covenant_rules.rules.rule import fingerprint_of, readings_by_guess
 
 pytestmark = pytest.mark.bulk
 
@@ -91,7 +91,7 @@ def test_a_level_is_its_real_value_and_keeps_its_rank(body, figures, points):
 def test_a_rule_that_was_right_keeps_its_fingerprint(body, figures):
     _, rule = declared(body, figures)
 
-    assert rule.fingerprint == fingerprint_of(reading_by_guess(rule.function))
+    assert rule.fingerprint == fingerprint_of(readings_by_guess(rule.function)[0])
 
 
 def test_a_difference_behind_narrow_conditions_is_found():
@@ -265,3 +265,16 @@ FIGURES |= dict(zip("{figures}", map(FIGURES.get, {kinds.split()})))"""
     _, rule = declared(body, " ".join(figures), before=before)
 
     assert rule.points(*values) == 5
+
+
+@pytest.mark.slow
+def test_a_guess_beside_many_ranks_is_not_trusted_for_its_samples():
+    before = """FIGURES |= dict.fromkeys("abcde", Level)
+FIGURES |= dict.fromkeys(["part", "whole"], Annotated[int, Quantity("count", low=0, high=1000)])"""
+    body = """if a == "kém" or b == "kém" or not 1.05 * whole <= part < 1.1 * whole:
+    return 0
+return 10 * collections.Counter((a, b))["tốt"] + c + d + e"""
+
+    _, rule = declared(body, "a b c d e part whole", before=before)
+
+    assert rule.points("tốt", "tốt", "kém", "khá", "tốt", 213, 200) == 20 + 0 + 1 + 2

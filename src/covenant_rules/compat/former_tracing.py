@@ -15,7 +15,7 @@ from covenant_rules.formula.expression import Expression, build_expression, node
 from covenant_rules.formula.paths import IntPaths
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.formula.tree import Node, Op, Symbol
-from covenant_rules.rules.rule import Rule, fingerprint_of, reading_by_guess
+from covenant_rules.rules.rule import Rule, fingerprint_of, readings_by_guess
 from covenant_rules.text.diagnostics import FormulaError, diagnostic
 from covenant_rules.text.semantics import REAL_VALUES, undoing
 
@@ -74,7 +74,7 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
     for int_paths in (IntPaths.WHERE_FEW, IntPaths.ALWAYS):
         if reading := _read_or_none(function, int_paths=int_paths):
             yield reading, None
-    if reading := reading_by_guess(function):
+    for reading in readings_by_guess(function):
         yield reading, REAL_VALUES
     manners: list[tuple[dict[str, Any], str]] = [
         ({"int_paths": IntPaths.ALWAYS}, REAL_VALUES),

@@ -23,7 +23,7 @@ from covenant_rules.rules.indicators import EACH_SETTING
 from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.ready import indicator_of
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import fingerprint_of, reading_by_guess
+from covenant_rules.rules.rule import fingerprint_of, readings_by_guess
 from covenant_rules.rules.sector import LoadedSector
 
 PUBLISHED = "published "  # before the name of a definition in the file
@@ -69,8 +69,8 @@ class Comparison:
         if not self._has_other_formula(name):
             return False
         function = self.registry[name].function
-        former = None if function is None else reading_by_guess(function)
-        return former is not None and fingerprint_of(former) == self.committed[name]
+        former = [] if function is None else readings_by_guess(function)
+        return self.committed[name] in map(fingerprint_of, former)
 
     def _has_other_formula(self, name: str) -> bool:
         is_committed_rule = "@" in name and name in self.committed and name in self.registry
