@@ -1,5 +1,7 @@
 """Plugins as installed packages: a faulty one has a status and a reason, and harms nobody."""
 
+import math
+import operator
 import os
 import sys
 import time
@@ -9,9 +11,12 @@ from pathlib import Path
 
 import pytest
 from tests.support.folders import load_bloc
+from tests.support.own_rules import declare, function_of
 
 from covenant_rules.cli import run
+from covenant_rules.formula import faithful
 from covenant_rules.plugin import Points, Sector
+from covenant_rules.rules import loading
 from covenant_rules.rules.loading import PluginStatus
 from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
 from covenant_rules.text.diagnostics import PluginError, SpecError, UnknownRuleError
@@ -98,6 +103,19 @@ def test_another_plugin_keeps_its_time_limit_off_the_main_thread(install, monkey
     install("wards", "import time\ntime.sleep(4)", module="zz_sleeping")
 
     assert [reason.code for reason in in_a_thread(lambda: plugin("wards").reasons)] == ["P148"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("run", [operator.call, in_a_thread])
+def test_the_time_limit_starts_anew_when_we_check_a_rule_with_levels(install, monkeypatch, run):
+    """The clock of that limit stands still here, so the speed of the machine does not matter."""
+    monkeypatch.setenv("COVENANT_RULES_PLUGIN_SECONDS", "1")
+    monkeypatch.setattr(faithful.LatestCheck, "started", -math.inf)
+    monkeypatch.setattr(loading, "monotonic", lambda: 0)
+    declare(function_of("5 if level == 'tốt' else 0", ["level"]))
+    install("wards", "import time\ntime.sleep(1.2)\n" + HEALTHY.format(id="wards"), module="zz_checked")
+
+    assert run(lambda: plugin("wards").reasons) == ()
 
 
 NEVER = """
