@@ -2,10 +2,12 @@
 
 import inspect
 import re
+import sys
 from fractions import Fraction
 
 import pytest
 from tests.formula import faulty_rules
+from tests.support.own_rules import declare, function_of
 
 from covenant_rules.formula.quantity import POINTS, Quantity
 from covenant_rules.formula.reading import Like, ParameterKind, Within, read
@@ -252,3 +254,19 @@ def test_a_long_error_is_cut():
         read(faulty_rules.speaks_at_length)
     shown = "ValueError: " + "x" * 188
     assert caught.value.diagnostics[0].values["error"].en == shown
+
+
+def test_an_alias_by_the_type_statement_stands_for_its_value():
+    values = {"Count": "FIGURES['n']", "Cases": "Count", "Mark": "Level", "Answer": "bool", "Result": "Signed"}
+    form = "type {0} = {1}" if sys.version_info >= (3, 12) else "{0} = TypeAliasType('{0}', {1})"
+    lines = [
+        "from covenant_rules import Text",
+        "from typing_extensions import TypeAliasType",
+        *(form.format(name, value) for name, value in values.items()),
+        "FIGURES |= {'a': Count, 'b': Annotated[Cases, Text(vi='Số vụ', en='Cases')], 'c': Mark, 'd': Answer}",
+    ]
+
+    _, rule = declare(function_of("a + 2 * b + (c == 'tốt') + d", "abcd", before="\n".join(lines), result="Result"))
+
+    assert rule.points(1, 2, "tốt", "yes") == 7
+    assert rule.reading.parameters[1].title.en == "Cases"
