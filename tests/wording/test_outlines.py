@@ -260,3 +260,70 @@ def test_a_subtotal_under_a_limit_is_no_second_bonus():
 def test_an_account_calls_only_the_sum_of_all_counts_the_total():
     assert "Tổng số: 3" in account_of("held + late", held=1, late=2)
     assert "Tổng số" not in account_of("held + late + 0.5 * due", held=1, late=2, due=4)
+
+
+@pytest.mark.parametrize(
+    ("title", "denial"),
+    [
+        ("Đã niêm yết trước 31/1", "Không niêm yết trước 31/1"),
+        ("Đã rà soát thủ tục", "Không rà soát thủ tục"),
+        ("Đã niêm yết và báo cáo", "Không thuộc trường hợp “Đã niêm yết và báo cáo”"),
+        ("Đã từng đạt giải", "Không thuộc trường hợp “Đã từng đạt giải”"),
+    ],
+)
+def test_any_single_deed_is_denied_by_its_verb(title, denial):
+    assert f"+ {denial}: bớt 2 điểm" in words_of("max(10 - late - (0 if done else 2), 0)", done=title)
+
+
+@pytest.mark.parametrize(
+    ("effect", "title", "start"),
+    [
+        ("bonus", "Số mô hình mới", "Điểm thưởng: mỗi mô hình mới cộng 1 điểm"),
+        ("penalty", "Số báo cáo chậm", "Điểm trừ: mỗi báo cáo chậm trừ 1 điểm"),
+        ("bonus", "Mô hình mới", "Mô hình mới: mỗi "),
+    ],
+)
+def test_a_bonus_or_a_penalty_names_its_figure_once(effect, title, start):
+    assert words_of("min(late, 3)", effect, late=title).startswith(start)
+
+
+@pytest.mark.parametrize(
+    ("due", "held", "noun"),
+    [
+        ("Số hộ phải nộp", "Số hộ đã nộp", "hộ"),
+        ("Tổng số hộ", "Số hộ đã nộp", "hộ"),
+        ("Số gia đình", "Số cơ sở đã nộp", "trường hợp"),
+        ("Số ha được giao", "Số ha đã trồng", "đơn vị tính"),
+        ("Số tiền phải thu", "Số tiền đã thu", "đơn vị tính"),
+    ],
+)
+def test_a_difference_of_counts_has_their_noun(due, held, noun):
+    words = words_of("10 - min(0.5 * max(due - held - late, 0), 3)", due=due, held=held)
+
+    assert f"cứ thêm 1 {noun} bớt 0,5 điểm" in words
+
+
+def test_no_case_subtracts_zero():
+    words = words_of("min(max(10 * (held - 0.5 * (late - 2 if done else 0)) / due, 0), 10) if due else 10")
+
+    assert "điểm = " in words
+    assert "− 0)" not in words
+
+
+@pytest.mark.parametrize(
+    ("limited", "effect", "phrase"),
+    [
+        ("min(p, 2)", "penalty", "tính bằng điểm trừ ban đầu, nhưng tối đa 2 điểm"),
+        ("min(p / 2, 2)", "penalty", "tính bằng 50% điểm trừ ban đầu, nhưng tối đa 2 điểm"),
+        ("max(p, 2)", "bonus", "tính bằng điểm cộng ban đầu, nhưng thấp nhất 2 điểm"),
+    ],
+)
+def test_a_limit_on_the_first_step_is_no_further_amount(limited, effect, phrase):
+    assert phrase in words_of(f"p = 0.5 * late + held\nreturn {limited} if done else p", effect)
+
+
+def test_a_list_that_one_branch_lengthens_has_a_plain_length_in_each_case():
+    words = words_of("marks = [x, y]\nif done:\n    marks.append(z)\nreturn sum(marks) / len(marks) / 10")
+
+    assert "(2 + " not in words
+    assert "tính không là 0" not in words

@@ -12,13 +12,18 @@ from covenant_rules.formula.quantity import POINTS, Unit
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, constant
 from covenant_rules.wording.arithmetic import TIMES, operation_text
 from covenant_rules.wording.clause_words import has_part_steps, quantity_of_step
-from covenant_rules.wording.clauses import SUBTOTAL, Each
+from covenant_rules.wording.clauses import SUBTOTAL, Each, figures_in
 from covenant_rules.wording.compound_figures import compound_of, figure_quantity, has_name
 from covenant_rules.wording.condition_words import ConditionWords
 from covenant_rules.wording.conditions import ALWAYS, HUNDRED, PERCENT, Condition, is_day, is_tally
 from covenant_rules.wording.counting import COUNTED_UNITS
 from covenant_rules.wording.folding import Product, is_short, product_of
-from covenant_rules.wording.title_phrases import counted_noun, counted_thing, has_qualifier
+from covenant_rules.wording.title_phrases import (
+    counted_noun,
+    counted_thing,
+    counts_cases,
+    has_qualifier,
+)
 
 LOWEST_TARGET = 10  # per cent
 
@@ -159,12 +164,26 @@ class AmountWords(ConditionWords):
             return self._say("one_tallied")
         if unit is not Unit.COUNT:
             return self._say("day") if unit is Unit.DAY else ""
-        if isinstance(figure, Symbol) and not has_qualifier(self.names[figure]):
+        if not isinstance(figure, Symbol):
+            return self._common_noun(figure)
+        if not has_qualifier(self.names[figure]):
             if (noun := self._counted_noun(figure)) != self._say("case"):  # a month, say
                 return noun
             if noun := counted_noun(self.names[figure], self.language):
                 return noun
         return self._say("unit")  # hectares and money are declared as counts too
+
+    def _common_noun(self, compound: Node) -> str:
+        """Return "hộ" (household) for “Tổng số hộ” − “Số hộ vắng”, or "case" if the titles share no noun."""
+        counts = figures_in(compound)
+        nouns = set(map(self._noun, counts))
+        if len(nouns) == 1 and self._say("unit") not in nouns:
+            return nouns.pop()
+        for noun in sorted(nouns):
+            if all(f"{self._thing(count)} ".startswith(f"{noun} ") for count in counts):
+                return noun
+        are_cases = all(counts_cases(self.names[count], self.language) for count in counts)
+        return self._say("case" if are_cases else "unit")
 
     def _step(self, each: Each, noun: str) -> str:
         """Return the size of a step with its number, such as "1 report" or "full 5 percentage points"."""

@@ -39,6 +39,12 @@ def counted_noun(name: str, language: Language) -> str:
     return say("clauses.case", language) if _match("plural", name, language) else ""
 
 
+def counts_cases(name: str, language: Language) -> bool:
+    """Say whether a title counts things, as “Số hộ” (households) does, and not hectares or tonnes."""
+    is_counting = counted_thing(name, language) or counted_noun(name, language)
+    return bool(is_counting) and not _match("measuring", name, language)
+
+
 def answer_text(name: str, language: Language, *, is_yes: bool) -> str:
     """Return that the question *name* is answered yes or no.
 
