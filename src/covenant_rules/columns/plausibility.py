@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from fractions import Fraction
+from functools import partial
 
 import numpy as np
 import polars as pl
@@ -29,9 +30,15 @@ from covenant_rules.compiled.one_target import setting_names
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.target_check import missing_percent_sign_warning
 from covenant_rules.compiler.target_doubts import TargetChecker
-from covenant_rules.compiler.thresholds import MAX_RELATED, Share, reported_fraction_warnings
+from covenant_rules.compiler.thresholds import (
+    MAX_RELATED,
+    Share,
+    highest_threshold,
+    reported_fraction_warnings,
+)
 from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, find_outliers
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.files.tabular.mentioned_points import rates_titled_as_criteria
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, Span
 from covenant_rules.text.memo import once_per_value
@@ -97,6 +104,18 @@ class ScaleSample:
         if is_percent and len(fractions):
             self.fractions += map(with_unit_and_place, _fractions_to_keep(fractions, values, cells))
 
+    def may_be_points(self, covenant: Covenant) -> bool:
+        """Say whether this is a rate with the title of its criterion, and all figures are as low as its points."""
+        measure = self.name.partition("@")[0]
+        criterion = rates_titled_as_criteria(covenant).get(measure)
+        if criterion is None:
+            return False
+        return (
+            max(self.extremes, default=0)
+            <= criterion.points
+            <= highest_threshold(covenant, measure)
+        )
+
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
         """Yield the warnings about outliers and fractions that a folder with the same figures would get."""
         # A suspect stands out only beside ordinary figures, and only while there are few like it.
@@ -155,27 +174,24 @@ def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
     return columns
 
 
-def percent_target_warnings(group: RowGroup, chunk: pl.DataFrame) -> Iterator[Finding]:
-    """Yield a warning where a target in per cent seems to lack its sign; only each column's extremes are examined."""
+def percent_target_warnings(
+    group: RowGroup, chunk: pl.DataFrame, *, lists_all: bool
+) -> Iterator[Finding]:
+    """Yield a warning where a target in per cent seems to lack its sign: in all rows, or a column's extremes."""
     for name, (checker, criterion) in percent_targets(group.covenant).items():
         if name not in chunk:
             continue
-        for position, unit, numerator in _extremes(group, chunk[name]):
-            value = Fraction(numerator, group.scales[name])
-            if warning := missing_percent_sign_warning(checker, criterion, value, unit, None):
+        rows = group.table.select(POSITION, UNIT_ID, name).filter(pl.col(name) > 0)
+        if chunk[name].dtype == pl.String:
+            rows = rows.filter(~chunk[name].gather(rows[POSITION]).str.contains("%"))
+        warn = partial(missing_percent_sign_warning, checker, criterion, at=None)
+        targets, scale = rows[name], group.scales[name]
+        if lists_all:
+            suspects = [top for top in targets.unique() if warn(Fraction(top, scale), "")]
+            rows = rows.filter(targets.is_in(suspects))
+        else:  # one row may be both the lowest and the highest, and without rows both are None
+            extremes = {targets.arg_min(), targets.arg_max()}
+            rows = rows[[index for index in extremes if index is not None]]
+        for position, unit, numerator in rows.iter_rows():
+            if warning := warn(Fraction(numerator, scale), unit):
                 yield position, name, warning
-
-
-def _extremes(group: RowGroup, written: pl.Series) -> list[tuple[int, str, int]]:
-    """Return the position, unit and numerator of the lowest and the highest positive target without a per cent sign.
-
-    *written* is a column of the whole chunk as it was typed, and *group* has some of its rows as numerators.
-    """
-    column = written.name
-    rows = group.table.select(POSITION, UNIT_ID, column).filter(pl.col(column) > 0)
-    if written.dtype == pl.String:
-        texts = written.gather(rows[POSITION])
-        rows = rows.filter(~texts.str.contains("%"))
-    # One row may be both the lowest and the highest, and without rows both are None.
-    indexes = dict.fromkeys((rows[column].arg_min(), rows[column].arg_max()))
-    return [rows.row(index) for index in indexes if index is not None]

@@ -19,7 +19,7 @@ if TYPE_CHECKING:  # a program that names its figures by id imports no reader of
 BLANK_STAGE = "W512"
 UNKNOWN_PERIOD = "E617"
 
-_LIST_NUMBER = re.compile(r"^[0-9]{1,3}[.)] +")  # of `3. Xã An Bình`
+LIST_NUMBER = re.compile(r"^[0-9]{1,3}[.)] +")  # of `3. Xã An Bình`
 
 
 class RowFacts(NamedTuple):
@@ -105,5 +105,5 @@ def read_facts(
     unit = texts.get(UNIT, table.caption.unit)
     # An unregistered `3. Xã An Bình` loses its number, since the next list may give it another.
     if not (header.uses_ids or vocabulary.unit_titles):
-        unit = _LIST_NUMBER.sub("", unit)
+        unit = LIST_NUMBER.sub("", unit)
     return RowFacts(unit, stage, period, texts.get(BLOC, ""))
