@@ -54,6 +54,13 @@ def next_to_an_edge(dice, count):
     return quotients
 
 
+def columns_of(rows):
+    columns = {"unit": [f"u{n}" for n in range(len(rows))]}
+    for n, quotients in enumerate(zip(*rows, strict=True)):
+        columns[f"m{n}"], columns[f"target:c{n}.target"] = zip(*quotients, strict=True)
+    return columns
+
+
 def points_of(quotients):
     return POINTS * sum(Fraction(*pair) for pair in quotients)
 
@@ -77,9 +84,7 @@ def test_totals_next_to_an_edge_or_a_tie_are_those_of_fractions(
     dice = Random(count)
     rows = [next_to_an_edge(dice, count) for _ in range(240)]
     blocs = [f"b{n // 20 if is_sorted else n % 12}" for n in range(len(rows))]
-    columns = {"unit": [f"u{n}" for n in range(len(rows))], "bloc": blocs}
-    for n in range(count):
-        columns[f"m{n}"], columns[f"target:c{n}.target"] = zip(*(row[n] for row in rows), strict=True)
+    columns = {"bloc": blocs, **columns_of(rows)}
     covenant = own_targets(count, mode)
     if form == "frame":
         scores = cr.score(covenant, pl.DataFrame(columns), decimals=decimals).table
@@ -95,6 +100,19 @@ def test_totals_next_to_an_edge_or_a_tie_are_those_of_fractions(
     units = list(zip(blocs, exact, strict=True))
     ranks = [1 + sum(other > total for its_bloc, other in units if its_bloc == bloc) for bloc, total in units]
     assert scores["rank"].to_list() == ranks
+
+
+@pytest.mark.slow
+def test_totals_with_more_digits_than_a_float_has_are_ranked_among_others():
+    """The fewer targets a unit meets, the longer is its fraction: here up to 450 digits."""
+    dice = Random(1)
+    rows = []
+    for met in range(40):
+        targets = [dice.randrange(10**12, 10**13) for _ in range(40)]
+        rows.append([(own if n < met else dice.randrange(own // 2, own), own) for n, own in enumerate(targets)])
+    exact = list(map(points_of, rows))
+    scores = cr.score(own_targets(40, "half_up"), pl.DataFrame(columns_of(rows))).table
+    assert scores["rank"].to_list() == [1 + sum(other > total for other in exact) for total in exact]
 
 
 ROWS = 20
