@@ -159,3 +159,24 @@ def test_a_change_beside_the_correction_is_still_the_plugins(install, tmp_path):
     assert "has changed quarters.all_sent@1" in warning
     with pytest.raises(ConformanceFailure, match="raise `edition`"):
         kit.commit(subject("quarters"))
+
+
+@pytest.mark.slow
+def test_a_year_with_levels_inside_a_band_verifies_and_its_plugin_is_not_blamed(install, tmp_path):
+    """A poor unit did 213 of 200. The release gave 3 + 7 + 7 points; right are 3 + 3 + 3."""
+    install("plans", (HERE / "plans.py.txt").read_text(encoding="utf-8"))
+    (tmp_path / "zz_plans_plugin/fingerprints.json").write_bytes((HERE / "plans-fingerprints.json").read_bytes())
+    record = (HERE / "plans-4cbe925.json").read_bytes()
+    parts = read(record, "record").parts
+    registry = cr.Registry.discover()
+    misread = ["plans.beyond@1", "plans.chosen@1"]
+
+    verification = cr.verify(record, registry=registry)
+    bloc = cr.load(parts["covenant.yaml"].encode(), reports=parts["reports.csv"].encode(), registry=registry)
+
+    assert (verification.standings["a"].total, cr.score(bloc)["a"].total) == (17, 9)
+    assert set(verification.corrections) == {"rule-gets-real-values"}
+    assert sorted(warning.values["rule"].en for warning in verification.warnings if warning.code == "W344") == misread
+    (warning,) = (warning.message("en") for warning in bloc.warnings if warning.code == "W206")
+    assert f"misread {', '.join(misread)} of" in warning
+    assert sorted(kit.corrected_rules(subject("plans"))) == misread
