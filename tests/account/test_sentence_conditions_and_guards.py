@@ -8,7 +8,7 @@ from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, per
 import covenant_rules as cr
 from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiler.covenant import builder
-from covenant_rules.formula.bytecode import Survey
+from covenant_rules.formula.tracer.bytecode import Survey
 from covenant_rules.plugin import Number, Points, Quantity, Sector, Shape, Table, TableOver, bands, when
 from covenant_rules.scoring.evidence import evidence_of
 

@@ -2,6 +2,7 @@
 
 import gzip
 import pickle
+import sys
 from fractions import Fraction
 from pathlib import Path
 
@@ -61,3 +62,21 @@ def test_the_functions_that_a_pickled_registry_names_keep_their_place(function):
     reference = f"ccovenant_rules.rules.loading\n{function}\n.".encode()
 
     assert pickle.loads(reference).__name__ == function
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("pickler", ["pickle", "cloudpickle"])
+def test_results_of_own_rules_with_levels_days_and_decimals(pickler, install):
+    """The rules of `pickles/own_rules.py.txt` give 3 + 4 + 7.6 points."""
+    if pickler == "pickle":  # it stores only the names of the rules
+        install("own", (HERE / "pickles/own_rules.py.txt").read_text(encoding="utf-8"), module="own_rules", points="#")
+    elif sys.version_info[:2] == (3, 11):
+        pytest.importorskip("pyspark.cloudpickle")
+    else:
+        pytest.skip("cloudpickle has stored the bytecode of Python 3.11")
+
+    values = pickle.loads(unpickled("4cbe925")[pickler])
+
+    assert values["standings"]["a"].total == cr.score(values["bloc"])["a"].total == Fraction("14.6")
+    assert "14.6" in values["ledger"].text("en")
+    assert (values["rule"]("good", "poor"), values["called"]) == (3, Fraction("7.6"))

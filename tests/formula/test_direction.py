@@ -6,10 +6,10 @@ from fractions import Fraction
 import pytest
 
 from covenant_rules.formula.direction import FALLING, RISING, STEADY, UNKNOWN, direction, tight_range, tight_ranges
-from covenant_rules.formula.expression import Expression
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules.formula.tracer.expression import Expression
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.plugin import (
     all_of,

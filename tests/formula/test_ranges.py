@@ -4,11 +4,11 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.expression import Expression
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules.formula.tracer.expression import Expression
 from covenant_rules.formula.tree import Apply, Op, Symbol
 from covenant_rules.plugin import (
     all_of,

@@ -27,6 +27,7 @@ TESTS = {
     "account": ("tests/account",),
     "awards": ("tests/awards",),
     "formula": ("tests/formula",),
+    "formula.tracer": ("tests/formula",),
     "model": ("tests/model", "tests/compiled", "tests/compiler", "tests/scoring", "tests/awards"),
     "compiled": ("tests/compiled", "tests/compiler", "tests/scoring", "tests/awards"),
     "records": ("tests/records",),

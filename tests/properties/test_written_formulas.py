@@ -6,10 +6,10 @@ import pytest
 from tests.properties.rule_covenants import covenant_of, row_of
 
 import covenant_rules as cr
-from covenant_rules.formula.narrowing import without_narrowing
 from covenant_rules.formula.reading import read
 from covenant_rules.formula.structure.equality import are_proved_equal
 from covenant_rules.formula.structure.parts import interpreted_formula, proved_formula
+from covenant_rules.formula.tracer.narrowing import without_narrowing
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Op, arrange, rewrite
 from covenant_rules.plugin import Sector
 from covenant_rules.text.diagnostics import CovenantError

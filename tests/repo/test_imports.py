@@ -73,7 +73,7 @@ def test_no_float_in_the_arithmetic():
         "columns/computed_figures.py",
         "office/readers/pdf_text.py",
         "office/readers/pdf_letters.py",
-        "formula/stand_ins.py",
+        "formula/tracer/stand_ins.py",
     )
     floats = [
         f"{name_of(path)}:{node.lineno}"

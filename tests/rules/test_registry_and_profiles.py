@@ -14,7 +14,7 @@ from tests.support.folders import load_bloc
 from tests.support.own_rules import declare, function_of
 
 from covenant_rules.cli import run
-from covenant_rules.formula import faithful
+from covenant_rules.formula.tracer import faithful
 from covenant_rules.plugin import Points, Sector
 from covenant_rules.rules import loading
 from covenant_rules.rules.loading import PluginStatus

@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Never
 
-from covenant_rules.formula.expression import Expression, build_expression, node_of
-from covenant_rules.formula.paths import IntPaths
 from covenant_rules.formula.reading import Reading, read
+from covenant_rules.formula.tracer.expression import Expression, build_expression, node_of
+from covenant_rules.formula.tracer.paths import IntPaths
 from covenant_rules.formula.tree import Node, Op, Symbol
 from covenant_rules.rules.rule import Rule, fingerprint_of, readings_by_guess
 from covenant_rules.text.diagnostics import FormulaError, diagnostic

@@ -12,7 +12,11 @@ from typing import Any, cast
 
 from attrs import evolve
 
-from covenant_rules.formula.expression import (
+from covenant_rules.formula.places import author_place
+from covenant_rules.formula.quantity import to_exact_number
+from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules.formula.tracer.expression import (
     MOST,
     UNKNOWN_TEXT,
     USED_AS_TEXT,
@@ -21,12 +25,8 @@ from covenant_rules.formula.expression import (
     node_of,
     refusal,
 )
-from covenant_rules.formula.floats import is_infinite
-from covenant_rules.formula.levels import Level, number_of_level
-from covenant_rules.formula.places import author_place
-from covenant_rules.formula.quantity import to_exact_number
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules.formula.tracer.floats import is_infinite
+from covenant_rules.formula.tracer.levels import Level, number_of_level
 from covenant_rules.formula.tree import Constant, Op, compute
 from covenant_rules.text.diagnostics import CovenantError, FormulaError
 from covenant_rules.text.language import Text

@@ -27,7 +27,7 @@ def is_tool_asking() -> bool:
     frame: FrameType | None = sys._getframe(1)  # noqa: SLF001  (the one way to know who asks)
     while frame is not None:
         module = frame.f_globals.get("__name__")
-        if module == f"{__package__}.tracing":
+        if module == f"{__package__}.tracer.tracing":
             return False
         if _is_tool(module):
             return True

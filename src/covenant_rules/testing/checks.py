@@ -23,14 +23,14 @@ from attrs import evolve, frozen
 
 from covenant_rules.columns.program import ColumnProgram
 from covenant_rules.formula.direction import Direction, direction
-from covenant_rules.formula.levels import NEVER_FOUND
 from covenant_rules.formula.lowering import Shape, lower_to_program
 from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.reading import ParameterKind, Yield
-from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.table import Table
+from covenant_rules.formula.tracer.levels import NEVER_FOUND
+from covenant_rules.formula.tracer.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.formula.words import readable_value, workings_of

@@ -12,8 +12,6 @@ from typing import Any
 from attrs import define, field, frozen
 
 from covenant_rules.formula import tree
-from covenant_rules.formula.expression import UNKNOWN_TEXT, Expression
-from covenant_rules.formula.real_levels import is_own_number
 from covenant_rules.formula.structure.merging import (
     Item,
     NotFollowedError,
@@ -36,6 +34,8 @@ from covenant_rules.formula.structure.operators import (
     looked_up,
     values_of,
 )
+from covenant_rules.formula.tracer.expression import UNKNOWN_TEXT, Expression
+from covenant_rules.formula.tracer.real_levels import is_own_number
 from covenant_rules.formula.tree import ONE, ZERO, Node, Symbol
 
 MAX_STEPS = 20_000  # statements and expressions, in one rule

@@ -13,8 +13,8 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules.formula import tree
-from covenant_rules.formula.expression import Expression, Kind, node_of
-from covenant_rules.formula.joining import NEUTRAL, as_extreme, opposite_condition
+from covenant_rules.formula.tracer.expression import Expression, Kind, node_of
+from covenant_rules.formula.tracer.joining import NEUTRAL, as_extreme, opposite_condition
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op
 
 MAX_OUTCOMES = 64  # of one value; each `if late: note += "late"` doubles them

@@ -11,9 +11,6 @@ from itertools import starmap
 from typing import Any
 
 from covenant_rules.formula import tree
-from covenant_rules.formula.expression import Expression
-from covenant_rules.formula.levels import number_of_level
-from covenant_rules.formula.stand_ins import divisor, stand_in
 from covenant_rules.formula.structure.merging import (
     Item,
     NotFollowedError,
@@ -25,8 +22,11 @@ from covenant_rules.formula.structure.merging import (
     on_each_side,
     opposite,
 )
+from covenant_rules.formula.tracer.expression import Expression
+from covenant_rules.formula.tracer.levels import number_of_level
+from covenant_rules.formula.tracer.stand_ins import divisor, stand_in
+from covenant_rules.formula.tracer.written import as_written
 from covenant_rules.formula.tree import ONE, ZERO, Node
-from covenant_rules.formula.written import as_written
 from covenant_rules.text.frozen import FrozenDict
 
 MAX_ITEMS = 200

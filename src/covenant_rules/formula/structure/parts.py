@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from functools import partial
 
-from covenant_rules.formula.copying import as_declared
-from covenant_rules.formula.expression import node_of, ranges_for_sample_points
-from covenant_rules.formula.narrowing import without_narrowing
-from covenant_rules.formula.paths import IntPaths
 from covenant_rules.formula.reading import Reading, call_on_symbols, level_annotations
-from covenant_rules.formula.real_levels import members_of
 from covenant_rules.formula.structure.equality import are_proved_equal
 from covenant_rules.formula.structure.merging import on_each_side
 from covenant_rules.formula.structure.operators import rank_if_level
 from covenant_rules.formula.structure.statements import Interpreter, UnforkedTrace
-from covenant_rules.formula.tracing import check_tables
+from covenant_rules.formula.tracer.copying import as_declared
+from covenant_rules.formula.tracer.expression import node_of, ranges_for_sample_points
+from covenant_rules.formula.tracer.narrowing import without_narrowing
+from covenant_rules.formula.tracer.paths import IntPaths
+from covenant_rules.formula.tracer.real_levels import members_of
+from covenant_rules.formula.tracer.tracing import check_tables
 from covenant_rules.formula.tree import Node, expanded_size
 
 # Words repeat a part wherever it is used, so each `if total > 5: total -= 1` doubles them.

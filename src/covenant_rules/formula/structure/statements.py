@@ -16,16 +16,16 @@ from typing import Any
 from attrs import define, field
 
 from covenant_rules.formula import tree
-from covenant_rules.formula.copying import as_declared
-from covenant_rules.formula.expression import Expression, node_of
-from covenant_rules.formula.paths import Trace
 from covenant_rules.formula.places import is_authors_module
-from covenant_rules.formula.source import KEPT_SOURCES, definition_of
 from covenant_rules.formula.structure.evaluation import Closure, Evaluator, Scope
 from covenant_rules.formula.structure.flow import Exit, Flow, branched, rejoined, returned_value
 from covenant_rules.formula.structure.known_functions import call_known
 from covenant_rules.formula.structure.merging import NotFollowedError, all_hold, is_number
 from covenant_rules.formula.structure.operators import computed, equal, items_of, values_of
+from covenant_rules.formula.tracer.copying import as_declared
+from covenant_rules.formula.tracer.expression import Expression, node_of
+from covenant_rules.formula.tracer.paths import Trace
+from covenant_rules.formula.tracer.source import KEPT_SOURCES, definition_of
 from covenant_rules.formula.tree import ONE, Apply, Node, Op
 
 

@@ -14,8 +14,8 @@ from enum import Enum
 from attrs import define, field, frozen
 
 from covenant_rules.formula.facts import Facts
-from covenant_rules.formula.levels import Spellings
 from covenant_rules.formula.places import author_place
+from covenant_rules.formula.tracer.levels import Spellings
 from covenant_rules.formula.tree import Node
 from covenant_rules.text.diagnostics import Diagnostic, FormulaError, Span, diagnostic
 

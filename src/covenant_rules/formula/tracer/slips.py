@@ -10,13 +10,13 @@ from contextlib import suppress
 from fractions import Fraction
 from itertools import permutations
 
-from covenant_rules.formula.expression import UNKNOWN_TYPE
-from covenant_rules.formula.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
-from covenant_rules.formula.paths import NoneTest
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.stand_ins import is_declared_whole
 from covenant_rules.formula.table import Table, coverage
+from covenant_rules.formula.tracer.expression import UNKNOWN_TYPE
+from covenant_rules.formula.tracer.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
+from covenant_rules.formula.tracer.paths import NoneTest
+from covenant_rules.formula.tracer.stand_ins import is_declared_whole
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, rewrite, symbols
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import exact_text, word

@@ -16,9 +16,15 @@ from types import CodeType
 
 from attrs import evolve
 
-from covenant_rules.formula.agreement import Disagreement, Trial
-from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, Survey
-from covenant_rules.formula.expression import (
+from covenant_rules.formula.facts import is_whole
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.places import instruction_place, is_authors
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.table import Table, coverage
+from covenant_rules.formula.tracer.agreement import Disagreement, Trial
+from covenant_rules.formula.tracer.bytecode import CHANCE, CHANGING_STATE, Survey
+from covenant_rules.formula.tracer.expression import (
     POINTS_SETTING,
     SAMPLE_STANDARDS,
     Expression,
@@ -26,15 +32,9 @@ from covenant_rules.formula.expression import (
     GuardlessDivisionError,
     node_of,
 )
-from covenant_rules.formula.facts import is_whole
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.joining import join
-from covenant_rules.formula.levels import Level, no_such_level, number_of_level
-from covenant_rules.formula.paths import Path, Trace
-from covenant_rules.formula.places import instruction_place, is_authors
-from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.table import Table, coverage
+from covenant_rules.formula.tracer.joining import join
+from covenant_rules.formula.tracer.levels import Level, no_such_level, number_of_level
+from covenant_rules.formula.tracer.paths import Path, Trace
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange
 from covenant_rules.text.diagnostics import (
     CovenantError,

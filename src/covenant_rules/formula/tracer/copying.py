@@ -29,14 +29,14 @@ from types import (
 )
 from typing import Any
 
-from covenant_rules.formula import stand_ins
-from covenant_rules.formula.called_rules import as_called
-from covenant_rules.formula.expression import Expression, FigureText
-from covenant_rules.formula.levels import Level
 from covenant_rules.formula.places import is_authors_module
-from covenant_rules.formula.real_levels import FlexibleLevel
-from covenant_rules.formula.source import HELPERS, KEPT_SOURCES, inner_codes, recompiled
-from covenant_rules.formula.written import Written, as_written
+from covenant_rules.formula.tracer import stand_ins
+from covenant_rules.formula.tracer.called_rules import as_called
+from covenant_rules.formula.tracer.expression import Expression, FigureText
+from covenant_rules.formula.tracer.levels import Level
+from covenant_rules.formula.tracer.real_levels import FlexibleLevel
+from covenant_rules.formula.tracer.source import HELPERS, KEPT_SOURCES, inner_codes, recompiled
+from covenant_rules.formula.tracer.written import Written, as_written
 
 _LIBRARY = "covenant_rules"
 _MODULES_WITH_STAND_INS = (_LIBRARY, "builtins", "decimal", "fractions", "math", "statistics")
@@ -48,7 +48,7 @@ _CONTAINERS = (list, tuple, dict, set, frozenset, MappingProxyType)
 def as_declared(function: Callable[..., Any]) -> Callable[..., Any]:
     """Return the function that its author wrote, if *function* is what `Sector.rule` made of it."""
     names = getattr(function, "__globals__", {})
-    if names.get("__name__") == f"{__package__}.calling":
+    if names.get("__name__") == f"{_LIBRARY}.formula.calling":
         written: Callable[..., Any] = vars(function)["__wrapped__"]
         return written
     return function

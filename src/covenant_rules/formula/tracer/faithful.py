@@ -19,11 +19,16 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.formula.agreement import MANY_SAMPLES
-from covenant_rules.formula.levels import NO_SUCH_LEVEL, ORDER_OF_NAMES
-from covenant_rules.formula.paths import MAX_PATHS, TOO_MANY_PATHS, Trace
 from covenant_rules.formula.places import definition_place
-from covenant_rules.formula.real_levels import LevelType, RealLevels, acts_as_rank, is_own_number
+from covenant_rules.formula.tracer.agreement import MANY_SAMPLES
+from covenant_rules.formula.tracer.levels import NO_SUCH_LEVEL, ORDER_OF_NAMES
+from covenant_rules.formula.tracer.paths import MAX_PATHS, TOO_MANY_PATHS, Trace
+from covenant_rules.formula.tracer.real_levels import (
+    LevelType,
+    RealLevels,
+    acts_as_rank,
+    is_own_number,
+)
 from covenant_rules.formula.tree import ZERO, Node
 from covenant_rules.text.diagnostics import CovenantError, FormulaError, diagnostic
 from covenant_rules.text.semantics import PROVED_GUESSES, undone

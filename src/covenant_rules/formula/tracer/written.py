@@ -10,10 +10,10 @@ from fractions import Fraction
 from numbers import Integral
 from typing import Any
 
-from covenant_rules.formula.days import MayBeDays, day_attribute, day_type_of, with_days
-from covenant_rules.formula.floats import number_meant
 from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.formula.tracer.days import MayBeDays, day_attribute, day_type_of, with_days
+from covenant_rules.formula.tracer.floats import number_meant
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
 from covenant_rules.text.semantics import REAL_VALUES, undone

@@ -20,9 +20,9 @@ from types import CodeType
 from attrs import evolve, frozen
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.paths import OUTSIDE_A_TRACE, Path
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.table import EVERYTHING, Band, Row, Table
+from covenant_rules.formula.tracer.paths import OUTSIDE_A_TRACE, Path
 from covenant_rules.formula.tree import (
     Apply,
     Calculation,

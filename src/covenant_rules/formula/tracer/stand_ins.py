@@ -25,8 +25,10 @@ from typing import Any, NamedTuple
 
 from attrs import frozen
 
-from covenant_rules.formula.days import EXAMPLE_BY_DAY_TYPE, WEEK, day_type_of
-from covenant_rules.formula.expression import (
+from covenant_rules.formula.facts import is_whole
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tracer.days import EXAMPLE_BY_DAY_TYPE, WEEK, day_type_of
+from covenant_rules.formula.tracer.expression import (
     BEYOND_DAYS,
     IDENTITY_TEST,
     TYPE_TEST,
@@ -40,13 +42,11 @@ from covenant_rules.formula.expression import (
     note_unknown_type,
     refusal,
 )
-from covenant_rules.formula.facts import is_whole
-from covenant_rules.formula.levels import Level, number_of_level
-from covenant_rules.formula.paths import IntPaths, required_trace
-from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.real_levels import FlexibleLevel, key_in
+from covenant_rules.formula.tracer.levels import Level, number_of_level
+from covenant_rules.formula.tracer.paths import IntPaths, required_trace
+from covenant_rules.formula.tracer.real_levels import FlexibleLevel, key_in
+from covenant_rules.formula.tracer.written import Written, as_written
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol
-from covenant_rules.formula.written import Written, as_written
 from covenant_rules.text.diagnostics import did_you_mean
 
 FEW_VALUES = 6

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from covenant_rules.formula.expression import Expression, node_of
-from covenant_rules.formula.joining import join
-from covenant_rules.formula.paths import Trace, current_trace
+from covenant_rules.formula.tracer.expression import Expression, node_of
+from covenant_rules.formula.tracer.joining import join
+from covenant_rules.formula.tracer.paths import Trace, current_trace
 
 # The attribute of a rule's function that holds its pinned name.
 DECLARED_AS = "_covenant_rules_name"

@@ -16,8 +16,8 @@ from typing import Any, Self
 
 from attrs import define, field
 
-from covenant_rules.formula.bytecode import searched_constants
 from covenant_rules.formula.places import author_frame, author_place
+from covenant_rules.formula.tracer.bytecode import searched_constants
 from covenant_rules.text.diagnostics import Diagnostic, FormulaError, Span, diagnostic, did_you_mean
 from covenant_rules.text.language import normalise
 

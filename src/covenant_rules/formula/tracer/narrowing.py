@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
-from covenant_rules.formula.joining import takes_any_value
-from covenant_rules.formula.paths import Path
 from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tracer.joining import takes_any_value
+from covenant_rules.formula.tracer.paths import Path
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, symbols
 
 

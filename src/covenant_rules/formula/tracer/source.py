@@ -2,7 +2,7 @@
 
 Python folds `0.1 * 3` before it runs, divides two integers into a float, and tells no object that it stands beside
 `is`. In the syntax tree these become calls of helpers, such as `__rule__.decimal("0.1")` or `__rule__.is_same(a, b)`,
-which `formula/copying.py` supplies. A *guard* is an `assert`, or an `if` that always raises.
+which `copying.py` supplies. A *guard* is an `assert`, or an `if` that always raises.
 """
 
 from __future__ import annotations

@@ -18,10 +18,10 @@ from typing import Any, Literal, cast, get_args, get_origin
 
 from attrs import define, field, frozen
 
-from covenant_rules.formula.bytecode import searched_constants
-from covenant_rules.formula.expression import Expression
-from covenant_rules.formula.levels import Level, Spelling, Spellings, number_of_level
 from covenant_rules.formula.places import author_frame, author_place
+from covenant_rules.formula.tracer.bytecode import searched_constants
+from covenant_rules.formula.tracer.expression import Expression
+from covenant_rules.formula.tracer.levels import Level, Spelling, Spellings, number_of_level
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.language import normalise
 

@@ -27,19 +27,24 @@ from types import FrameType
 from typing import Any, Never
 
 from covenant_rules.formula.bounds import may_be_zero
-from covenant_rules.formula.bytecode import searched_constants
-from covenant_rules.formula.days import MayBeDays, day_attribute, with_days
 from covenant_rules.formula.facts import is_whole
-from covenant_rules.formula.floats import SHORT_DIGITS, is_infinite, number_meant
 from covenant_rules.formula.interval import NOTHING, Interval
-from covenant_rules.formula.levels import Level, RespellError, number_of_level
-from covenant_rules.formula.paths import MAX_DECISIONS, NoneTest, current_trace, required_trace
 from covenant_rules.formula.places import author_frame, author_place, is_authors, is_tool_asking
 from covenant_rules.formula.quantity import Unit, to_exact_number
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.tracer.bytecode import searched_constants
+from covenant_rules.formula.tracer.days import MayBeDays, day_attribute, with_days
+from covenant_rules.formula.tracer.floats import SHORT_DIGITS, is_infinite, number_meant
+from covenant_rules.formula.tracer.levels import Level, RespellError, number_of_level
+from covenant_rules.formula.tracer.paths import (
+    MAX_DECISIONS,
+    NoneTest,
+    current_trace,
+    required_trace,
+)
+from covenant_rules.formula.tracer.written import DECIMAL_MODES, decimals_like
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
-from covenant_rules.formula.written import DECIMAL_MODES, decimals_like
 from covenant_rules.text.diagnostics import CovenantError, FormulaError, diagnostic
 
 POINTS_SETTING = "points"
@@ -545,8 +550,8 @@ class Expression(MayBeDays):
         # written in C, and are known only by their test for `Rational`. Releases before 0.4.0 did not excuse them.
         is_fraction_operator = module == "fractions"
         is_decimal_operator = abstract_class is numbers.Rational and not _is_literal()
-        is_this_package = module.startswith(f"{__package__}.")
-        if not (is_fraction_operator or is_decimal_operator or is_this_package):
+        is_our_own = module.startswith("covenant_rules.formula.")
+        if not (is_fraction_operator or is_decimal_operator or is_our_own):
             _note_type_test(frame)
         return Expression
 

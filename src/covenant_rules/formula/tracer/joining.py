@@ -15,7 +15,7 @@ from fractions import Fraction
 from attrs import evolve
 
 from covenant_rules.formula import tree
-from covenant_rules.formula.paths import Path
+from covenant_rules.formula.tracer.paths import Path
 from covenant_rules.formula.tree import CONDITIONS, ONE, ZERO, Apply, Constant, Node, Op, rewrite
 from covenant_rules.text.diagnostics import CovenantError
 
