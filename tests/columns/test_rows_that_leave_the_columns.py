@@ -111,7 +111,7 @@ def test_targets_as_text_keep_the_integers_narrow(monkeypatch):
     shapes = []
     lower = plan.lower_to_program
     monkeypatch.setattr(
-        plan, "lower_to_program", lambda roots, columns: shapes.append(columns) or lower(roots, columns)
+        plan, "lower_to_program", lambda roots, columns, **how: shapes.append(columns) or lower(roots, columns, **how)
     )
     frame = {"unit": range(40), "rate": ["40"] * 40, "target:1.1.target": ["50", "62.5"] * 20}
 
