@@ -1,5 +1,6 @@
 """Batches: files of every kind in and out, wrong rows beside, nothing half-written, memory flat."""
 
+import csv
 import os
 import random
 import signal
@@ -17,7 +18,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.columns import tables
+from covenant_rules.columns import batch, sources, tables
 from covenant_rules.columns.sources import FileError
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
 from covenant_rules.text.diagnostics import ReportError
@@ -431,3 +432,28 @@ def test_each_rounding_to_even_has_bounds_of_its_own(tmp_path):
     (tmp_path / "in.csv").write_text("unit,c@h1,p@h1,c@h2,p@h2\na,8,0,0,100\n", encoding="utf-8")
     cr.batch(bloc, tmp_path / "in.csv", tmp_path / "out.csv")
     assert "a,final,4.225" in (tmp_path / "out.csv").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("delimiter", [",", ";"])
+@pytest.mark.parametrize(("space", "odd_name"), [("", "G"), (" ", "G"), ("  ", 'G\n "H"')])
+@pytest.mark.parametrize("place", [0, 4])
+def test_quoted_cells_of_a_large_file_are_whole_even_after_a_space(
+    covenant, tmp_path, monkeypatch, delimiter, space, odd_name, place
+):
+    monkeypatch.setattr(sources, "SMALL_BYTES", 0)
+    monkeypatch.setattr(sources, "SMALL_CELLS", 0)
+    monkeypatch.setattr(sources, "BLOCK_BYTES", 40)
+    monkeypatch.setattr(batch, "score_by_unit", None)
+    names = ["A, B", "A; C", 'D, "E"; "F"', odd_name]
+    rows = [["rate", "solved", "received", "late"], *([f"6{n}", "2", "3", "1"] for n in range(4))]
+    for row, name in zip(rows, ["unit", *names], strict=True):
+        row.insert(place, space + '"' + name.replace('"', '""') + '"')
+    rows.insert(3, [""] * 5)
+    source = tmp_path / "in.csv"
+    source.write_bytes("\r\n".join(map(delimiter.join, rows)).encode())
+    with source.open(encoding="utf-8", newline="") as file:
+        read = [row for row in csv.DictReader(file, delimiter=delimiter, skipinitialspace=True) if row["unit"]]
+    assert cr.batch(covenant, source, tmp_path / "out.parquet").refused == 0
+    scores = pq.read_table(tmp_path / "out.parquet")
+    assert scores["unit"].to_pylist() == names
+    assert scores.to_pylist() == cr.score(covenant, read).table.to_dicts()
