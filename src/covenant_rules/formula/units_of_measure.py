@@ -23,6 +23,8 @@ _SCALES = {
     10**6: r"triệu|trieu|tr\.?(?=đ)|tr|millions?",
     10**3: r"nghìn|ngàn|nghin|1[.,]?000(?= ?[^\W\d])|thousands?",
 }
+# `tỷ giá` (exchange rate), `triệu tập` (summon) and `triệu chứng` (symptom) only begin like a multiplier.
+_NO_SCALE = re.compile(r"\b(t[ỷỉy] gi[áa]|triệu tập|triệu chứng)\b", re.IGNORECASE)
 _NOUNS = {
     Unit.MONEY: "đồng|đ|₫|vnd|vnđ",
     Unit.PERCENT: "%|phần trăm|per cent",
@@ -266,6 +268,8 @@ def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | N
 
 def title_scale(title: str) -> int:
     """Return the multiplier in a title such as `Thu (triệu đồng)` or `Thu tính bằng tỷ đồng`."""
+    if not undone("exchange-rate-is-no-billion"):
+        title = _NO_SCALE.sub("_", title)
     if undone("multiplier-before-any-currency"):
         return _title_scale(title, "đồng|VND")
     return _title_scale(title, f"đồng|VND|{_OTHER_CURRENCY}")

@@ -192,3 +192,20 @@ def test_the_currency_of_the_measure_is_read(tmp_path, caption, title, value):
 def test_another_currency_is_refused(tmp_path, caption, title):
     with pytest.raises(cr.CovenantError, match="E162"):
         reported(tmp_path, caption, title)
+
+
+@pytest.mark.parametrize(
+    ("title", "target"),
+    [
+        ("Thu theo tỷ giá", 10**10),
+        ("Thu (triệu đồng, theo tỉ giá cuối năm)", 10**4),
+        ("Thu theo tỷ giá (tỷ đồng)", 10),
+        ("Kinh phí: triệu tập nhân chứng", 10**10),
+    ],
+)
+def test_a_word_that_only_begins_like_a_multiplier_states_no_scale(title, target):
+    """Each target is ten billion đồng, so five billion earn half of the points."""
+    criterion = cr.Criterion("thu", "Thu", 100, rule="core.achievement", with_={"target": target})
+    covenant = cr.covenant_of("Năm", [criterion], measures={"thu": cr.Measure(title, "money", low=0, high=10**12)})
+
+    assert cr.evaluate(covenant, {"thu": "5 tỷ"}).points == 50
