@@ -150,8 +150,9 @@ def test_a_review_tells_how_far_each_plan_has_come():
         assert "No report has come from: Dong." in text
         assert not re.search("Flag|Medal|Good|Fair|Chair of|short of|not complete|No unit has reached", text)
         assert not OPEN_RANK.search(text)
+    assert "An\n2,000\n874\n43.7 %" in report
+    assert "reaching 43.7 % of the target" in page
     for text in (report, page):
-        assert "reaching 43.7 % of the target" in text
         assert text.count("Party") == text.count("No figures yet: “1.2. Party”.") == 1
     for text in (report, minutes):
         assert "up 14 " in text

@@ -3,6 +3,7 @@
 from fractions import Fraction
 from functools import cache
 from io import BytesIO, StringIO
+from itertools import pairwise
 
 import docx
 import openpyxl
@@ -90,8 +91,10 @@ def test_the_report_can_be_read_aloud_and_loses_no_figure():
     assert f"Dẫn đầu: {NAMES[best]} (" in first
     assert f"{'tăng' if change > 0 else 'giảm'} {abs(change)} (" in text.partition("\n1.20. ")[2].splitlines()[1]
     lines = [line for table in word_tables(report) for line in table]
+    for above, line in pairwise(lines):
+        line[0] = line[0] or above[0]  # a unit's second row
     for name, row in zip(NAMES, rows, strict=True):
-        shown = {part.strip("(),%") for line in lines if line[0] == name for part in " ".join(line).split()}
+        shown = {part.strip("(),;%") for line in lines if line[0] == name for part in " ".join(line).split()}
         assert {grouped(value) for value in row.values() if type(value) is int} <= shown
 
 

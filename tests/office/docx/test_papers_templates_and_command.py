@@ -59,10 +59,10 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
     [
         "Có 6 đơn vị", "4 nội dung, thang điểm 1000", "6 tiêu chí, điểm chuẩn 650, điểm thưởng tối đa 40",
         "6/6 đơn vị đạt điểm chuẩn ở cả 6 tiêu chí", "nhập ngũ: 100%", "75,1%, vượt 5,1 ", "80%, vượt 5 ", "77,4%, vượt 2,4 ",
-        "100, vượt 20 ", "500.000", "giảm 117 ", "796/867, đạt 91,81%, vượt 16,81 ", "125/289, đạt 43,25%, vượt 13,25 ",
-        "giảm 54 ", "97,55%, vượt 2,55 ", "đúng hạn: 100%, vượt 5 ", "đúng tội: 100%, vượt 5 ", "887/997, đạt 88,97%",
-        "tăng 67 ", "tăng 109 (14,01%)", "0,39%, thấp hơn 0,77 ", ": 681", ": 768", "4.036/4.036, đạt 100%, vượt 20 ",
-        "70/70, đạt 100%, vượt 5 ", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
+        "80\n100\n125%", "500.000", "giảm 117 ", "91,81% (796/867)\n+16,81", "43,25% (125/289)\n+13,25",
+        "giảm 54 ", "97,55%\n+2,55", "đúng hạn\n95%\n100%\n+5", "đúng tội\n95%\n100%\n+5", "88,97% (887/997)",
+        "tăng 67 ", "tăng 109 (14,01%)", "0,39%\n−0,77", ": 681", ": 768", "100% (4.036/4.036)\n+20",
+        "100% (70/70)\n+5", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
         "tổng số: 5.485",  # the article's 5.486 is not the sum of its parts
         "Công an tỉnh Kiên Giang đạt 91,25 điểm; Thanh tra tỉnh đạt 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
         "UBND tỉnh: Bộ Chỉ huy Quân sự", "Trưởng khối năm 2018: Bộ Chỉ huy Bộ đội Biên phòng", "Phó trưởng khối năm 2018: Viện Kiểm sát",
@@ -84,7 +84,7 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
                 "U Minh Thượng.*vượt 39,74%",
             ],
         ),
-        ("1.2", ["4/5 đơn vị đạt", "chỉ tiêu 80%"]),
+        ("1.2", ["4/5 đơn vị đạt", "Đơn vị: .*Chỉ tiêu.*\n.*: 80%: "]),
         ("1.3", ["5/5 đơn vị đạt"]),
         ("1.5", ["4/5 đơn vị đạt và vượt"]),
         (
@@ -154,7 +154,7 @@ def test_bac_giang_has_its_mid_year_report():
     assert "7/7 đơn vị đăng ký “Cờ thi đua của UBND tỉnh”" in text
     assert "Cờ thi đua của UBND tỉnh:" not in text
     completed = paper("bac-giang/noi-chinh/2019-illustration", "bao-cao-so-ket.docx")
-    assert "382/455, đạt 83,96%" in completed
+    assert "83,96% (382/455)" in completed
     assert "chưa đủ số liệu" not in completed
 
 
@@ -332,7 +332,8 @@ def test_a_large_bloc_has_standings_and_no_accounts():
 def test_half_a_year_is_reported_against_the_whole_plan():
     """The figures are those of the province's article of 18/07/2018."""
     text = paper("kien-giang/tinh/2018-illustration", "bao-cao-so-ket.docx")
-    assert "19.972, đạt 57,06% kế hoạch (35.000), vượt 7,06 điểm phần trăm so với tiến độ phải đạt 50%" in text
+    assert "\n19.972\n" in text
+    assert "Đạt 57,06% kế hoạch (35.000), vượt 7,06 điểm phần trăm so với tiến độ phải đạt 50%" in text
     assert "Kiên Giang\nTăng 8,52% so với kỳ trước, vượt 0,52 điểm phần trăm" in text
     assert "7.200, đạt 48% kế hoạch (15.000)" in text  # 4.100 of 8.000 and 3.100 of 7.000
 

@@ -84,7 +84,8 @@ def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -
     spans[1] += len(widths) - len(row.cells)
     third_cell = 1 + spans[1]  # the column in which it begins
     cell_widths = [widths[0], sum(widths[1:third_cell]), *widths[third_cell:]]
-    cell_alignments = alignments[:2] + alignments[third_cell:]
+    second_alignment = "l" if spans[1] > 1 else alignments[1]  # a cell that spans holds words
+    cell_alignments = alignments[0] + second_alignment + alignments[third_cell:]
     cells = [
         _cell(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
         for text, side in zip(row.cells, cell_alignments, strict=True)
