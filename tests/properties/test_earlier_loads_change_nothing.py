@@ -2,6 +2,7 @@
 
 from copy import deepcopy
 from functools import partial
+from pathlib import Path
 from unittest.mock import patch
 
 import pytest
@@ -12,6 +13,8 @@ from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules.files.reports import readers
+from covenant_rules.files.tabular import bundlers
 from covenant_rules.scoring import compiled, whole
 from covenant_rules.text.semantics import undoing
 
@@ -163,3 +166,76 @@ def test_a_replay_neither_takes_nor_leaves_a_prepared_criterion(built):
 
     assert built() == ["1.1", "1.1"]
     assert whole.build_whole_formula(covenant).nodes["1.1"] is today
+
+
+DECREE = Path("specs/nghi-dinh-335/2026/cong-chuc/covenant.yaml")
+
+
+@pytest.fixture
+def agency(tmp_path, monkeypatch):
+    """Return what loads a folder of two officials. The second has the *task* and the *mark*, and is bundled."""
+    monkeypatch.setattr(readers, "LARGE_CSV_BYTES", 0)
+
+    def load_agency(name, task="1.5,12,9,2,1", mark="2.25", *, each_fault=25, undone=()):
+        reports = tmp_path / name
+        reports.mkdir(exist_ok=True)
+        tasks = ["unit,period,task,coefficient,assigned,done,defects,late", "a,t1,A,1,5,5,0,0", f"{name},t1,A,{task}"]
+        marks = ["unit,measure,value", "a,1.1@t1,2", f"{name},1.1@t1,{mark}"]
+        (reports / "tasks.csv").write_text("\n".join(tasks), encoding="utf-8")
+        (reports / "marks.csv").write_text("\n".join(marks), encoding="utf-8")
+        covenant = DECREE.read_bytes().replace(b"each_fault: 25", b"each_fault: %d" % each_fault)
+        units = [{"unit": unit, "title": unit, "post": "chuyen-mon"} for unit in ("a", name)]
+        try:
+            with undoing(undone):
+                bloc = cr.load(covenant, registrations={"covenant": "nghi-dinh-335", "units": units}, reports=reports)
+        except cr.CovenantError as error:
+            return None, error.diagnostics
+        return bloc.at("final")[name].values, bloc.warnings
+
+    RECENT_DEFINITIONS.clear()
+    return load_agency
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "cells",
+    [
+        {"task": "1.5,12,9,2,"},
+        {"task": "1.5,-12,9,2,1"},
+        {"task": "12,1.5,9,2,1"},  # 1.5 is a coefficient, but not a count
+        {"task": "1,5,12,9,2,1"},
+        {"task": '"1,5",1.200,9,2,1'},
+        {"task": "1000,1000000,9,2,1"},
+        {"mark": "12"},
+        {"mark": "2.1"},
+    ],
+)
+def test_an_odd_cell_and_a_plain_one_are_read_alike_in_either_order(cells, agency):
+    odd_alone = agency("odd", **cells)
+    plain_after_odd = agency("plain")
+    RECENT_DEFINITIONS.clear()
+
+    assert agency("plain") == plain_after_odd != odd_alone
+    assert agency("odd", **cells) == odd_alone
+    assert agency("odd", **cells) == odd_alone  # a fault is reported again
+
+
+@pytest.mark.slow
+def test_a_task_is_weighed_once_for_all_agencies_under_one_covenant(agency):
+    """At 1.5, nine done with two defects are 1.5 x (9 - 2 x 25 %), or 1.5 x (9 - 2 x 50 %)."""
+    with patch.object(bundlers, "task_counts", wraps=bundlers.task_counts) as weighed:
+        loads = [agency("b"), agency("c", each_fault=50), agency("d")]
+
+    assert [figures["work.good@t1"] for figures, _ in loads] == [12.75, 12, 12.75]
+    assert weighed.call_count == 2
+
+
+@pytest.mark.slow
+def test_a_replay_neither_takes_nor_leaves_a_parsed_number(agency):
+    load_today = partial(agency, "b", "1.5,12.000,9,2,1")
+    today = load_today()
+    replayed, _ = load_today(undone=["dot-may-group-thousands"])
+
+    assert replayed["work.assigned@t1"] == 18
+    assert [error.code for error in today[1]] == ["E160"]  # it may mean 12 or 12,000
+    assert load_today() == today
