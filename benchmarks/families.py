@@ -12,6 +12,7 @@ import polars as pl
 from attrs import evolve
 
 import covenant_rules as cr
+from benchmarks.scale_tables import PLACES
 from benchmarks.workloads import ROOT, SEED, revenue_bloc
 from covenant_rules.compiled.bloc import fill, registration_facts
 from covenant_rules.compiled.switches import Role, split_variable_name
@@ -38,7 +39,6 @@ FAMILIES = {
     "police": ("plugins/covenant-rules-police/example", None),
     "revenue": (revenue_bloc, None),
 }
-PLACES = ("An Biên", "Tân Hòa", "Vĩnh Thuận", "Mỹ Đức", "Định Hóa", "Kỳ Sơn", "Phú Thạnh")
 OF_ONE_UNIT = ("merged_from", "former_names")
 TRIAL_ROWS = 100
 

@@ -1,4 +1,4 @@
-"""The table and the chart of docs/benchmarks.md."""
+"""The tables of docs/benchmarks.md."""
 
 from __future__ import annotations
 
@@ -35,7 +35,9 @@ def tables(measurements: Sequence[Measurement]) -> str:
     others = [table_row(own[0]) for own in comparisons if not own[0].family]
     timings = [_timings_row(own) for own in _by_call(measurements, Timing)]
     parts = ((FAMILIES_HEADER, families), (HEADER, others), (TIMINGS_HEADER, timings))
-    return "\n\n".join("\n".join([header, *_without_repeats(rows)]) for header, rows in parts if rows)
+    return "\n\n".join(
+        "\n".join([header, *_without_repeats(rows)]) for header, rows in parts if rows
+    )
 
 
 def _without_repeats(rows: Sequence[str]) -> Iterator[str]:
@@ -63,8 +65,8 @@ def _timings_row(timings: Sequence[Timing]) -> str:
     longest = max(timings, key=attrgetter("seconds"))
     cells = (
         longest.call,
-        _duration(median(own.seconds for own in timings)),
-        _duration(longest.seconds) if longest.family else "",
+        format_duration(median(own.seconds for own in timings)),
+        format_duration(longest.seconds) if longest.family else "",
         longest.family,
     )
     return f"| {' | '.join(cells)} |"
@@ -76,10 +78,11 @@ def _families_row(comparisons: Sequence[Comparison]) -> str:
     rounds = zip(*(own.ratios for own in comparisons), strict=True)
     cells = (
         worst.call,
-        _duration(median(own.seconds for own in comparisons)),
+        format_duration(median(own.seconds for own in comparisons)),
         worst.peer,
-        _duration(median(own.peer_seconds for own in comparisons)),
-        f"**{median(own.ratio for own in comparisons):.2f} ×**" + _range([median(ratios) for ratios in rounds]),
+        format_duration(median(own.peer_seconds for own in comparisons)),
+        f"**{median(own.ratio for own in comparisons):.2f} ×**"
+        + format_range([median(ratios) for ratios in rounds]),
         f"{worst.ratio:.2f} ×",
         worst.family,
         "; ".join(differing) or EQUAL,
@@ -93,16 +96,17 @@ def table_row(comparison: Measurement) -> str:
         return _timings_row([comparison])
     cells = (
         f"{comparison.family}: {comparison.call}".removeprefix(": "),
-        _duration(comparison.seconds) + _memory(comparison),
+        format_duration(comparison.seconds) + _memory(comparison),
         comparison.peer,
-        _duration(comparison.peer_seconds),
-        f"{comparison.ratio:.2f} ×" + _range(comparison.ratios),
+        format_duration(comparison.peer_seconds),
+        f"{comparison.ratio:.2f} ×" + format_range(comparison.ratios),
         comparison.results,
     )
     return f"| {' | '.join(cells)} |"
 
 
-def _range(ratios: Sequence[float]) -> str:
+def format_range(ratios: Sequence[float]) -> str:
+    """Return the lowest and highest of several ratios, in brackets."""
     if len(ratios) <= 1:
         return ""
     return f" ({min(ratios):.2f} to {max(ratios):.2f})"
@@ -113,7 +117,7 @@ def _memory(measurement: Measurement) -> str:
     return "" if megabytes is None else f", {megabytes:,.0f} MB"
 
 
-def _duration(seconds: float) -> str:
+def format_duration(seconds: float) -> str:
     """Return a time with three digits, in the largest unit of which it has at least one."""
     for unit, length in UNITS.items():
         if seconds >= length:
@@ -152,35 +156,11 @@ def _python_build() -> str:
     return build
 
 
-def update_page(page: Path, section: str, measurements: Sequence[Measurement]) -> None:
+def update_page(page: Path, section: str, new_tables: str) -> None:
     """Replace the tables between the two comments that name *section*."""
     begin = f"<!-- {section}: begin -->"
     end = f"<!-- {section}: end -->"
     before, rest = page.read_text(encoding="utf-8").split(begin)
     _, after = rest.split(end)
-    parts = [begin, tables(measurements), describe_machine(), end]
+    parts = [begin, new_tables, describe_machine(), end]
     page.write_text(before + "\n\n".join(parts) + after, encoding="utf-8")
-
-
-def draw_chart(path: Path, measurements: Sequence[Measurement]) -> None:
-    """Draw each median ratio as a bar from 1, and each family as a dot."""
-    from matplotlib import rc_context  # noqa: PLC0415  (only --write needs it)
-    from matplotlib.figure import Figure  # noqa: PLC0415
-
-    calls = _by_call(measurements, Comparison)
-    figure = Figure(figsize=(10, 1 + 0.3 * len(calls)), layout="constrained")
-    axes = figure.subplots()
-    for row, own in enumerate(calls):
-        ratios = [comparison.ratio for comparison in own]
-        middle = median(ratios)
-        axes.barh(row, middle - 1, left=1, color="#2b7bba" if middle < 1 else "#e08a2e")
-        axes.plot(ratios, [row] * len(ratios), ".", color="#333333", markersize=4)
-    labels = [f"{own[0].call} ÷ {own[0].peer}".replace("`", "") for own in calls]
-    axes.set_yticks(range(len(labels)), labels, fontsize=8)
-    axes.set_ylim(len(labels), -1)
-    axes.set_xscale("log", base=2)
-    axes.xaxis.set_major_formatter("{x:g}")
-    axes.axvline(1, color="grey", linewidth=0.8)
-    axes.set_xlabel("our time ÷ theirs; left of 1 we are faster")
-    with rc_context({"svg.fonttype": "none", "svg.hashsalt": "benchmarks"}):
-        figure.savefig(path, metadata={"Date": None})

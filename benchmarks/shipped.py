@@ -9,7 +9,6 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import polars as pl
 
 import covenant_rules as cr
@@ -18,11 +17,9 @@ from benchmarks.peers.in_floats import DuckDBQuery, PolarsQuery
 from benchmarks.peers.translation import SQL, ZEN, translate
 from benchmarks.results import compare, numbered
 from benchmarks.timing import MAX_ROUNDS, Comparison, Timing, middle, rounds_for, scaled, time_once
-from benchmarks.workloads import SEED
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 
 COMMUNES = 3321
-LARGE = 30_000
 CALLS = 100
 ACCOUNTS = 3
 BLOC = 30
@@ -32,7 +29,7 @@ Work = Callable[[], object]
 Judge = Callable[[Any, Any], str]  # of our results and those of a peer
 
 
-def families(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
+def families(_: Path, scale: float) -> Iterator[Comparison | Timing]:
     """Every call on every family."""
     for name in FAMILIES:
         family = Family(name)
@@ -40,7 +37,7 @@ def families(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
         if find_spec("zen"):
             yield from _single_units(family, scale)
         yield from _without_peers(family, scale)
-        yield from _tables(family, folder, scale)
+        yield from _tables(family, scale)
     gc.unfreeze()
 
 
@@ -53,7 +50,10 @@ def criterion(_: Path, _scale: float) -> Iterator[Comparison]:
     rule = cr.Registry.discover().ready("police.clearance")
     count = 10 * CALLS  # at any scale, or the calls before `evaluate` compiles would weigh more
     rounds = [
-        [{"solved_cases": 500 + row % 367, "offences": 867 + row // 367} for row in range(first, first + count)]
+        [
+            {"solved_cases": 500 + row % 367, "offences": 867 + row // 367}
+            for row in range(first, first + count)
+        ]
         for first in range(0, count * MAX_ROUNDS, count)
     ]
 
@@ -66,7 +66,9 @@ def criterion(_: Path, _scale: float) -> Iterator[Comparison]:
     zen = scorers({}, {"total": "100 * solved_cases / offences >= 75 ? 30 : 0"})
     peers = {name: _in_turn(scorer, rounds) for name, scorer in zen.items()}
     call = "`evaluate` of one criterion"
-    yield from _beside(call, "", _in_turn(evaluate, rounds), peers, _compare_rows, len(rounds), count)
+    yield from _beside(
+        call, "", _in_turn(evaluate, rounds), peers, _compare_rows, len(rounds), count
+    )
 
 
 def _in_turn(score: Callable[[Sequence[dict]], object], rounds: Sequence[Sequence[dict]]) -> Work:
@@ -133,71 +135,22 @@ def _without_peers(family: Family, scale: float) -> Iterator[Timing]:
     yield Timing("the account of one unit", seconds / len(figures), family.name)
 
 
-def _tables(family: Family, folder: Path, scale: float) -> Iterator[Comparison]:
+def _tables(family: Family, scale: float) -> Iterator[Comparison]:
     sql = translate(family.formulas, SQL, {symbol.name: symbol.name for symbol in family.symbols})
     peers = [PolarsQuery(sql), PolarsQuery(sql, in_memory=True), DuckDBQuery(sql)]
     small = family.figures(scaled(COMMUNES, scale))
     for peer in peers:  # their threads start before they are timed
         peer.score(small.head(1))
-
-    def on_frame(
-        rules: cr.Bloc, frame: pl.DataFrame, kind: str, decimals: int | None, rounds: int
-    ) -> Iterator[Comparison]:
-        whole_rows = frame.drop_nulls().select("unit")  # the peers know no ranges
-
-        def judge(ours: object, theirs: pl.DataFrame) -> str:
-            tables = (
-                pl.DataFrame(scores).join(whole_rows, on="unit", how="semi")
-                for scores in (ours, theirs)
-            )
-            return compare(*tables, family.formulas, decimals)
-
-        call = f"`score`, frame of {len(frame):,}, {kind}"
-        ours = partial(cr.score, rules, frame, decimals=decimals)
-        theirs = {peer.name: partial(peer.score, frame) for peer in peers}
-        return _beside(call, family.name, ours, theirs, judge, rounds)
-
     rules = family.rules(small["unit"])
-    yield from on_frame(rules, small, "first call", DECIMALS, 1)
-    yield from on_frame(rules, small, "later calls", DECIMALS, rounds_for(scale))
-    large = family.figures(scaled(LARGE, scale))
-    rules = family.rules(large["unit"])
-    for frame, kind, decimals in (
-        (large, "later calls", DECIMALS),
-        (_with_gaps(large), "with gaps", DECIMALS),
-        (large, "exact contents", None),
-    ):
-        cr.score(rules, frame, decimals=decimals)  # the covenant keeps its plan
-        yield from on_frame(rules, frame, kind, decimals, 1)
+    ours = partial(cr.score, rules, small, decimals=DECIMALS)
+    theirs = {peer.name: partial(peer.score, small) for peer in peers}
 
-    source = folder / "figures.csv"
-    large.write_csv(source)
+    def judge(scores: object, peer_scores: pl.DataFrame) -> str:
+        return compare(pl.DataFrame(scores), peer_scores, family.formulas, DECIMALS)
 
-    def batch() -> Path:
-        return cr.batch(rules, source, folder / "scores.csv", decimals=DECIMALS).out
-
-    def by_peer(peer: PolarsQuery | DuckDBQuery) -> Path:
-        peer.batch(source, folder / f"{peer.name}.csv", large.schema)
-        return folder / f"{peer.name}.csv"
-
-    def judge_files(*paths: Path) -> str:
-        tables = (pl.read_csv(path, infer_schema=False) for path in paths)
-        return compare(*tables, family.formulas, DECIMALS)
-
-    theirs = {peer.name: partial(by_peer, peer) for peer in peers}
-    yield from _beside(
-        f"`batch`, CSV of {len(large):,}", family.name, batch, theirs, judge_files, 1
-    )
-
-
-def _with_gaps(frame: pl.DataFrame) -> pl.DataFrame:
-    """Return *frame* with one figure missing in every tenth row."""
-    figures = frame.columns[1:]
-    gaps = np.random.default_rng(SEED).integers(0, 10 * len(figures), len(frame))
-    return frame.with_columns(
-        pl.when(pl.Series(gaps != number)).then(name).alias(name)
-        for number, name in enumerate(figures)
-    )
+    for kind, rounds in (("first call", 1), ("later calls", rounds_for(scale))):
+        call = f"`score`, frame of {len(small):,}, {kind}"
+        yield from _beside(call, family.name, ours, theirs, judge, rounds)
 
 
 def _beside(

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import duckdb
 import polars as pl
 
@@ -24,10 +22,6 @@ class PolarsQuery:
     def score(self, frame: pl.DataFrame) -> pl.DataFrame:
         """Return the scores of a frame."""
         return self._scores(frame.lazy()).collect(engine=self._engine)
-
-    def batch(self, source: Path, target: Path, schema: pl.Schema) -> None:
-        """Score one CSV file into another."""
-        self._scores(pl.scan_csv(source, schema=schema)).sink_csv(target, engine=self._engine)
 
     def _scores(self, rows: pl.LazyFrame) -> pl.LazyFrame:
         for stage in self._stages:
@@ -53,16 +47,6 @@ class DuckDBQuery:
         """Return the scores of a frame."""
         self._connection.register("figures", frame.to_arrow())
         return self._connection.sql(self._query).pl()
-
-    def batch(self, source: Path, target: Path, schema: pl.Schema) -> None:
-        """Score one CSV file into another."""
-        kinds = {pl.String: "varchar", pl.Int64: "bigint", pl.Float64: "double"}
-        columns = {name: kinds[kind.base_type()] for name, kind in schema.items()}
-        rows = self._connection.read_csv(
-            str(source), header=True, columns=columns, auto_detect=False
-        )
-        self._connection.unregister("figures")
-        rows.query("figures", self._query).write_csv(str(target))
 
 
 def _named(expressions: dict[str, str]) -> str:

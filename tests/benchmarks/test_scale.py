@@ -1,0 +1,73 @@
+"""The benchmark of large tables: its sides agree, misrounded totals are counted, and it writes its page."""
+
+import polars as pl
+import pytest
+from attrs import evolve
+from benchmarks import scale
+from benchmarks.scale_report import Result, tables
+from benchmarks.scale_sides import DUCKDB, OURS, POLARS, Usage, run, write_table
+from benchmarks.scale_tables import Job, as_exported, draw_table
+
+pytestmark = pytest.mark.slow
+SMALL_JOBS = list(dict.fromkeys(evolve(job, rows=60) for job in scale.JOBS))
+
+
+@pytest.mark.parametrize("job", SMALL_JOBS, ids=lambda job: job.title)
+def test_all_sides_agree_with_fractions(job, tmp_path):
+    clean = draw_table(job)
+    table = as_exported(clean, job) if job.is_dirty else clean
+    path = write_table(job, table, tmp_path)
+    complete = clean.join(table.drop_nulls(), on="unit", how="semi")
+
+    totals = {side: run(side, job, path, wants_totals=True)[1] for side in (OURS, DUCKDB, POLARS)}
+
+    assert scale.count_misrounded(job, complete, totals) == {OURS: 0, DUCKDB: 0, POLARS: 0}
+    assert (len(complete) < job.rows) == job.is_dirty
+
+
+def count(ours, theirs):
+    """Judge the last of 300 units, beyond those that are always checked. Each has 5 + 5 x 1/8 = 5.625 points."""
+    rows = pl.select(unit=pl.int_range(300), c0_value=0, c1_value=1, c1_whole=8)
+    totals = {
+        side: rows.select("unit", total=pl.Series([563] * 299 + [last])).reverse()
+        for side, last in {OURS: ours, POLARS: theirs}.items()
+    }
+    return scale.count_misrounded(Job("warm-up", 300), rows, totals)
+
+
+def test_a_peers_total_that_is_a_hundredth_off_is_counted():
+    assert count(563, 562) == {OURS: 0, POLARS: 1}
+
+
+@pytest.mark.parametrize(("ours", "theirs", "culprit"), [(562, 563, OURS), (563, 561, POLARS), (563, None, POLARS)])
+def test_any_other_difference_stops_the_run(ours, theirs, culprit):
+    with pytest.raises(ValueError, match=culprit):
+        count(ours, theirs)
+
+
+def test_the_tables_compare_round_with_round():
+    sides = {
+        OURS: Result([Usage(8, 4, 100), Usage(2, 1, 900), Usage(4, 2, 900)], 0),
+        DUCKDB: Result([Usage(8, 8, 200)] * 3, 7),
+        POLARS: Result([Usage(2, 4, 50)] * 3, 3),
+    }
+
+    lines = tables({Job("money", 1000): sides}).splitlines()
+
+    assert lines[2].endswith("| 4 s | 2 s | 0.50 × (0.25 to 1.00) | 0.25 × | 2.00 × (1.00 to 4.00) | 0.50 × |  |")
+    assert lines[-1] == "| money | 1,000 | 100 MB | 200 MB | 50 MB | 7 | 3 |  |"
+
+
+def test_the_command_writes_the_page_and_the_plot(tmp_path, monkeypatch):
+    for package in ("zen", "matplotlib"):
+        pytest.importorskip(package, reason="the group `bench` is optional")
+    page = tmp_path / "benchmarks.md"
+    page.write_bytes(scale.PAGE.read_bytes())
+    monkeypatch.setattr(scale, "PAGE", page)
+    monkeypatch.setattr(scale, "JOBS", [Job("money", 70)])
+    monkeypatch.setattr(scale, "PLOTTED", ["money"])
+
+    scale.main(["--write"])
+
+    assert page.read_text(encoding="utf-8").count("| money | 70 |") == 2
+    assert "zen-engine" in (tmp_path / "scale.svg").read_text(encoding="utf-8")
