@@ -78,7 +78,7 @@ def test_the_covenant_to_sign_does_not_say_that_points_wait_for_it():
     signed = cr.papers(cr.score(load(when_missing="zero")), language="vi")["giao-uoc.docx"]
 
     assert "Số liệu thiếu" in prose(signed)
-    assert "chờ bổ sung" not in prose(signed)
+    assert "chờ" not in prose(signed)
 
 
 @pytest.mark.slow
