@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import lru_cache
 
-from covenant_rules.formula.bounds import as_bounds, as_interval, bounds_of_operator, is_exact
+from covenant_rules.formula.bounds import bounds_of_operator, is_exact
 from covenant_rules.formula.direction import (
     FALLING,
     RISING,
@@ -23,7 +23,7 @@ from covenant_rules.formula.direction import (
     direction_in_argument,
     tight_ranges,
 )
-from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.interval import Interval, as_bounds, as_interval
 from covenant_rules.formula.rationals import Bounds, Pair
 from covenant_rules.formula.table import Table, rows_allowing
 from covenant_rules.formula.tree import Apply, Calculation, Op, Symbol

@@ -163,3 +163,41 @@ def rounded(pairs: Sequence[Pair], rounding: tuple[int, RoundingMode]) -> Pair:
     top = round_quotient(numerator * scale, denominator, mode)
     common = gcd(top, scale)
     return top // common, scale // common
+
+
+def may_be_negative(bounds: Bounds) -> bool:
+    """Say whether some number of *bounds* is below zero."""
+    (low_top, _), _ = bounds
+    return low_top < 0
+
+
+def product(left: Bounds, right: Bounds) -> Bounds:
+    """Return the bounds of all products; zero times an open end is zero."""
+    if may_be_negative(left) or may_be_negative(right):
+        return around([_times(one, other) for one in left for other in right])
+    left_low, left_high = left
+    right_low, right_high = right
+    return _times(left_low, right_low), _times(left_high, right_high)
+
+
+def _times(left: Pair, right: Pair) -> Pair:
+    left_top, left_bottom = left
+    right_top, right_bottom = right
+    top = left_top * right_top
+    if not top:
+        return ZERO
+    bottom = left_bottom * right_bottom
+    common = gcd(top, bottom)
+    return top // common, bottom // common
+
+
+def around(ends: Sequence[Pair]) -> Bounds:
+    """Return the least and the greatest of *ends*."""
+    low = ends[0]
+    high = ends[0]
+    for end in ends:
+        if is_less(end, low):
+            low = end
+        elif is_less(high, end):
+            high = end
+    return low, high
