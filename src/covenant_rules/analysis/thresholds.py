@@ -28,13 +28,13 @@ def as_choices(table: Table, value: Node, moved: Mapping[Fraction, Node]) -> Nod
     # A table without `otherwise` is proved to be complete: what reaches its last row is in it.
     points: Node = tree.constant(rows.pop().points if table.otherwise is None else table.otherwise)
     for row in reversed(rows):
-        points = tree.when(
-            _is_inside(row.bands[0], value, moved), tree.constant(row.points), points
-        )
+        is_inside = tree.all_of(*band_conditions(row.bands[0], value, moved))
+        points = tree.when(is_inside, tree.constant(row.points), points)
     return points
 
 
-def _is_inside(band: Band, value: Node, moved: Mapping[Fraction, Node]) -> Node:
+def band_conditions(band: Band, value: Node, moved: Mapping[Fraction, Node]) -> list[Node]:
+    """Return a comparison of *value* with each end of *band*; *moved* has the formulas that replace some ends."""
     conditions = []
     if band.low is not None:
         low = moved.get(band.low, tree.constant(band.low))
@@ -42,7 +42,7 @@ def _is_inside(band: Band, value: Node, moved: Mapping[Fraction, Node]) -> Node:
     if band.high is not None:
         high = moved.get(band.high, tree.constant(band.high))
         conditions.append(tree.apply(Op.AT_LEAST if band.with_high else Op.MORE, high, value))
-    return tree.all_of(*conditions)
+    return conditions
 
 
 def first_bad_move(

@@ -17,14 +17,12 @@ from typing import Annotated
 from attrs import evolve, frozen
 from cyclopts import Parameter
 
-from covenant_rules.cli.blocs import installed_rules, scorable_bloc
+from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.disk import Backups
 from covenant_rules.files.links.movements import began_before
-from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.office import find_office_file, read_office
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.backups import write_document
@@ -157,11 +155,8 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
 
 def _load(folder: Path, language: Language, reports: Path | None = None) -> Bloc:
     """Load the bloc-year in *folder*, with these *reports* if given, and show its warnings."""
-    files = Files.of(folder, reports=reports)
-    hashes = FileHashes.of(files)
-    bloc = scorable_bloc(inspect_files(files, installed_rules(), wants_advice=False), language)
-    hashes.check()
-    return bloc
+    with opened(Files.of(folder, reports=reports), language=language) as bloc:
+        return bloc
 
 
 @frozen

@@ -29,8 +29,8 @@ from covenant_rules.files.year_files import (
     is_workbook,
 )
 from covenant_rules.files.year_parts import scorecard_files
+from covenant_rules.model.values import python_values
 from covenant_rules.office.backups import write_keeping_old
-from covenant_rules.office.covenant_xlsx.cell_syntax import to_plain_values
 from covenant_rules.output.atomic_write import create_atomically
 from covenant_rules.rules.ready import Kind
 from covenant_rules.rules.registry import Registry
@@ -102,7 +102,7 @@ def _workbook_of(bloc: Bloc, files: Files, registry: Registry, language: Languag
     from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
 
     parts = {
-        name: to_plain_values(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
+        name: python_values(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
         for name, text in bloc.texts.items()
     }
     if AWARDS in parts:

@@ -7,7 +7,7 @@ a rule. The covenant has not been checked yet, so whatever is faulty is passed o
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from datetime import date
 from fractions import Fraction
@@ -18,6 +18,7 @@ from attrs import astuple, evolve, has
 from covenant_rules import model
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiler.covenant.nesting import scored_criteria
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 from covenant_rules.formula.quantity import (
     ANY,
@@ -78,7 +79,8 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
     criteria: dict[str, model.Criterion] = {}
     added: dict[str, model.Measure] = {}
     for content in covenant.contents:
-        for criterion in _scored(content.criteria):
+        for nested in scored_criteria(content, path=()):
+            criterion = nested.shape
             own_id = key_text(criterion.id)
             criteria[own_id] = _resolve_like(criterion, criteria)
             for name, quantity in _named_figures(criteria[own_id], declared, registry):
@@ -113,15 +115,6 @@ def _lacks_a_letter(name: str, other: str) -> bool:
             if name == other[:position] + other[position + 1 :]:
                 return True
     return False
-
-
-def _scored(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:
-    """Yield the criteria, with those under a heading in its place."""
-    for criterion in criteria:
-        if criterion.criteria is None:
-            yield criterion
-        else:
-            yield from _scored(criterion.criteria)
 
 
 def _resolve_like(

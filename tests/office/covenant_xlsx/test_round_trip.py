@@ -15,7 +15,7 @@ from tests.support.years import core
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
-from covenant_rules.office.covenant_xlsx.cell_syntax import to_plain_values
+from covenant_rules.model.values import python_values
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry
 
@@ -41,7 +41,7 @@ def there_and_back(texts, registry, folder, language="vi"):
     for place in ("yaml", "workbook", "again"):
         (folder / place).mkdir(exist_ok=True)
         if place == "workbook":
-            parts = {name: to_plain_values(parse_yaml(text, name).value) for name, text in texts.items()}
+            parts = {name: python_values(parse_yaml(text, name).value) for name, text in texts.items()}
             (folder / place / "covenant.xlsx").write_bytes(bloc_workbook(parts, registry, language))
         else:
             for name, text in texts.items():

@@ -9,7 +9,7 @@ from tests.office.rule_text.drawn_rules import CORE
 
 import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.office.covenant_xlsx.cell_syntax import to_plain_values
+from covenant_rules.model.values import python_values
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 
 
@@ -66,5 +66,5 @@ class Workbook:
 
     def refresh(self, language="vi"):
         texts = self.load().texts.items()
-        parts = {name: to_plain_values(parse_yaml(text, name).value) for name, text in texts}
+        parts = {name: python_values(parse_yaml(text, name).value) for name, text in texts}
         self.path.write_bytes(bloc_workbook(parts, CORE, language))

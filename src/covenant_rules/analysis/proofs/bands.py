@@ -6,15 +6,14 @@ A *cluster* is a group of figures that are tied together.
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Sequence
 from fractions import Fraction
 
 from covenant_rules.analysis.proofs.extremes import DOWN, UP, Extremes
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
-from covenant_rules.formula import tree
+from covenant_rules.analysis.thresholds import band_conditions
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
-from covenant_rules.formula.tree import Constant, Node, Op
+from covenant_rules.formula.tree import Node
 
 FREED_CLUSTERS = 4  # around the move that jumps over a band
 
@@ -39,7 +38,7 @@ def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFi
         between = _between(node, band, extremes, least.figures, greatest.figures)
         if between is not None:
             return between
-    return extremes.solve(node, *_in_band(node, band))
+    return extremes.solve(node, *band_conditions(band, node, moved={}))
 
 
 def _between(
@@ -69,15 +68,4 @@ def _between(
         return figures
     # That move jumped over the band, so the solver may change the few clusters around it.
     near = clusters[max(0, moves - FREED_CLUSTERS) : moves + 1]
-    return space.solve_near(figures, near, *_in_band(node, band))
-
-
-def _in_band(node: Node, band: Band) -> Sequence[Node]:
-    conditions = []
-    if band.low is not None:
-        comparison = Op.AT_LEAST if band.with_low else Op.MORE
-        conditions.append(tree.apply(comparison, node, Constant(band.low)))
-    if band.high is not None:
-        comparison = Op.AT_LEAST if band.with_high else Op.MORE
-        conditions.append(tree.apply(comparison, Constant(band.high), node))
-    return conditions
+    return space.solve_near(figures, near, *band_conditions(band, node, moved={}))

@@ -15,7 +15,7 @@ from attrs import evolve
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.tabular.values import canonical_number
-from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.model.values import python_values
 from covenant_rules.office.covenant_xlsx import exclusions
 from covenant_rules.office.covenant_xlsx.cell_words import (
     CORRECTS,
@@ -33,7 +33,7 @@ from covenant_rules.text.language import id_of, word
 __all__ = [
     "BY_UNIT", "CORRECTS", "LISTED", "NAMES", "UNKNOWN_WORD", "WRITTEN_TWICE", "cell_text", "cell_value",
     "choice_words", "correction_in_words", "facts_from_lines", "facts_in_lines", "flatten_award_settings",
-    "ids_to_words", "rename_values", "to_plain_values", "unit_lines", "words_to_ids",
+    "ids_to_words", "rename_values", "unit_lines", "words_to_ids",
 ]  # fmt: skip
 
 WRITTEN_TWICE = "E113"
@@ -54,15 +54,6 @@ _LINE = re.compile(r"(.+?)\s*:\s*(.+)")  # `each: 0,5`
 _TABLE_LINE = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")
 _UNQUOTED_LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")  # in `{is: >= 85}`
 _YAML_STARTS = ("{", "[", '"', "'")
-
-
-def to_plain_values(value: Plain) -> Any:
-    """Return parsed YAML as mappings, lists and text, without the places of its values."""
-    if isinstance(value, Scalar):
-        return None if value.is_null else value.text
-    if isinstance(value, list):
-        return [to_plain_values(inner) for inner in value]
-    return {key: to_plain_values(inner) for key, inner in value.items()}
 
 
 def cell_text(value: object, key: str = "") -> str:
@@ -175,7 +166,7 @@ def _parse_inline_yaml(text: str, at: Span) -> Any:
     with_quotes = _UNQUOTED_LIMIT.sub(r'\1"\2"', text)
     for attempt in (text, with_quotes):
         try:
-            return to_plain_values(parse_yaml(attempt, at.file).value)
+            return python_values(parse_yaml(attempt, at.file).value)
         except SpecError as error:
             problems = error.diagnostics
     raise SpecError([evolve(problem, span=at, related=()) for problem in problems])

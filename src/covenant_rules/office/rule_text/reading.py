@@ -13,6 +13,7 @@ from typing import Any
 
 from attrs import frozen
 
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.table import Band
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
 from covenant_rules.office.rule_text.reading_forms import (
@@ -195,7 +196,7 @@ class _Printer:
         title = quotable_title(self.measures[measure].get("title"))
         is_criterion_title = title == quotable_title(self.criterion.get("title"))
         if is_criterion_title and is_entered:
-            return rule[0].upper() + rule[1:]
+            return upper_first(rule)
         if is_criterion_title and len(title) > MAX_REPEATED_TITLE:
             return self.say("ask_title", rest=rule)
         return self.say("ask", name=f"“{title}”", rest=rule)

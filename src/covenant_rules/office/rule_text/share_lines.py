@@ -13,6 +13,7 @@ from typing import Any
 
 from attrs import evolve
 
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text import vocabulary as words
@@ -210,7 +211,7 @@ def _counted_share(
 
     def declare(name: str) -> str:
         meaning = definitions.get(name, name)
-        return writer.declare("", meaning[:1].upper() + meaning[1:], RESULT)
+        return writer.declare("", upper_first(meaning), RESULT)
 
     whole = declare(share.whole)
     weights = {declare(name): points for name, points in share.parts}

@@ -12,6 +12,7 @@ from typing import Any
 
 from attrs import define, field, frozen
 
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.office.rule_text.naming import name_of
@@ -249,7 +250,7 @@ def case_title(clause: Clause, lead: str = "") -> str:
     if each := search_pattern(_EACH_FIRST, with_lead):  # “mỗi vụ …” (each case) becomes “Số vụ …”
         return f"Số {with_lead[each.end() :].replace(': ', ' ', 1)}"
     if search_pattern(EACH, case):  # a later `each` already says what is counted
-        return with_lead[0].upper() + with_lead[1:]
+        return upper_first(with_lead)
     return f"{lead}: số lần {case}" if lead else f"Số lần {case}"
 
 
