@@ -182,7 +182,8 @@ class AmountWords(ConditionWords):
         for noun in sorted(nouns):
             if all(f"{self._thing(count)} ".startswith(f"{noun} ") for count in counts):
                 return noun
-        are_cases = all(counts_cases(self.names[count], self.language) for count in counts)
+        titles = [self.names[count] for count in counts if isinstance(count, Symbol)]
+        are_cases = all(counts_cases(title, self.language) for title in titles)
         return self._say("case" if are_cases else "unit")
 
     def _step(self, each: Each, noun: str) -> str:
