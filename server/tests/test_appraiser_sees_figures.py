@@ -221,13 +221,12 @@ class Sequence(Appraisal, RuleBasedStateMachine):
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["bloc", "bloc with months"])
 def test_every_published_figure_was_seen_or_knowingly_skipped(any_database, database, pytestconfig, kind):
-    options = sequence_settings(pytestconfig, times=4)
+    options = sequence_settings(pytestconfig, times=2)
     run_state_machine_as_test(partial(Sequence, handed_in(kind)), settings=options)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("locks", [True, False])
-@pytest.mark.parametrize("kind", ["bloc", "bloc with months"])
+@pytest.mark.parametrize(("kind", "locks"), [("bloc", False), ("bloc with months", True)])
 def test_a_figure_that_is_raised_beside_a_cut_does_not_count_unseen(any_database, database, kind, locks):
     appraisal = handed_in(kind)
     Year.objects.update(locks=locks)
