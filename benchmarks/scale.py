@@ -41,8 +41,8 @@ PLOTTED = ("officials", "money")
 JOBS = (
     *(Job(covenant, rows) for covenant in PLOTTED for rows in SIZES),
     Job("rates", MILLION),
-    Job("officials", MILLION, "CSV"),
-    Job("officials", MILLION, "Parquet"),
+    Job("officials", MILLION // 2, "CSV"),
+    Job("officials", MILLION // 2, "Parquet"),
     Job("officials", SMALL, is_dirty=True),
     Job("money", SMALL, is_dirty=True),
     Job("officials", SMALL, decimals=None),
@@ -125,7 +125,8 @@ def main(arguments: Sequence[str] | None = None) -> None:
     results = {}
     for job in dict.fromkeys(jobs):
         print(f"{job.title}: {job.rows:,} rows", file=sys.stderr)  # noqa: T201
-        results[job] = measure(job, 1 if options.small else ROUNDS)
+        rounds = 1 if options.small or job.rows > MILLION else ROUNDS
+        results[job] = measure(job, rounds)
     print(tables(results), report.describe_machine(), sep="\n\n")  # noqa: T201
     if options.write:
         report.update_page(PAGE, "scale", f"{IMAGE}\n\n{tables(results)}")
