@@ -24,6 +24,7 @@ SENTENCE = "Hỏi “Khách du lịch (lượt)”, cộng lại: không tính �
 
 
 def load(criteria=(PLAN, FLAGS), rows=ROWS, **terms):
+    terms.setdefault("measures", {"flags": model.Measure("Flags", "count", low=0, high=99)})
     return cr.load(cr.covenant_of("Covenant", criteria, edition="2026", source="Rules", **terms), reports=rows)
 
 
@@ -90,6 +91,18 @@ def test_reported_per_cents_are_not_added():
         r"Flags: .*2 units range from 3\s?% to 12\s?%. Left blank",
         summary(cr.score(load(rows=rows, measures=measures))),
     )
+
+
+@pytest.mark.slow
+def test_an_undeclared_figure_is_averaged_with_a_warning_since_it_may_be_per_head(caplog):
+    assert "7.5. Left blank" in report(cr.score(load(measures={})))
+    assert "merge" in caplog.text
+
+
+def test_no_form_offers_to_state_its_points():
+    keys = {row.key for page in cr.questions(load(), "a") for row in page.rows}
+
+    assert keys & {"points:plan", "points:flags"} == {"points:plan"}
 
 
 def test_a_copy_asks_for_its_own_figure_and_both_last_into_next_year():

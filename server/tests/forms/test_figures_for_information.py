@@ -55,3 +55,10 @@ def test_it_keeps_its_measure_when_its_page_is_saved_again(database):
     head.change("setup/criteria/3", {"title": "Thu hồi sau thanh tra"})
 
     assert measures(bloc) == before
+
+
+def test_the_review_before_handing_in_shows_the_blank(database):
+    _, bloc = open_bloc()
+    clerk = account("xa-a", (bloc.year, "unit", "xa-a")).at(bloc.round)
+
+    assert "Tiền thu hồi (triệu đồng) —" in clerk.get("units/xa-a/review").text

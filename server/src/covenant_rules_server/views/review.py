@@ -41,11 +41,17 @@ def review(request: Request, unit: str) -> HttpResponse:
     questions = questionnaire(snapshot, unit).by_key
     own_gaps = [key for key in missing if questions[key].juror is None]  # a juror answers the others
     gaps_by_period = Counter(map(period_of, own_gaps))
+    # A blank figure for information is no gap, so it is shown among the answers. Its line reads nothing.
+    unscored = {name for line in snapshot.rules.bloc.covenant.lines if not line.roles for name in line.measures}
+    optional = {key for key in questions if key.partition("@")[0] in unscored}
     context = {
         "unit": unit,
         "title": snapshot.rules.titles[unit],
         "version": snapshot.version,
-        "answers": [(step, [row for row in step.rows if row.answer.value or row.files]) for step in steps],
+        "answers": [
+            (step, [row for row in step.rows if row.answer.value or row.files or row.question.key in optional])
+            for step in steps
+        ],
         "gaps": [(step, gaps) for step in steps if (gaps := [row for row in step.rows if row.is_own_gap])],
         # The months or quarters that have rounds of their own, with how many figures each lacks.
         "months": [(month, count) for month in request.round.parts.all() if (count := gaps_by_period[month.period])],

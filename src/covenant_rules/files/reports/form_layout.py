@@ -40,6 +40,7 @@ from covenant_rules.compiled.covenant import (
 from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiled.titles import states_points
+from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
@@ -695,7 +696,7 @@ class _UnitForm:
             case Kind.WAIVER:
                 return [line.id for line in lines if line.effect in (Effect.PENALTY, Effect.VETO)]
             case Kind.POINTS:
-                return list(nodes)
+                return [name for name, node in nodes.items() if not is_for_information(node)]
             case Kind.INVALID:
                 # A figure can be rejected only if each of its lines says what happens then.
                 not_rejectable = {
