@@ -8,11 +8,13 @@ which numpy runs over columns, with the very same points. Start at `batch.py`, w
 3. `tables.py` picks the stage and gives each unit one row, for which `pivot.py` turns a long table into a wide one.
 4. `scorer.py` takes a chunk of rows at a time. `cells.py` reads its numbers, and `unit_registry.py` adds what the units
    registered. `checks.py` finds contradictions, `gaps.py` empty cells, and `plausibility.py` unlikely figures.
+   `given_points.py` checks stated points and self-scores, and `leaders.py` finds the best computed figure of a bloc.
 5. `plan.py` makes the program, and `program.py` runs it on the inputs from `row_group.py` and `aggregates.py`.
 6. `layout.py` chooses the columns of the scores, `results.py` writes their numbers, and `ranking.py` ranks.
 
 A table that columns cannot score raises `NotPlainError`. `by_unit.py` then gives it to the *readers of a folder*,
 the slower code by which `load` reads reports. `spark.py` scores on a cluster.
+`like_folder.py` gives a large table the names and warnings that a small one gets from those readers.
 
 - A *wide table* has a column for each measure. A *long table* has a row for each unit and `measure`, with its `value`.
 - `ROW` numbers the rows of all files through, from 0, and `POSITION` those of a chunk.

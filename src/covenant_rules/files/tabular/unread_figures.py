@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from contextlib import suppress
+from itertools import pairwise
 
 from covenant_rules.files.tabular.grid import BadCell, cell_text
 from covenant_rules.files.tabular.headers import is_figure
@@ -28,19 +29,14 @@ def holds_figures(row: Sequence[object], vocabulary: Vocabulary) -> bool:
 
     What follows a label of a letterhead, such as `Mẫu số` (form no.), does not count.
     """
-    previous = ""
-    for value in row:
-        text = cell_text(value)
-        if not text:
-            continue
-        if isinstance(value, BadCell):
-            return True
-        if _is_value(text, vocabulary) and not _LETTERHEAD_FIELD.fullmatch(
-            fold_for_search(previous)
-        ):
-            return True
-        previous = text
-    return False
+    texts = [text for value in row if (text := cell_text(value))]
+    if any(isinstance(value, BadCell) and cell_text(value) for value in row):
+        return True
+    # From the right, where the figures mostly stand: words are slow to rule out.
+    return any(
+        _is_value(text, vocabulary) and not _LETTERHEAD_FIELD.fullmatch(fold_for_search(previous))
+        for text, previous in pairwise([*reversed(texts), ""])
+    )
 
 
 def _is_value(text: str, vocabulary: Vocabulary) -> bool:
