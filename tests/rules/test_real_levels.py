@@ -269,12 +269,12 @@ FIGURES |= dict(zip("{figures}", map(FIGURES.get, {kinds.split()})))"""
 
 @pytest.mark.slow
 def test_a_guess_beside_many_ranks_is_not_trusted_for_its_samples():
-    before = """FIGURES |= dict.fromkeys("abcde", Level)
+    before = """FIGURES |= dict.fromkeys("abcde", Annotated[Grade, Quantity("level", names=NAMES)])
 FIGURES |= dict.fromkeys(["part", "whole"], Annotated[int, Quantity("count", low=0, high=1000)])"""
-    body = """if a == "kém" or b == "kém" or not 1.05 * whole <= part < 1.1 * whole:
+    body = """if (a is Grade.GOOD and b is Grade.GOOD) or not 1.061 * whole <= part < 1.067 * whole:
     return 0
-return 10 * collections.Counter((a, b))["tốt"] + c + d + e"""
+return 10 * (Grade.POOR in {a, b}) + c + d + e"""
 
     _, rule = declared(body, "a b c d e part whole", before=before)
 
-    assert rule.points("tốt", "tốt", "kém", "khá", "tốt", 213, 200) == 20 + 0 + 1 + 2
+    assert rule.points("kém", "khá", "kém", "khá", "tốt", 213, 200) == 10 + 0 + 1 + 2
