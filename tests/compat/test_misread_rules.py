@@ -184,7 +184,7 @@ def test_a_year_with_levels_inside_a_band_verifies_and_its_plugin_is_not_blamed(
 
 @pytest.mark.slow
 def test_that_year_verifies_beside_a_refused_rule(install):
-    """The sector is then loaded as before 0.15.0, but a rule that 0.15.0 read rightly must keep that reading."""
+    """The sector is then loaded anew, and a rule that 0.15.0 read rightly must keep that reading."""
     source = (HERE / "plans.py.txt").read_text(encoding="utf-8").replace("api=1", "api=1, lazy=True")
     install("plans", source.replace("@hookimpl\n", DAY_RULE.replace("quarters", "plans")))
 

@@ -23,9 +23,10 @@ from covenant_rules.rules.rule import Origin, Rule, fingerprint_of
 from covenant_rules.rules.sector import LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.semantics import REAL_VALUES, undoing
+from covenant_rules.text.semantics import PROVED_GUESSES, REAL_VALUES, undoing
 
 MISREAD = "W344"
+FIRST_WITH_REAL_VALUES = 15  # a version of the semantics
 # A plugin that is not allowed, not alone, or whose import or hook failed, is not asked again.
 NOT_OF_RULES = ("P141", "P142", "P143", "P144", "P145", "P146", "P147", "P148")
 
@@ -37,7 +38,8 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
     their records, such a rule gets its faulty formula back, with a warning that names the later correction. A formula
     counts only if the installed function still gives it, so a record cannot bring its own.
     """
-    corrections = rule_corrections_since(int(record.parts.get("semantics", 1)))
+    semantics = int(record.parts.get("semantics", 1))
+    corrections = rule_corrections_since(semantics)
     if not corrections:  # rules are still read as in that release
         return registry, []
     recorded: dict[str, str] = record.parts["rules"]
@@ -54,7 +56,7 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
         former_sector = None
         # The record uses this sector, and some rule of it is read otherwise or refused today.
         if fingerprints and (rules_that_differ or not _loads_all_rules(plugin)):
-            former_sector = _former_sector(plugin, fingerprints.values())
+            former_sector = _former_sector(plugin, fingerprints.values(), semantics)
         if former_sector is None:
             plugins.append(plugin)
             continue
@@ -108,25 +110,29 @@ def _loads_all_rules(plugin: Plugin) -> bool:
         return False
 
 
-def _former_sector(plugin: Plugin, recorded: Collection[str]) -> LoadedSector | None:
+def _former_sector(
+    plugin: Plugin, recorded: Collection[str], semantics: int
+) -> LoadedSector | None:
     """Return the sector of *plugin* as the release read it that *recorded* these fingerprints, or else None."""
     sector = plugin.outcome.sector
     if sector is None or not _loads_all_rules(plugin):
-        return _loaded_with_former_readings(plugin, recorded)
+        return _loaded_with_former_readings(plugin, recorded, semantics)
     # The sector loads today, so only the readings of its rules need to be exchanged.
     editions = {name: _as_recorded(rule, recorded) for name, rule in sector.editions.items()}
     rules = {name: editions[f"{name}@{rule.edition}"] for name, rule in sector.rules.items()}
     return evolve(sector, rules=FrozenDict(rules), editions=FrozenDict(editions))
 
 
-def _loaded_with_former_readings(plugin: Plugin, recorded: Collection[str]) -> LoadedSector | None:
+def _loaded_with_former_readings(
+    plugin: Plugin, recorded: Collection[str], semantics: int
+) -> LoadedSector | None:
     """Load a sector that is refused today once more, with former readings; None if it does not load even so."""
     declared = _declared_sector(plugin)
     if declared is None:
         return None
     # A draft is a rule that is declared but not read yet. Each gets a reader that also knows the former readings.
     drafts = [
-        evolve(draft, read=partial(_read_as_then, draft.read, recorded))
+        evolve(draft, read=partial(_read_as_then, draft.read, recorded, semantics))
         for draft in declared.drafts
     ]
     # A sector is frozen, and `evolve` would leave out all that was declared on it. So a copy is changed by force.
@@ -139,10 +145,14 @@ def _loaded_with_former_readings(plugin: Plugin, recorded: Collection[str]) -> L
 
 
 def _read_as_then(
-    read_rule: Callable[..., Rule], recorded: Collection[str], rule_id: str, origin: Origin
+    read_rule: Callable[..., Rule],
+    recorded: Collection[str],
+    semantics: int,
+    rule_id: str,
+    origin: Origin,
 ) -> Rule:
     """Return the rule that *read_rule* makes of its former reading; each release that misread rules guessed levels."""
-    with undoing([REAL_VALUES]):
+    with undoing([REAL_VALUES if semantics < FIRST_WITH_REAL_VALUES else PROVED_GUESSES]):
         return read_rule(rule_id, origin=origin, reader=partial(_best_reading, recorded=recorded))
 
 
