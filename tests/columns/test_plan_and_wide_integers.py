@@ -74,6 +74,14 @@ def test_a_tie_at_half_goes_away_from_zero():
     assert [3, -3, 2, -3] == run(node, a=[5, -5, 12, -13], b=[2, 2, 5, 5])
 
 
+@pytest.mark.parametrize("mode", RoundingMode)
+def test_a_value_that_can_be_only_just_below_zero_is_rounded_like_any_other(mode):
+    for low in (-4, -5, -9, -10):
+        tenths = tree.multiply(Symbol("a", Quantity("number", low, 30)), tree.constant(Fraction(1, 10)))
+        expected = [round_exact(Fraction(a, 10), 0, mode) for a in range(low, 31)]
+        assert run(tree.rounded(tenths, 0, mode), a=range(low, 31)) == expected
+
+
 def test_the_way_follows_from_the_number_of_rows():
     """2.5 is 3 in a few rows, which are folded, in some, and in many, which take several blocks."""
     a, b = Symbol("a", Quantity("number", -100, 100)), Symbol("b", Quantity("count", 1, 10))
