@@ -254,3 +254,10 @@ def test_documents_before_the_points_do_not_become_the_titles():
     (criterion,) = criteria_of(draft.definition())
     assert (criterion["title"], criterion["documents"]) == ("Dự họp khối", "Biên bản họp")
     assert [row.rule for row in draft.rows] == ["read"]
+
+
+@pytest.mark.parametrize("header", ["Nội dung nhận xét, đánh giá", "Chỉ tiêu theo dõi", "Tiêu chí và minh chứng"])
+def test_titles_under_a_header_that_mentions_remarks_stay_the_titles(header):
+    table = f"TT|{header}|Điểm chuẩn|Tiêu chí chấm điểm\n1|Dự họp khối|20|Mỗi lần vắng trừ 2 điểm"
+
+    assert [row.title for row in cr.import_table(as_csv(rows_of(table))).rows] == ["Dự họp khối"]

@@ -200,7 +200,7 @@ def test_a_note_that_is_only_a_rate_is_a_question_about_its_row(text, method, po
     assert totals(result.definition(), [[3, 0]]) == [points + 76]  # without a method, the 3 points are typed
 
 
-@pytest.mark.parametrize("method", ["", "Mỗi lần chậm trừ 2 điểm"])
+@pytest.mark.parametrize("method", ["", "-", "Theo sổ điểm danh", "Mỗi lần chậm trừ 2 điểm"])
 def test_a_rate_with_its_verb_counts_once(method):
     table = [["TT", "Nội dung", "Điểm", "Cách chấm", "Ghi chú"], ["1", "Báo cáo", "24", method, "Trừ 2 điểm/lần"]]
 

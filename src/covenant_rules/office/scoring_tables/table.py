@@ -146,7 +146,7 @@ def _scoring_table(
             stages = previous.stages  # a new page repeats the header, but not the unit
         unit_names -= {text for _, text in stages}
     hints = {column: column_hint(headers, column, unit_names) for column in headers}
-    columns = choose_columns([*body.values()], hints, choice)
+    columns = choose_columns([*body.values()], headers, hints, choice)
     if columns is None:
         return None
     return ScoringTable(grid, headers, columns, body, origins, preamble, unit_names, stages)
