@@ -122,5 +122,8 @@ def test_a_figure_may_be_shared_on_purpose():
 
 def test_a_figure_that_is_first_named_by_an_earlier_row_may_be_shared():
     first = evolve(row("cases", 1), id="1", from_={"count": "2"})
+    table = [first, evolve(row("cases", 2), id="2")]
+    old = cr.covenant_of("2026", table)
 
-    assert points_by_row(cr.covenant_of("2027", [first, evolve(row("cases", 2), id="2")])) == [98, 98]
+    assert points_by_row(old) == [98, 98]
+    assert points_by_row(cr.covenant_of("2027", table, measures=old.measures)) == [98, 98]

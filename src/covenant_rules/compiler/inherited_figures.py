@@ -39,10 +39,14 @@ def refuse_inherited_figures(
         for name in names
         if len(number) == 1 or any(map(str.isdigit, number))  # `b` or `1.2`, but not `plan`
     }
+    position = {number: index for index, number in enumerate(by_id)}
     for old_id, old in by_id.items():
         for name in _figures_named_by(old):
             number = number_by_figure.get(name)
             if number is None or by_id[number].title == old.title:
+                continue
+            # A name such as `q1` is declared by the first row that reads it, so nothing need be renumbered.
+            if "." not in name and position[old_id] < position[number]:
                 continue
             # Make the measure again, as it was made while the old criterion had that number.
             earlier = Declarer(declarer.registry, measures={}, measure_by_parameter={name: name})
