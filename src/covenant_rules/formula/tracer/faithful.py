@@ -123,7 +123,9 @@ def _is_right_on_drawn_levels(guessed: Traced, types: Mapping[str, LevelType]) -
     # A level that is used by name was guessed, and samples cannot vouch for that.
     named = {name: types[name] for name in types if guessing.spellings.is_named(name)}
     if named and not undone(PROVED_GUESSES) and not _takes_same_paths(guessed, named):
-        return False
+        real = _real_attempt(guessing, named, refuses_typos=False)
+        if real is None or real.traced is None or _differs(real, guessed):
+            return False
     watching = _with_levels(guessing, types, plain=set())
     return not watching.trial(guessed.formula).differs_on(paths, LEAST_SAMPLES)
 
