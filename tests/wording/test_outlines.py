@@ -268,6 +268,7 @@ def test_an_account_calls_only_the_sum_of_all_counts_the_total():
         ("Đã niêm yết trước 31/1", "Không niêm yết trước 31/1"),
         ("Đã rà soát thủ tục", "Không rà soát thủ tục"),
         ("Đã niêm yết và báo cáo", "Không thuộc trường hợp “Đã niêm yết và báo cáo”"),
+        ("Đã 3 năm liền đạt chuẩn", "Không thuộc trường hợp “Đã 3 năm liền đạt chuẩn”"),
         ("Đã từng đạt giải", "Không thuộc trường hợp “Đã từng đạt giải”"),
     ],
 )

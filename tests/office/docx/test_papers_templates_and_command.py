@@ -61,7 +61,7 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
         "6/6 đơn vị đạt điểm chuẩn ở cả 6 tiêu chí", "nhập ngũ: 100%", "75,1%, vượt 5,1 ", "80%, vượt 5 ", "77,4%, vượt 2,4 ",
         "80\n100\n125%", "500.000", "giảm 117 ", "91,81% (796/867)\n+16,81", "43,25% (125/289)\n+13,25",
         "giảm 54 ", "97,55%\n+2,55", "đúng hạn\n95%\n100%\n+5", "đúng tội\n95%\n100%\n+5", "88,97% (887/997)",
-        "tăng 67 ", "tăng 109 (14,01%)", "0,39%\n−0,77", ": 681", ": 768", "100% (4.036/4.036)\n+20",
+        "tăng 67 ", "tăng 109 (14,01%)", "0,39%\n−0,77", ": 681", ": 768", "100% (4.036/4.036 triệu đồng)\n+20",
         "100% (70/70)\n+5", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
         "tổng số: 5.485",  # the article's 5.486 is not the sum of its parts
         "Công an tỉnh Kiên Giang đạt 91,25 điểm; Thanh tra tỉnh đạt 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
