@@ -259,6 +259,7 @@ def assert_linear(commands, write, tmp_path, monkeypatch, fewest=SMALL):
     monkeypatch.setattr("covenant_rules.awards.selection.MOST_NAMED", 1)  # and every loser all its rivals
     # Both sizes are scored in the same way; what only the larger one calls would seem to grow without end.
     monkeypatch.setattr("covenant_rules.scoring._shortcuts.generated_code.MANY_UNITS", sys.maxsize)
+    monkeypatch.setattr("covenant_rules.files.reports.readers.LARGE_CSV_BYTES", sys.maxsize)
     monkeypatch.chdir(write(tmp_path / "first", 2))
     run_all()  # pays for the imports
     small, small_blocks = measure(fewest)
