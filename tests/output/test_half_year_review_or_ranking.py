@@ -203,7 +203,10 @@ def test_a_review_has_the_files_of_a_scored_half_year_and_its_workbook_still_ran
 
 @pytest.mark.slow
 def test_the_years_end_still_names_a_shortfall():
-    assert "by 1,126" in paper(june(stage="final"), "bao-cao-tong-ket")
+    report = paper(june(stage="final"), "bao-cao-tong-ket")
+
+    assert "of the plan (8,000), short of it by" in report
+    assert "An\n2,000\n874\n43.7 %" in report
 
 
 @pytest.mark.slow
@@ -574,7 +577,7 @@ def test_a_result_says_its_unit_once_after_the_number(title, unit, said):
     report = cr.papers(standings, warnings=[])["bao-cao-tong-ket.docx"]
     assert f"Đã đạt chỉ tiêu đăng ký: “{bare}” {result} (" in word_text(report)
     (row,) = (row for table in word_tables(report) for row in table if row[0] == f"1. {bare}")
-    assert row[1].startswith(f"{result}, ")
+    assert row[2] == result
 
 
 @pytest.mark.slow

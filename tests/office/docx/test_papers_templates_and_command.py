@@ -323,7 +323,9 @@ def test_a_large_bloc_has_standings_and_no_accounts():
     sheets = worksheets(cr.render(standings, "xlsx"))
     assert list(sheets) == ["Xếp hạng", "Nội dung 1", "Nguồn tính"]
     assert sheets["Nội dung 1"][-2] == ["199", "Xã 1", "1.00", "1.00"]
-    assert word_text(cr.papers(standings)[REPORT]).count("kế hoạch (100)") == 5
+    report = word_text(cr.papers(standings)[REPORT])
+    in_annex = [n for n in range(200) if f"Xã {n}\n100\n{n}\n{n}%" in report]
+    assert in_annex == [195, 196, 197, 198, 199]
     *_, chair, signatures = word_tables(cr.papers(standings)["bien-ban.docx"])
     assert chair[0][1].startswith("CHỦ TỌA")
     assert (signatures[0][-1], signatures[-1][1]) == ("Chữ ký", "Xã 199")
