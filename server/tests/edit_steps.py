@@ -4,7 +4,7 @@ import json
 import re
 from dataclasses import replace
 from io import BytesIO
-from itertools import product
+from itertools import pairwise, product
 from random import Random
 
 import docx
@@ -245,7 +245,10 @@ class EditSteps(YearEditor):
         model = self.model
         self.complete(n)
         report = docx.Document(BytesIO(self.at().get("papers?name=bao-cao-tong-ket.docx").content))
-        cells = [cell.text for table in report.tables for row in table.rows for cell in row.cells]
+        rows = [[cell.text for cell in row.cells] for table in report.tables for row in table.rows]
+        cells = [text for row in rows for text in row]
+        # In columns of unit, target, result, comparison and points, last year follows in a row without a name.
+        cells += [f"{row[2]} {below[1]}" for row, below in pairwise(rows) if len(row) == 5 and not below[0]]
         compared = (re.match(r"(\d{3})\b.*năm trước \((\d+)", text) for text in cells)
         before = {int(match[1]): int(match[2]) for match in compared if match}
         self.compared = 0
