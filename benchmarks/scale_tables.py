@@ -111,7 +111,8 @@ def covenant_source(job: Job) -> dict:
 
 
 def _rule_and_measures(criterion: Criterion) -> tuple[dict, dict]:
-    value, whole = criterion.value, criterion.divisor
+    value = criterion.value
+    whole = criterion.divisor
     match criterion.kind:
         case "mark":
             return {"graded": 0.5}, {}
@@ -151,7 +152,8 @@ def draw_table(job: Job) -> pl.DataFrame:
 
 
 def _draw_columns(criterion: Criterion, job: Job, dice: np.random.Generator) -> dict:
-    value, rows = criterion.value, job.rows
+    value = criterion.value
+    rows = job.rows
     match criterion.kind:
         case "mark":
             return {value: dice.integers(6, 11, rows) / 2}

@@ -185,7 +185,8 @@ def percent_target_warnings(
         if chunk[name].dtype == pl.String:
             rows = rows.filter(~chunk[name].gather(rows[POSITION]).str.contains("%"))
         warn = partial(missing_percent_sign_warning, checker, criterion, at=None)
-        targets, scale = rows[name], group.scales[name]
+        targets = rows[name]
+        scale = group.scales[name]
         if lists_all:
             suspects = [top for top in targets.unique() if warn(Fraction(top, scale), "")]
             rows = rows.filter(targets.is_in(suspects))
