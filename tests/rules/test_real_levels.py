@@ -9,6 +9,7 @@ from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
 from covenant_rules.formula.reading import Reader
+from covenant_rules.formula.tracer.paths import Trace
 from covenant_rules.plugin import Band, Row, Table
 from covenant_rules.rules.rule import fingerprint_of, readings_by_guess
 
@@ -278,3 +279,20 @@ return 10 * (Grade.POOR in {a, b}) + c + d + e"""
     _, rule = declared(body, "a b c d e part whole", before=before)
 
     assert rule.points("kém", "khá", "kém", "khá", "tốt", 213, 200) == 10 + 0 + 1 + 2
+
+
+def test_one_name_beside_many_ranks_is_proved_without_trying_all_their_combinations(monkeypatch):
+    runs = []
+    follow = Trace._follow
+
+    def counted(*args):
+        runs.append(args)
+        return follow(*args)
+
+    monkeypatch.setattr(Trace, "_follow", counted)
+    before = 'FIGURES |= dict.fromkeys("abcdefg", Annotated[str, Quantity("level", names=NAMES)])'
+
+    _, rule = declared('return 0 if a == "kém" else a + b + c + d + e + f + g', "a b c d e f g", before=before)
+
+    assert rule.points("khá", *["tốt"] * 6) == 1 + 6 * 2
+    assert len(runs) < 3**6

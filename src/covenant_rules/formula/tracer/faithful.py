@@ -122,9 +122,11 @@ def _is_right_on_drawn_levels(guessed: Traced, types: Mapping[str, LevelType]) -
         return False
     # A level that is used by name was guessed, and samples cannot vouch for that.
     named = {name: types[name] for name in types if guessing.spellings.is_named(name)}
-    if named and not undone(PROVED_GUESSES) and not _takes_same_paths(guessed, named):
+    if named and not undone(PROVED_GUESSES):
         real = _real_attempt(guessing, named, refuses_typos=False)
-        if real is None or real.traced is None or _differs(real, guessed):
+        is_proved = real is not None and real.traced is not None and not _differs(real, guessed)
+        # Paths are compared last: in a sum, a plain name makes the tracer try all combinations.
+        if not is_proved and not _takes_same_paths(guessed, named):
             return False
     watching = _with_levels(guessing, types, plain=set())
     return not watching.trial(guessed.formula).differs_on(paths, LEAST_SAMPLES)
