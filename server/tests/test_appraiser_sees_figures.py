@@ -236,3 +236,15 @@ def test_a_figure_that_is_raised_beside_a_cut_does_not_count_unseen(any_database
         appraisal.unit_reports("t1", "rate", "90", sent_back=True)
     appraisal.office_publishes("")
     assert Publication.objects.exists()
+
+
+@pytest.mark.slow
+def test_a_mark_that_the_appraiser_enters_is_a_change_only_if_its_juror_gave_another(any_database, database):
+    appraisal = Appraisal(open_sample("bloc"))
+    appraisal.person(UNIT, "").fill(UNIT, {"rate": "90"}, then="hand-in")
+    appraisal.juror_marks("", "b", "20")
+
+    page = appraisal.person("appraiser", "").fill(UNIT, {"mark-b": "10", "mark-c": "10"}, "theo biên bản")
+
+    assert in_view(page)["mark-c"] == "10"
+    assert [row.get("id") for row in page.main.find_class("field") if "marked" in row.classes] == ["mark-b"]

@@ -38,7 +38,7 @@ class FormRow:
         counted: the stored value that counts for the points.
         due: whether it needs attention: it is missing, wrong, or *to_review*.
         to_review: whether it is disputed, was changed after the appraisal, or comes from the appraiser's file.
-        overruled: whether the appraiser's value counts in place of what the unit entered or left empty.
+        amended: whether the appraiser's value counts in place of what the unit entered or left empty.
         criterion: the title of the criterion that stands right above it, if one does.
         indicator: for a cell of a slot, the description of the ready or kept indicator of its row.
         ends_slot: whether it is the last cell of a slot, after which the row has its files and its *reason*.
@@ -51,7 +51,7 @@ class FormRow:
     unsaved: bool = False
     due: bool = False
     to_review: bool = False
-    overruled: bool = False
+    amended: bool = False
     missing: bool = False
     problem: str = ""
     criterion: str = ""
@@ -178,6 +178,8 @@ def form_sections(
         stored = answers.shown(rights.stage, key) if rights.stage else Answer()  # a mere reader has no stage
         claimed = answers.own.get(key, Answer()).value
         differs = key in answers.decided and saved_value(question, counted[key].value) != saved_value(question, claimed)
+        # An office that fills in a whole form, or an absent juror's mark, amends nobody's answer.
+        has_answered = bool(claimed if question.juror is not None else answers.own)
         return FormRow(
             question,
             answer=typed.get(key, stored),
@@ -186,7 +188,7 @@ def form_sections(
             unsaved=key in typed,
             due=key in due,
             to_review=key in to_review,
-            overruled=differs and bool(answers.own),  # an office that fills in the whole form overrules nobody
+            amended=differs and has_answered,
             missing=key in missing,
             problem=problems.get(key, ""),
             history=history.get(key, ()),

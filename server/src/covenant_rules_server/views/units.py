@@ -181,7 +181,7 @@ def render_form(
         "steps": form_steps(sections),
         "errors": [(row.question.key, row.question.full_title, row.problem) for row in rows if row.problem],
         "due": [row.question for row in rows if row.due],
-        "marked": [row for row in rows if row.to_review or row.overruled],
+        "marked": [row for row in rows if row.to_review or row.amended],
         "may_write": bool(rights.stage) and not rights.lock,
         "may_comment": not rights.stage and request.access.comments(progress) and not rights.lock,
         "reads_evidence": request.access.reads_evidence(unit, progress),
