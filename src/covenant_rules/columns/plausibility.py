@@ -30,15 +30,10 @@ from covenant_rules.compiled.one_target import setting_names
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.target_check import missing_percent_sign_warning
 from covenant_rules.compiler.target_doubts import TargetChecker
-from covenant_rules.compiler.thresholds import (
-    MAX_RELATED,
-    Share,
-    highest_threshold,
-    reported_fraction_warnings,
-)
+from covenant_rules.compiler.thresholds import MAX_RELATED, Share, reported_fraction_warnings
+from covenant_rules.files.reports.likely_slips import may_be_points
 from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, find_outliers
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
-from covenant_rules.files.tabular.mentioned_points import rates_titled_as_criteria
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, Span
 from covenant_rules.text.memo import once_per_value
@@ -106,15 +101,8 @@ class ScaleSample:
 
     def may_be_points(self, covenant: Covenant) -> bool:
         """Say whether this is a rate with the title of its criterion, and all figures are as low as its points."""
-        measure = self.name.partition("@")[0]
-        criterion = rates_titled_as_criteria(covenant).get(measure)
-        if criterion is None:
-            return False
-        return (
-            max(self.extremes, default=0)
-            <= criterion.points
-            <= highest_threshold(covenant, measure)
-        )
+        highest = max(self.extremes, default=Fraction(0))
+        return may_be_points(self.name.partition("@")[0], highest, covenant)
 
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
         """Yield the warnings about outliers and fractions that a folder with the same figures would get."""
