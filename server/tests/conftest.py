@@ -1,6 +1,5 @@
 """Django in a database of its own: SQLite, or PostgreSQL with `--postgresql NAME`."""
 
-import gc
 import runpy
 import shutil
 from functools import partial
@@ -56,8 +55,9 @@ def pytest_collection_modifyitems(items):
 
 
 def pytest_collection_finish():
-    """Make full collections rare, since each visits all tests. `gc.freeze` would hide objects from Hypothesis."""
-    gc.set_threshold(*gc.get_threshold()[:2], 100)
+    interpreter = runpy.run_path(str(ROOT / "tests/support/interpreter.py"))
+    interpreter["collect_garbage_rarely"]()
+    interpreter["reserve_room_for_frames"]()
 
 
 def execute(database, statement):

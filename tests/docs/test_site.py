@@ -21,6 +21,8 @@ def site(tmp_path_factory):
     """Return the folder of the site, built with every reference checked and every warning an error."""
     folder = tmp_path_factory.mktemp("site")
     command = [sys.executable, "-m", "sphinx", "-n", "-W", "--keep-going", "-q", str(DOCS), str(folder)]
+    # The menu of each page would otherwise copy every name of the API, only to drop it.
+    command += ["-D", "toc_object_entries=0"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     return folder

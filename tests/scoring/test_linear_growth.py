@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from tests.files.links import years as linked
+from tests.support.interpreter import USUAL_THRESHOLDS, collect_garbage_rarely
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -247,11 +248,13 @@ def assert_linear(commands, write, tmp_path, monkeypatch, fewest=SMALL):
         monkeypatch.chdir(write(tmp_path / str(size), size))
         gc.collect()
         blocks = [sys.getallocatedblocks()]
+        gc.set_threshold(*USUAL_THRESHOLDS)  # so that the memory is looked at often
         gc.callbacks.append(lambda *_: blocks.append(sys.getallocatedblocks()))
         try:
             counts = calls(run_all, builtins=True)
         finally:
             gc.callbacks.pop()
+            collect_garbage_rarely()
         return counts, max(*blocks, sys.getallocatedblocks()) - blocks[0]
 
     # Up to this size every member of a tie names all others.

@@ -13,9 +13,14 @@ FIRST_WITH_SLOT_RULES = "3bc47237"
 LAST_WITH_FORMER_TITLES = "33710616"
 
 
+def code_of(release, tmp_path):
+    """Return the folder in which *release* is unpacked and compiled, once for all tests of a process."""
+    return tmp_path.parent / f"code-{release}"
+
+
 def store(release, folder, **choice):
     try:
-        write_cases(release, folder / "code", folder / "cases", **choice)
+        write_cases(release, code_of(release, folder), folder / "cases", **choice)
     except releases.NoHistoryError as error:
         if releases.is_ci():
             raise
@@ -55,7 +60,7 @@ def test_a_correction_changes_its_own_years_and_not_their_neighbours(release, tm
 @pytest.mark.parametrize("release", [LAST_WITH_FORMER_TITLES, LAST])
 def test_every_shipped_title_is_still_found(release, tmp_path):
     store(release, tmp_path)
-    write_titles(release, tmp_path / "code", tmp_path)
+    write_titles(release, code_of(release, tmp_path), tmp_path)
 
     assert all(routes.read_json(tmp_path / routes.TITLES).values())
     assert check_titles(tmp_path / routes.TITLES) == []
@@ -64,14 +69,14 @@ def test_every_shipped_title_is_still_found(release, tmp_path):
 def test_a_server_goes_on_with_its_database(tmp_path):
     pytest.importorskip("covenant_rules_server")
     store(LAST, tmp_path, words=["profile-*+slot-bonus"], one_in=3)
-    write_database(LAST, tmp_path / "code", tmp_path / "cases")
+    write_database(LAST, code_of(LAST, tmp_path), tmp_path / "cases")
 
     assert check_database(tmp_path / "cases" / routes.DATABASE) == []
 
 
 def test_another_authors_plugin_is_left_alone(tmp_path):
     store(LAST, tmp_path)
-    write_third_party(LAST, tmp_path / "code", tmp_path)
+    write_third_party(LAST, code_of(LAST, tmp_path), tmp_path)
 
     assert check_third_party(tmp_path / routes.THIRD_PARTY) == []
 
