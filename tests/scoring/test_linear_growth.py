@@ -246,7 +246,7 @@ def assert_linear(commands, write, tmp_path, monkeypatch, fewest=SMALL):
     def measure(size):
         """Return the calls, and the most blocks of memory seen at a collection; tracing bytes takes five times as long."""
         monkeypatch.chdir(write(tmp_path / str(size), size))
-        gc.collect()
+        gc.freeze()  # older garbage must not be freed while we count, and collecting it first would visit all tests
         blocks = [sys.getallocatedblocks()]
         gc.set_threshold(*USUAL_THRESHOLDS)  # so that the memory is looked at often
         gc.callbacks.append(lambda *_: blocks.append(sys.getallocatedblocks()))
@@ -254,6 +254,7 @@ def assert_linear(commands, write, tmp_path, monkeypatch, fewest=SMALL):
             counts = calls(run_all, builtins=True)
         finally:
             gc.callbacks.pop()
+            gc.unfreeze()
             collect_garbage_rarely()
         return counts, max(*blocks, sys.getallocatedblocks()) - blocks[0]
 
