@@ -28,6 +28,7 @@ RELEASES = {
     "cd5652c2": 14,
     "e5aeb3f6": 14,
     "4cbe925c": 15,
+    "62f60299": 16,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
