@@ -29,15 +29,14 @@ NAMES = [
 ]
 
 
-def covenant(*, missing="pending", revenue="core.achievement", compared=None, rounded_at="total"):
+def covenant(*, missing="pending", revenue="core.achievement", compared=None, rounded_at="total", periods=()):
     """Return five criteria of 5 points. The second gives the bloc's aggregate of a share, if one is *compared*."""
-    own_target = {"with": {"target": "registered"}}
     rules = [
-        {"rule": revenue, "from": {"actual": "revenue"}, **own_target},
+        {"rule": revenue, "from": {"actual": "revenue"}, "with": {"target": 3 * 10**6 if periods else "registered"}},
         {"rule": "core.percentage", "from": {"value": {"bloc": compared, "of": "share"} if compared else SHARE}},
         {"rule": "core.declining", "with": {"each": 0.5}, "from": {"count": "late"}},
         {"rule": "core.declining", "with": {"each": 1}, "from": {"count": "absent"}},
-        {"rule": "core.achievement", "from": {"actual": "rate"}, **own_target},
+        {"rule": "core.achievement", "from": {"actual": "rate"}, "with": {"target": 90 if periods else "registered"}},
     ]
     criteria = [
         {"id": f"c{number}", "title": f"Tiêu chí {number}", "points": 5, "not_applicable": "full", **rule}
@@ -53,6 +52,8 @@ def covenant(*, missing="pending", revenue="core.achievement", compared=None, ro
         "rounding": {"decimals": 2, "mode": "half_up", "at": rounded_at},
         "ranking": {"method": "competition", "precision": "exact", "ties": "shared"},
     }
+    if periods:
+        source["periods"] = [{"id": f"q{number}", "title": f"Quý {number}", "weight": 1} for number in periods]
     return cr.load(source).covenant
 
 
@@ -108,11 +109,13 @@ def under_titles(frame):
 
 
 def dirty_table(seed, kind):
-    """Return a covenant and a frame of one *kind*: `titles`, `leader` or `self-scores`."""
+    """Return a covenant and a frame of one *kind*: `titles`, `leader`, `mean` or `self-scores`."""
     dice = Random(f"{kind} {seed}")
     terms = {"missing": dice.choice(["pending", "zero"]), "rounded_at": dice.choice(["total", "criterion"])}
     if kind == "leader":
         terms |= dice.choice([{"revenue": "core.against_leader"}, {"compared": dice.choice(["maximum", "minimum"])}])
+    if kind == "mean":
+        terms["compared"] = dice.choice(["mean", "median"])
     rows = clean_rows(dice, 37)  # the last is alone in its bloc
     changes = dice.sample(VALID_CHANGES, 5)
     if kind != "self-scores":
@@ -133,3 +136,19 @@ def dirty_table(seed, kind):
         rows.append({"unit": "Tổng cộng", "late": "40"})
     frame = pl.DataFrame(rows, infer_schema_length=None)
     return covenant(**terms), under_titles(frame) if kind == "titles" else frame
+
+
+def table_of_periods(seed):
+    """Return a covenant and a wide or long frame with a column `period`, whose rows may come in any order."""
+    dice = Random(seed)
+    spelling = dice.choice(["q{}", "Quý {}"])
+    rows = [row | {"period": spelling.format(number)} for number in (1, 2, 3) for row in clean_rows(dice, 25)]
+    changes = dice.sample([*VALID_CHANGES, {"revenue": "1.250"}], 6) + dice.sample(WRONG_CHANGES, dice.choice([0, 2]))
+    for row, change in zip(dice.sample(rows, len(rows)), changes * 3, strict=False):
+        row.update(change)
+    frame = pl.DataFrame(dice.sample(rows, len(rows) - 2), infer_schema_length=None).drop("^(target|agreed):.*$")
+    if dice.random() < 0.5:
+        frame = frame.drop("note", strict=False).unpivot(index=["unit", "bloc", "period"], variable_name="measure")
+    if dice.random() < 0.3:
+        frame = frame.with_columns(stage=pl.lit("final"))
+    return covenant(missing=dice.choice(["pending", "zero"]), periods=(1, 2, 3)), frame

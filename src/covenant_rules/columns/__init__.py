@@ -5,10 +5,11 @@ which numpy runs over columns, with the very same points. Start at `batch.py`, w
 
 1. `sources.py` opens the frame or file. `joined.py`, `task_tables.py` and `task_sums.py` add up lists of tasks.
 2. `oddities.py` drops totals and extra columns, `titles.py` puts ids in the header, and `names.py` says what they mean.
-3. `tables.py` picks the stage and gives each unit one row, for which `pivot.py` turns a long table into a wide one.
+3. `tables.py` picks the stage and gives each unit one row, for which `pivot.py` turns a long table into a wide one,
+   and `periods.py` spreads a column of periods. If a name is unknown, `first_rows.py` may refuse the table at once.
 4. `scorer.py` takes a chunk of rows at a time. `cells.py` reads its numbers, and `unit_registry.py` adds what the units
    registered. `checks.py` finds contradictions, `gaps.py` empty cells, and `plausibility.py` unlikely figures.
-   `given_points.py` checks stated points and self-scores, and `leaders.py` finds the best computed figure of a bloc.
+   `given_points.py` checks stated points and self-scores, and `computed_aggregates.py` compares computed figures.
 5. `plan.py` makes the program, and `program.py` runs it on the inputs from `row_group.py` and `aggregates.py`.
 6. `layout.py` chooses the columns of the scores, `results.py` writes their numbers, and `ranking.py` ranks.
 

@@ -1,0 +1,52 @@
+"""The errors of a large table's header, found from its first rows.
+
+Columns refuse any name that they do not know, but the readers of a folder may know it. Those would read all rows
+before they answered, so they first get only a few.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from itertools import chain, islice
+from pathlib import Path
+
+import polars as pl
+from attrs import evolve
+
+from covenant_rules.columns.by_unit import score_by_unit
+from covenant_rules.columns.names import NAME_ERRORS
+from covenant_rules.columns.outcome import Request
+from covenant_rules.columns.sources import MANY_ROWS, ROW, Source
+from covenant_rules.compiler.documents.in_memory import Given
+from covenant_rules.files.tabular.cells import MEASURE, UNIT
+from covenant_rules.files.tabular.labels import column_role
+from covenant_rules.files.tabular.rows import MISSING_COLUMN, REPEATED_COLUMN, UNKNOWN_COLUMN
+from covenant_rules.text.diagnostics import ReportError
+
+
+def check_header(request: Request, source: Source, original: Path | Given) -> None:
+    """Raise a `ReportError` with those errors of the header that no later row can mend."""
+    codes = {MISSING_COLUMN, REPEATED_COLUMN, UNKNOWN_COLUMN}
+    # In a long table a wrong name costs only its unit the score. Under titles, a later row may show it to be spare.
+    if UNIT in source.header and MEASURE not in map(column_role, source.header):
+        codes |= NAME_ERRORS
+    of_any_rows = evolve(request, stage=None, all_registered=False)
+    try:
+        score_by_unit(of_any_rows, Given(source.file, _first_rows(source, original)))
+    except ReportError as error:
+        if errors := [problem for problem in error.diagnostics if problem.code in codes]:
+            raise ReportError(errors) from None
+
+
+def _first_rows(
+    source: Source, original: Path | Given
+) -> bytes | Sequence[Mapping[object, object]] | pl.DataFrame:
+    """Return the beginning of a table in the form that the caller gave, so that errors name the same places."""
+    if source.delimiter:  # a CSV file
+        with Path(source.file).open("rb") as stream:
+            return b"".join(islice(stream, MANY_ROWS))
+    if isinstance(original, Given) and isinstance(original.content, list | tuple):
+        # A key may first appear in a later dict, and is then not lacking.
+        blank_row = dict.fromkeys(chain.from_iterable(original.content))
+        return [{**blank_row, **row} for row in original.content[:MANY_ROWS]]
+    return source.rows.lazy().drop(ROW).head(MANY_ROWS).collect()
