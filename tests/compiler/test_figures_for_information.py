@@ -11,6 +11,7 @@ from tests.office.docx.provinces import prose, report, summary
 import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
+from covenant_rules.output.wording.pooling import Pooling, pooling_of
 
 PLAN = cr.Criterion("plan", "Plan", 100, rule="core.percentage")
 FLAGS = cr.Criterion("flags", "Flags", 0, indicator=model.Indicator("flags", "higher"))
@@ -83,14 +84,59 @@ def test_the_covenant_to_sign_does_not_say_that_points_wait_for_it():
 
 
 @pytest.mark.slow
-def test_reported_per_cents_are_not_added():
-    measures = {"flags": model.Measure("Flags", "percent", low=0, high=100)}
-    rows = [row | {"bloc": row["unit"]} for row in ROWS]
+@pytest.mark.parametrize("merge", [None, "sum", "mean"])
+@pytest.mark.parametrize(("title", "unit", "sign"), [("Flags", "percent", "%"), ("Flags (‰)", "number", "‰")])
+def test_reported_rates_get_their_range_and_are_not_added(title, unit, sign, merge):
+    measures = {"flags": model.Measure(title, unit, low=0, high=100, merge=merge)}
+    standings = cr.score(load(measures=measures))
 
-    assert re.search(
-        r"Flags: .*2 units range from 3\s?% to 12\s?%. Left blank",
-        summary(cr.score(load(rows=rows, measures=measures))),
-    )
+    for text in (report(standings), summary(standings)):
+        assert re.search(rf"2 units range from 3\s{sign} to 12\s{sign}. Left blank", text)
+        assert not re.search("came to|together|mean per unit", text)
+
+
+@pytest.mark.parametrize("ending", ["(%)", "(%).", "(%o)", "(%/năm)", "(ĐVT: %)", "(phần nghìn)", "(per mille)", "– ‰"])
+def test_a_rate_is_known_by_its_title(ending):
+    assert pooling_with_title(f"Tỷ suất {ending}") is None
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Số xã đạt 100%",
+        "Số xã đạt 100 %",
+        "Số xã (đạt 100%)",
+        "Số xã (chỉ tiêu: 95%)",
+        "Số xã đạt 90 phần trăm",
+        "Số xã có tỷ lệ (%) tăng (xã)",
+        "Thuế suất 5% (triệu đồng)",
+        "Quà tặng (phần)",
+        "Quà tặng (nghìn phần)",
+        "Visits (per centre)",
+    ],
+)
+def test_an_amount_that_only_mentions_a_rate_is_added(title):
+    assert pooling_with_title(title) is Pooling.SUM
+
+
+def pooling_with_title(title):
+    measures = {"flags": model.Measure(title, "number", low=0, high=100, merge="sum")}
+    return pooling_of(load(measures=measures).covenant.measures["flags"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("unit", "paper"), [("count", report), ("percent", report), ("percent", summary)])
+def test_the_only_unit_with_a_figure_is_named(unit, paper):
+    measures = {"flags": model.Measure("Flags", unit, low=0, high=100)}
+
+    assert "result of a is 12" in paper(cr.score(load(rows=[ROWS[0], ROWS[2]], measures=measures)))
+
+
+@pytest.mark.slow
+def test_a_title_that_reads_like_a_rule_keeps_its_figure():
+    measures = {"flags": model.Measure("Số người được cộng 2 điểm", "count", low=0, high=99)}
+
+    assert "came to 15." in report(cr.score(load(measures=measures)))
 
 
 @pytest.mark.slow

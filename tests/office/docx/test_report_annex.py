@@ -58,7 +58,7 @@ def test_a_ceiling_is_marked_and_has_its_difference(december):
 def test_numbers_are_aligned_right_and_a_sentence_left(december):
     _, reported, blank = december["5. Insurance"]
 
-    assert "not reported" in blank.cells[1].text
+    assert blank.cells[1].text.startswith("Not reported (")
     assert (alignments(reported), alignments(blank)) == ("lrrrr", "llllr")
 
 
@@ -102,4 +102,23 @@ def test_a_figure_for_information_has_neither_target_nor_points():
 
     tables = annex(bloc("north", {"An": {}, "Binh": {"jobs": None}}, terms={"contents": contents}))
 
-    assert texts(tables["1. Work"]) == [["Unit", "Jobs"], ["An", "500"], ["Binh", "Jobs: not reported"]]
+    assert texts(tables["1. Work"]) == [["Unit", "Jobs"], ["An", "500"], ["Binh", "Not reported"]]
+
+
+@pytest.mark.parametrize(("figure", "blank"), [("Work (days)", "Not reported"), ("Jobs", "Jobs: not reported")])
+def test_a_blank_names_its_figure_only_if_its_row_does_not(figure, blank):
+    tables = annex(bloc("north", {"An": {"jobs": None}}, in_slots=True, titles={"jobs": figure}))
+
+    assert texts(tables["An"])[1][1].startswith(blank)
+
+
+@pytest.mark.parametrize("name", ["An", "Department of Agriculture and Environment"])
+def test_one_number_leaves_the_room_to_the_names(name):
+    covenant = cr.covenant_of("North", [cr.Criterion("1", "Plan", 10, rule="core.percentage")])
+    units = {"covenant": covenant.covenant, "units": [{"unit": "a", "title": name}]}
+    standings = cr.score(cr.load(covenant, registrations=units, reports=[{"unit": "a", "1": 90}]))
+
+    unit, figure, _ = annex(standings)["1. Plan"][1].cells
+
+    assert unit.width.mm > 2 * len(name)
+    assert figure.width.mm <= 165 / 3

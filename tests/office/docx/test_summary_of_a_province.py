@@ -8,6 +8,7 @@ from itertools import permutations
 import openpyxl
 import pytest
 from attrs import evolve
+from tests.office.docx.numbered_tables import Row, numbered_bloc
 from tests.office.docx.provinces import RATE, bloc, indicator, prose, report, summary, targets_of
 
 import covenant_rules as cr
@@ -149,3 +150,68 @@ def test_a_long_name_with_an_emoji_fits_a_worksheet():
     data = cr.render(cr.score(evolve(standings.bloc, registrations=units)), "xlsx")
 
     assert sum("🌾" in name for name in openpyxl.load_workbook(BytesIO(data)).sheetnames) == 2
+
+
+BLOOD = Row("Blood", "People", 10)
+MILITIA = Row("Militia", "People", 100)
+
+
+def labelled_sums(*blocs):
+    return re.findall(r"(?m)^(?:- )?(?:(.*): )?People in \d units came to (\d+)", summary(*blocs))
+
+
+def test_equal_numbers_under_other_headings_stay_apart_and_say_whose_they_are():
+    sums = labelled_sums(numbered_bloc("north", [BLOOD]), numbered_bloc("south", [MILITIA]))
+
+    assert sums == [("North – Blood", "21"), ("South – Militia", "201")]
+
+
+def test_a_table_without_headings_fits_one_heading_but_not_two():
+    flat = numbered_bloc("west", [BLOOD._replace(value=30)], layout="flat", start=5)
+    north = numbered_bloc("north", [BLOOD])
+    south = numbered_bloc("south", [MILITIA, BLOOD])
+
+    assert labelled_sums(north, flat) == [("", "82")]
+    assert labelled_sums(north, south, flat) == [
+        ("North, South – Blood", "42"),
+        ("South – Militia", "201"),
+        ("West", "61"),
+    ]
+
+
+def test_one_measure_in_other_criteria_is_labelled_with_them():
+    rows = [BLOOD._replace(title="Donors"), MILITIA._replace(title="Recruits")]
+
+    assert labelled_sums(numbered_bloc("north", rows, layout="flat")) == [("Donors", "21"), ("Recruits", "201")]
+
+
+def test_a_row_that_stands_twice_is_added_only_over_the_very_same_table():
+    def twice(name, start):
+        return numbered_bloc(name, [BLOOD, MILITIA], layout="flat", start=start)
+
+    assert labelled_sums(twice("north", 1), twice("south", 1)) == [("Item 1.1", "42"), ("Item 2.1", "402")]
+    assert [total for _, total in labelled_sums(twice("north", 1), twice("south", 2))] == ["21", "201"] * 2
+
+
+def test_a_unit_in_two_differently_numbered_blocs_counts_once():
+    north = numbered_bloc("north", [BLOOD, MILITIA], units=("an", "binh"))
+    south = numbered_bloc("south", [MILITIA, BLOOD], units=("an", "cam"))
+
+    assert labelled_sums(north, south) == [("Blood", str(10 + 11 + 11)), ("Militia", str(100 + 101 + 101))]
+
+
+def test_periods_and_last_year_are_added_over_other_rows():
+    def year(edition, value, starts):
+        rows = [BLOOD._replace(value=value)]
+        return [numbered_bloc(name, rows, start=start, periods=True, edition=edition) for name, start in starts.items()]
+
+    text = summary(*year(2026, 10, {"north": 1, "south": 2}), previous=year(2025, 7, {"north": 3, "south": 1}))
+
+    sums = re.findall(r"Quarter (\d)\) in 4 units came to (\d+);.*? last year \((\d+)\)", text)
+    assert sums == [("1", "42", "30"), ("2", "84", "60")]
+
+
+def test_a_report_gives_the_range_of_a_rate_in_each_period():
+    text = report(numbered_bloc("north", [BLOOD._replace(kind="percent")], periods=True))
+
+    assert re.findall(r"Quarter (\d): .* from (\d+)\s% to (\d+)", text) == [("1", "10", "11"), ("2", "20", "22")]

@@ -7,7 +7,7 @@ A figure's *pooling* says whether papers print that as a sum or as a mean; it is
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from fractions import Fraction
 
@@ -16,7 +16,6 @@ from attrs import evolve, field, frozen
 from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter, title_with_period
 from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.formula.quantity import Measure, Unit
@@ -26,6 +25,7 @@ from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Text
+from covenant_rules.text.names import name_key
 from covenant_rules.wording.figure_names import bloc_figure_name
 from covenant_rules.wording.indicators import Basis
 
@@ -45,12 +45,15 @@ GOAL_BY_DIRECTION = {1: Against.PLAN, -1: Against.CEILING, 0: Against.GOAL}
 
 @frozen
 class Figure:
-    """A measure in one period. Two covenants share it if its id, title and unit are the same.
+    """A measure in one period.
 
+    Its *identity* is the id of the *measure* within a bloc. Over several blocs, it is the question that they share.
     It *ends_in_parameter* if the last brackets of its title name a rule's parameter, and no unit of measure.
     """
 
-    name: str
+    identity: Hashable
+    measure: str = field(eq=False)
+    period_id: str | None
     unit: Unit
     folded_title: str
     title: Text = field(eq=False)
@@ -263,9 +266,11 @@ class UnitFigures:
         title = Text.each(lambda language: lower_first(bare_title(measure.title.in_(language))))
         period_titles = (period.title for period in covenant.periods if period.id == self.period)
         return Figure(
-            name=id_at_period(measure.id, self.period),
+            identity=measure.id,
+            measure=measure.id,
+            period_id=self.period,
             unit=symbol.quantity.unit,
-            folded_title=title_with_period(covenant, title, self.period or "").vi.casefold(),
+            folded_title=name_key(title_with_period(covenant, title, self.period or "").vi),
             title=title,
             period=next(period_titles, None),
             ends_in_parameter=title_ends_in_parameter(covenant, measure.id),

@@ -7,7 +7,6 @@ A *change* is an outcome whose reference is the earlier value of its result, so 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import cached_property
@@ -26,6 +25,7 @@ from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
 from covenant_rules.output.wording.predecessors import Member, Predecessors
+from covenant_rules.output.wording.row_numbers import is_row_number
 from covenant_rules.output.wording.typed_targets import measure_of, reported_as
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.score import score
@@ -34,11 +34,6 @@ from covenant_rules.text.language import Language
 from covenant_rules.text.stages import find_stage, is_half_year
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 from covenant_rules.wording.indicators import PLAN_NAMES, Basis, Indicator
-
-# One segment of an id that `import` makes from the number of a row, such as `II.3.a-1` or `muc-2`.
-_NUMBER_SEGMENT = re.compile(
-    r"(?:[ivx]+|[a-z]|dd|ee|oo|ow|uw|muc)?(?:\d+(?:[a-z]|dd)?)?", re.IGNORECASE
-)
 
 
 @frozen
@@ -129,8 +124,7 @@ class LastYear:
 
     def _name_then(self, former: Member, measure: Measure) -> str | None:
         """Return the id under which a predecessor reported a measure last year."""
-        is_row_number = all(map(_NUMBER_SEGMENT.fullmatch, re.split("[.-]", measure.id)))
-        if is_row_number:  # an imported id such as `II.3.a-1` changes when rows move
+        if is_row_number(measure.id):
             return self._partners[former.bloc].get(measure.id)
         return reported_as(former.standings, former.unit, measure.id)
 

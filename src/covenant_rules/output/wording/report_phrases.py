@@ -7,18 +7,20 @@ follows the number, and leaves the title.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from fractions import Fraction
 
 from covenant_rules.account.phrases import Phrases, figure_title, lower_first
 from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS
-from covenant_rules.compiled.titles import bare_title, title_ends_in_parameter
+from covenant_rules.compiled.titles import bare_title, bracketed_addition, title_ends_in_parameter
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.units_of_measure import last_brackets
 from covenant_rules.output.wording.sum_words import title_and_unit
 from covenant_rules.output.wording.typed_targets import TYPED_PREFIX, as_registered
-from covenant_rules.text.language import Language
+from covenant_rules.text.language import Language, say
+from covenant_rules.text.names import name_key
 from covenant_rules.wording.conditions import PERCENT
 
 
@@ -53,6 +55,19 @@ class ReportPhrases(Phrases):
             elif unit:
                 figure = f"{figure} {unit}"
         return title_before(figure, title), figure
+
+    def with_bare_blank(self, result: str, figure: Symbol, printed_titles: Iterable[str]) -> str:
+        """Return *result* with "not reported" for "forest (ha): not reported", if "Forest" is printed beside it."""
+        title = self._title(figure)
+        is_repeated = any(
+            name_key(bare_title(printed)) == name_key(title) or bracketed_addition(title, printed)
+            for printed in printed_titles
+        )
+        if not is_repeated:
+            return result
+        return result.replace(
+            self._say("missing", title), say("overview.not_reported", self.language)
+        )
 
     def stands_after_title(self, *, brief: bool) -> bool:  # noqa: ARG002  (also a result in full does)
         """Say that the criterion's title stands just before its results."""

@@ -1,0 +1,21 @@
+"""Ids that are made from the number of a row. They change when rows move, so papers never match figures by them."""
+
+from __future__ import annotations
+
+import re
+
+_NUMBER_SEGMENT = re.compile(
+    r"(?:[ivx]+|[a-z]|dd|ee|oo|ow|uw|muc)?(?:\d+(?:[a-z]|dd)?)?", re.IGNORECASE
+)
+# The server puts the kind of figure before the number, and `covenant_of` a rule's parameter after it.
+_AROUND_NUMBER = re.compile(r"^(?:count|percent|yes-no)-|(?<=\d)_\w+$")
+
+
+def is_row_number(measure_id: str) -> bool:
+    """Say whether the id of a measure tells only where its row stands.
+
+    >>> [is_row_number(name) for name in ("II.3.a-1", "count-1-2", "1.2_actual", "jobs")]
+    [True, True, True, False]
+    """
+    number = _AROUND_NUMBER.sub("", measure_id)
+    return all(map(_NUMBER_SEGMENT.fullmatch, re.split("[.-]", number)))
