@@ -16,6 +16,7 @@ import polars as pl
 import yaml
 
 import covenant_rules as cr
+from benchmarks.ministry import one_province
 from benchmarks.peers import agencies_in_polars
 from benchmarks.peers.agencies_in_polars import AGENCY_SIZE, TEAM_SIZE
 from benchmarks.sizes import MONTHS, write_officials
@@ -109,16 +110,17 @@ def _classes(nation: Path) -> pl.DataFrame:
 
 
 def agencies(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
-    """From files to classes beside polars, as one year and as a folder for each agency."""
+    """From files to classes beside polars, as one year, as a folder for each agency, and from tables."""
     count = scaled(OFFICIALS, scale)
     for name, part_size in (("one year", count), ("agencies", AGENCY_SIZE)):
         write_nation(folder / name, count, part_size)
         seconds, ours = time_once(lambda name=name: _classes(folder / name))
         peer_seconds, theirs = time_call(agencies_in_polars.classes, folder / name)
-        call = f"{count:,} officials with leaders and leave to classes, as {name}"
+        call = f"{count:,} officials from folders, as {name}"
         yield Comparison(call, seconds, "polars", peer_seconds, verdict(count_differing(ours, theirs)))
-        projection = f"two million such officials in parts of {part_size:,}, projected"
+        projection = f"two million officials in folders of {part_size:,}, projected"
         yield Timing(projection, seconds * NATION / count)
+    yield one_province(folder / "province", scale)
 
 
 def measure_recipe(folder: Path, count: int) -> str:

@@ -55,7 +55,7 @@ def _people(dice: Generator, numbers: np.ndarray) -> pl.DataFrame:
     return pl.DataFrame({"number": numbers}).with_columns(
         unit=pl.format("cc-{}", "number"),
         group=pl.format("phong-{}", col("number") // AGENCY_SIZE),
-        joined=pl.Series(np.datetime64("2026-01-01") + days),
+        joined=pl.Series(np.datetime64("2026-01-01") + days.astype("timedelta64[D]")),
         leads_from=pl.when(col("number") % TEAM_SIZE == 0).then(pl.Series(promoted)),
         is_sick=_some(dice, 0.025, count),
         violation=pl.when(_some(dice, 0.005, count)).then(pl.Series(violations)),

@@ -18,14 +18,14 @@ from benchmarks.timing import EQUAL, Comparison, Timing
 
 Measurement = Comparison | Timing
 
-HEADER = "| call | time | against | time | ratio | results |\n|---|---:|---|---:|---:|---|"
+HEADER = "| call | our time | against | its time | ratio |\n|---|---:|---|---:|---:|"
 FAMILIES_HEADER = (
-    "| call | our median time | against | its median time | median ratio | worst ratio | worst on | results |\n"
-    "|---|---:|---|---:|---:|---:|---|---|"
+    "| call | our time | against | its time | ratio | worst ratio |\n|---|---:|---|---:|---:|---|"
 )
-TIMINGS_HEADER = "| work without a peer | time | longest | longest on |\n|---|---:|---:|---|"
+TIMINGS_HEADER = "| work without a peer | time |\n|---|---:|"
 UNITS = {"h": 3600, "min": 60, "s": 1, "ms": 1e-3, "µs": 1e-6}
 PACKAGES = ("covenant-rules", "openpyxl", "polars", "duckdb", "zen-engine", "pyspark")
+NO_BREAK_SPACE = "\N{NO-BREAK SPACE}"
 
 
 def tables(measurements: Sequence[Measurement]) -> str:
@@ -34,9 +34,42 @@ def tables(measurements: Sequence[Measurement]) -> str:
     families = [_families_row(own) for own in comparisons if own[0].family]
     others = [table_row(own[0]) for own in comparisons if not own[0].family]
     timings = [_timings_row(own) for own in _by_call(measurements, Timing)]
-    parts = ((FAMILIES_HEADER, families), (HEADER, others), (TIMINGS_HEADER, timings))
-    return "\n\n".join(
-        "\n".join([header, *_without_repeats(rows)]) for header, rows in parts if rows
+    parts = [
+        "\n".join([header, *_without_repeats(rows)])
+        for header, rows in ((FAMILIES_HEADER, families), (HEADER, others))
+        if rows
+    ]
+    if comparisons:
+        rounds = describe_rounds([_ratios_by_round(own) for own in comparisons])
+        parts.append(f"{_describe_results(measurements)} {rounds}")
+    if timings:
+        parts.append("\n".join([TIMINGS_HEADER, *timings]))
+    return "\n\n".join(parts)
+
+
+def _describe_results(measurements: Sequence[Measurement]) -> str:
+    exceptions = [
+        f"{_title(own)}, against {own.peer}: {own.results}."
+        for own in measurements
+        if isinstance(own, Comparison) and own.results != EQUAL
+    ]
+    return "\n".join(exceptions) or "All results are equal."
+
+
+def _ratios_by_round(comparisons: Sequence[Comparison]) -> list[float]:
+    """Return the ratio of one row in each round; that of several families is their median."""
+    return [median(ratios) for ratios in zip(*(own.ratios for own in comparisons), strict=True)]
+
+
+def describe_rounds(rows: Sequence[Sequence[float]]) -> str:
+    """Return how often the comparisons ran and how much they varied, from each one's ratios by round."""
+    repeated = [ratios for ratios in rows if len(ratios) > 1]
+    if not repeated:
+        return "Each of our calls ran once."
+    shares = [ratio / median(ratios) for ratios in repeated for ratio in ratios]
+    return (
+        f"A repeated comparison gives the median of {len(repeated[0])} rounds; single rounds lay "
+        f"up to {100 * (1 - min(shares)):.0f} % below it and {100 * (max(shares) - 1):.0f} % above."
     )
 
 
@@ -63,29 +96,21 @@ def _by_call(measurements: Sequence[Measurement], kind: type) -> list[list]:
 
 def _timings_row(timings: Sequence[Timing]) -> str:
     longest = max(timings, key=attrgetter("seconds"))
-    cells = (
-        longest.call,
-        format_duration(median(own.seconds for own in timings)),
-        format_duration(longest.seconds) if longest.family else "",
-        longest.family,
-    )
-    return f"| {' | '.join(cells)} |"
+    time = format_duration(median(own.seconds for own in timings))
+    if longest.family:
+        time += f"; at most {format_duration(longest.seconds)} ({longest.family})"
+    return f"| {longest.call} | {time} |"
 
 
 def _families_row(comparisons: Sequence[Comparison]) -> str:
     worst = max(comparisons, key=attrgetter("ratio"))
-    differing = [f"{own.family}: {own.results}" for own in comparisons if own.results != EQUAL]
-    rounds = zip(*(own.ratios for own in comparisons), strict=True)
     cells = (
         worst.call,
         format_duration(median(own.seconds for own in comparisons)),
         worst.peer,
         format_duration(median(own.peer_seconds for own in comparisons)),
-        f"**{median(own.ratio for own in comparisons):.2f} ×**"
-        + format_range([median(ratios) for ratios in rounds]),
-        f"{worst.ratio:.2f} ×",
-        worst.family,
-        "; ".join(differing) or EQUAL,
+        f"{median(own.ratio for own in comparisons):.2f} ×",
+        f"{worst.ratio:.2f} × ({worst.family})",
     )
     return f"| {' | '.join(cells)} |"
 
@@ -95,21 +120,17 @@ def table_row(comparison: Measurement) -> str:
     if isinstance(comparison, Timing):
         return _timings_row([comparison])
     cells = (
-        f"{comparison.family}: {comparison.call}".removeprefix(": "),
+        _title(comparison),
         format_duration(comparison.seconds) + _memory(comparison),
         comparison.peer,
         format_duration(comparison.peer_seconds),
-        f"{comparison.ratio:.2f} ×" + format_range(comparison.ratios),
-        comparison.results,
+        f"{comparison.ratio:.2f} ×",
     )
     return f"| {' | '.join(cells)} |"
 
 
-def format_range(ratios: Sequence[float]) -> str:
-    """Return the lowest and highest of several ratios, in brackets."""
-    if len(ratios) <= 1:
-        return ""
-    return f" ({min(ratios):.2f} to {max(ratios):.2f})"
+def _title(comparison: Comparison) -> str:
+    return f"{comparison.family}: {comparison.call}".removeprefix(": ")
 
 
 def _memory(measurement: Measurement) -> str:
@@ -162,5 +183,7 @@ def update_page(page: Path, section: str, new_tables: str) -> None:
     end = f"<!-- {section}: end -->"
     before, rest = page.read_text(encoding="utf-8").split(begin)
     _, after = rest.split(end)
+    # A narrow column must not part a number from its unit.
+    new_tables = re.sub(rf"(?<=\d) (?=×|%|(MB|{'|'.join(UNITS)})\b)", NO_BREAK_SPACE, new_tables)
     parts = [begin, new_tables, describe_machine(), end]
     page.write_text(before + "\n\n".join(parts) + after, encoding="utf-8")

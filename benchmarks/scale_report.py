@@ -3,22 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import product
 from pathlib import Path
 from statistics import median
 
 from attrs import frozen
 
-from benchmarks.report import format_duration, format_range
+from benchmarks.report import describe_rounds, format_duration
 from benchmarks.scale_sides import DUCKDB, OURS, POLARS, ZEN, Usage
 from benchmarks.scale_tables import Job
 
+PEERS = (DUCKDB, POLARS, ZEN)
+TIMERS = {"clock": "by the clock", "processor": "processor time"}
 TIMES_HEADER = (
-    "| table | rows | our time | by the clock | ÷ DuckDB | by the clock | ÷ polars | by the clock | ÷ zen-engine |\n"
-    "|---|---:|---:|---:|---:|---:|---:|---:|---:|"
+    "| table | rows | {} | ÷ DuckDB | ÷ polars | ÷ zen-engine |\n|---|---:|---:|---:|---:|---:|"
 )
 MEMORY_HEADER = (
-    "| table | rows | our memory | DuckDB's | polars' | totals misrounded by DuckDB | by polars | by zen-engine |\n"
-    "|---|---:|---:|---:|---:|---:|---:|---:|"
+    "| table | rows | memory in MB: ours / DuckDB / polars | totals misrounded: DuckDB / polars / zen-engine |\n"
+    "|---|---:|---:|---:|"
 )
 COLOURS = {OURS: "#1f5f8b", DUCKDB: "#e08a2e", POLARS: "#3a9a6b", ZEN: "#888888"}
 
@@ -39,26 +41,30 @@ Results = Mapping[Job, Mapping[str, Result]]
 
 
 def tables(results: Results) -> str:
-    """Return a table of times, and one of memory and misrounded totals."""
-    lines = []
-    for header, cells_of in ((TIMES_HEADER, _time_cells), (MEMORY_HEADER, _memory_and_error_cells)):
-        rows = [
-            f"| {job.title} | {job.rows:,} | {' | '.join(cells_of(sides))} |"
-            for job, sides in results.items()
-        ]
-        lines += [header, *rows, ""]
-    return "\n".join(lines).rstrip()
+    """Return a table of times for each timer, and one of memory and misrounded totals."""
+    parts = []
+    for timer, title in TIMERS.items():
+        rows = [_row(job, _time_cells(sides, timer)) for job, sides in results.items()]
+        parts.append("\n".join([TIMES_HEADER.format(title), *rows]))
+    ratios = [
+        _ratios(sides[OURS], sides[peer], timer)
+        for sides, peer, timer in product(results.values(), (DUCKDB, POLARS), TIMERS)
+    ]
+    rows = [_row(job, _memory_and_error_cells(sides)) for job, sides in results.items()]
+    return "\n\n".join([*parts, describe_rounds(ratios), "\n".join([MEMORY_HEADER, *rows])])
 
 
-def _time_cells(sides: Mapping[str, Result]) -> list[str]:
+def _row(job: Job, cells: Sequence[str]) -> str:
+    return f"| {job.title} | {job.rows:,} | {' | '.join(cells)} |"
+
+
+def _time_cells(sides: Mapping[str, Result], timer: str) -> list[str]:
     ours = sides[OURS]
-    cells = [format_duration(ours.seconds("processor")), format_duration(ours.seconds("clock"))]
-    for peer in (DUCKDB, POLARS):
-        ratios = _ratios(ours, sides[peer], "processor")
-        cells.append(f"{median(ratios):.2f} ×{format_range(ratios)}")
-        cells.append(f"{median(_ratios(ours, sides[peer], 'clock')):.2f} ×")
-    cells.append(f"{median(_ratios(ours, sides[ZEN], 'processor')):.2f} ×" if ZEN in sides else "")
-    return cells
+    ratios = [
+        f"{median(_ratios(ours, sides[peer], timer)):.2f} ×" if peer in sides else ""
+        for peer in PEERS
+    ]
+    return [format_duration(ours.seconds(timer)), *ratios]
 
 
 def _ratios(ours: Result, theirs: Result, timer: str) -> list[float]:
@@ -69,11 +75,9 @@ def _ratios(ours: Result, theirs: Result, timer: str) -> list[float]:
 
 def _memory_and_error_cells(sides: Mapping[str, Result]) -> list[str]:
     peaks = [sides[side].rounds[0].megabytes for side in (OURS, DUCKDB, POLARS)]
-    memory = ["" if peak is None else f"{peak:,.0f} MB" for peak in peaks]
-    errors = [
-        f"{sides[peer].misrounded:,}" if peer in sides else "" for peer in (DUCKDB, POLARS, ZEN)
-    ]
-    return memory + errors
+    memory = [f"{peak:,.0f}" for peak in peaks if peak is not None]
+    errors = [f"{sides[peer].misrounded:,}" if peer in sides else "–" for peer in PEERS]
+    return [" / ".join(memory), " / ".join(errors)]
 
 
 def draw_plot(path: Path, results: Results, titles: Sequence[str]) -> None:
@@ -89,14 +93,14 @@ def draw_plot(path: Path, results: Results, titles: Sequence[str]) -> None:
             by_rows = {job.rows: results[job][side] for job in jobs if side in results[job]}
             processor = [result.seconds("processor") for result in by_rows.values()]
             clock = [result.seconds("clock") for result in by_rows.values()]
-            axes.loglog(list(by_rows), processor, "o-", color=colour, markersize=4, label=side)
-            axes.loglog(list(by_rows), clock, ":", color=colour)
+            axes.loglog(list(by_rows), clock, "o-", color=colour, markersize=4, label=side)
+            axes.loglog(list(by_rows), processor, ":", color=colour)
         axes.set(title=f"{title}: {len(jobs[0].criteria)} criteria", xlabel="rows")
         axes.xaxis.set_major_formatter("{x:,.0f}")
         axes.yaxis.set_major_formatter("{x:g} s")
         axes.tick_params(which="minor", labelbottom=False, labelleft=False)
         axes.grid(color="#e5e5e5")
-    panels[0].set_ylabel("processor time (dotted: by the clock)")
+    panels[0].set_ylabel("by the clock (dotted: processor time)")
     figure.legend(
         *panels[0].get_legend_handles_labels(),
         loc="outside lower center",

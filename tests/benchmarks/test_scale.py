@@ -54,8 +54,10 @@ def test_the_tables_compare_round_with_round():
 
     lines = tables({Job("money", 1000): sides}).splitlines()
 
-    assert lines[2].endswith("| 4 s | 2 s | 0.50 × (0.25 to 1.00) | 0.25 × | 2.00 × (1.00 to 4.00) | 0.50 × |  |")
-    assert lines[-1] == "| money | 1,000 | 100 MB | 200 MB | 50 MB | 7 | 3 |  |"
+    assert lines[2] == "| money | 1,000 | 2 s | 0.25 × | 0.50 × |  |"
+    assert lines[6] == "| money | 1,000 | 4 s | 0.50 × | 2.00 × |  |"
+    assert lines[8].endswith("3 rounds; single rounds lay up to 50 % below it and 100 % above.")
+    assert lines[-1] == "| money | 1,000 | 100 / 200 / 50 | 7 / 3 / – |"
 
 
 def test_the_command_writes_the_page_and_the_plot(tmp_path, monkeypatch):
@@ -69,5 +71,5 @@ def test_the_command_writes_the_page_and_the_plot(tmp_path, monkeypatch):
 
     scale.main(["--write"])
 
-    assert page.read_text(encoding="utf-8").count("| money | 70 |") == 2
+    assert page.read_text(encoding="utf-8").count("| money | 70 |") == 3
     assert "zen-engine" in (tmp_path / "scale.svg").read_text(encoding="utf-8")
