@@ -133,7 +133,7 @@ def test_ways_reach_their_goal():
             return result.position.rank <= goal.rank
         return result.card.total.exact >= goal.total
 
-    @settings(many, max_examples=examples(100))
+    @settings(many, max_examples=max(examples(100), 20))  # fewer blocs may have no way by a single change
     @given(strategies.blocs(complete=True), st.sampled_from([F(1, 2), F(2), F(4)]))
     def check(bloc, more):
         standings = score(bloc, stage=bloc.stages[0])
