@@ -24,7 +24,7 @@ from .pages import DOCS, FENCE, ROOT, Reader, blocks, markdown_files
 
 pytestmark = pytest.mark.slow
 
-REFERENCE = (DOCS / "plugins.md").read_text(encoding="utf-8")
+REFERENCE = "\n".join((DOCS / name).read_text(encoding="utf-8") for name in ("plugins.md", "python-rules.md"))
 CODE = re.compile(r"`([^`]+)`")
 CALL = re.compile(r"`([\w.]+)\(([\w, ]+)\)`")
 
@@ -54,7 +54,9 @@ def test_pages_for_authors_are_true(reader):
 def test_a_new_plugin_quotes_the_words_that_the_guide_prints():
     template = (ROOT / "src/covenant_rules/cli/templates/module.py.tmpl").read_text(encoding="utf-8")
     words = "\n".join(re.findall(r"^#   (.*)", template, re.MULTILINE))
+    example = blocks(DOCS / "python-rules.md")[0].text
 
+    assert example[example.index("Share = ") :] in template
     assert f'language="vi"))\n{words}\n>>>' in REFERENCE
 
 
@@ -210,9 +212,9 @@ def test_statuses_and_variables_are_documented():
     """Each status of a plugin and each environment variable that the code reads has a row."""
     source = "".join(p.read_text(encoding="utf-8") for p in (ROOT / "src").rglob("*.py"))
     variables = set(re.findall(r"\bCOVENANT_RULES_[A-Z_]+", source))
-    limits = (DOCS / "limits.md").read_text(encoding="utf-8")
+    page = (DOCS / "reference.md").read_text(encoding="utf-8")
     assert sorted(names_in("Loading")) == sorted(PluginStatus)
-    assert set(re.findall(r"\bCOVENANT_RULES_[A-Z_]+", limits)) == variables
+    assert set(re.findall(r"\bCOVENANT_RULES_[A-Z_]+", page)) == variables
 
 
 def test_the_page_names_only_codes_and_checks_that_exist():
