@@ -1,10 +1,14 @@
 """A unit that loses can follow why: periods, rounding and advice."""
 
+import re
 from fractions import Fraction
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from tests.properties.effort import never_few, seeded
 from tests.support.one_criterion import scored
-from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, percentage
+from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, per_case, percentage
 
 
 @pytest.mark.parametrize(
@@ -66,3 +70,113 @@ def test_a_weighted_sum_is_shown_and_one_route_is_no_must(language, working, rou
 
     assert working in text
     assert route in text
+
+
+LEVELS = {"poor": 0, "fair": 1.5, "good": 4}
+# For each kind of line of 4 points: its rule, settings and parameter, its measure, and figures that it may get.
+KINDS = {
+    "fixed": ("core.full", {}, None, None, [None]),
+    "rate": ("core.percentage", {}, "value", SHARE, [10, 45, 100, 0, None]),
+    "target": ("core.target_met", {"target": 5, "better": "higher"}, "actual", COUNT, [6, 4]),
+    "answer": ("core.yes_no", {"yes": 4, "no": 0}, "met", {"unit": "yes_no"}, ["yes", "no"]),
+    "level": ("core.levels", {"levels": LEVELS}, "level", {"unit": "level", "names": list(LEVELS)}, LEVELS),
+    "bands": ("core.banded", {"table": {"< 3": 4, "3 .. 9": 2.5, "> 9": 0}}, "value", COUNT, [0, 5, 12]),
+}
+TERM = st.tuples(
+    st.sampled_from([(kind, figure) for kind, (*_, figures) in KINDS.items() for figure in figures]),
+    st.sampled_from([{}, {}, {"at_most": 1}, {"round_to": 2}, {"title": "Own"}]),
+)
+HEADINGS = {
+    "en": ("Working", "Bonus", "Penalty", "Fixed"),
+    "vi": ("Cách tính", "Điểm thưởng", "Điểm trừ", "Điểm cố định"),
+}
+
+
+def printed_workings(result, language):
+    (row,) = [row for row in result.ledger.to_dict(language=language)["rows"] if row["kind"] == "criterion"]
+    sentences = " ".join(row["sentences"]).removesuffix(".").split(". ")
+    return [sentence for sentence in sentences if sentence.startswith(HEADINGS[language])]
+
+
+def sum_of(terms, effect, is_group):
+    """Return a criterion that adds *terms*, with its measures and a unit's figures."""
+    lines, measures, figures = [], {"spare": COUNT}, {"spare": 1}
+    for name, ((kind, figure), keys) in zip("abcd", terms, strict=False):
+        rule, settings, parameter, measure, _ = KINDS[kind]
+        line = {effect: rule, "points": 4, "with": settings, **keys}
+        if parameter:
+            line["from"] = {parameter: name}
+            measures[name] = measure | {"title": name}
+            figures[name] = figure
+        lines.append(line)
+    if is_group:
+        lines = [{"sum": lines}]
+    if effect != "award":
+        return criterion(20, {"award": "core.full"}, *lines), measures, figures
+    return criterion(4 * len(terms), *lines, combine=None if is_group else "sum"), measures, figures
+
+
+@pytest.mark.slow
+@seeded(never_few(1500))
+@given(
+    terms=st.lists(TERM, min_size=2, max_size=4),
+    effect=st.sampled_from(["award", "bonus", "penalty"]),
+    is_group=st.booleans(),
+    rounds_lines=st.booleans(),
+    has_periods=st.booleans(),
+)
+def test_the_workings_of_a_sum_account_for_its_points(terms, effect, is_group, rounds_lines, has_periods):
+    added, measures, figures = sum_of(terms, effect, is_group)
+    sheet = covenant([added], measures, when_missing="zero")
+    if rounds_lines:
+        sheet["rounding"] = {"decimals": 0, "mode": "half_up", "at": "line", "and_total": False}
+    if has_periods:  # equal periods are printed once
+        sheet["periods"] = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
+        figures = {f"{name}@{period}": figure for name, figure in figures.items() for period in ("h1", "h2")}
+    result = scored(sheet, {"a": figures})["a"]
+    amount = result.total if effect == "award" else abs(result.total - 20)
+
+    for language in HEADINGS:
+        workings = printed_workings(result, language)
+        last_numbers = [re.findall(r"\d+(?:[.,]\d+)?", working)[-1] for working in workings]
+        if workings:
+            assert sum(Fraction(number.replace(",", ".")) for number in last_numbers) == amount, workings
+
+
+FIXED = {"award": "core.full", "points": 2}
+FILES = percentage("rate", points=8)
+MET = {"award": "core.target_met", "points": 8, "with": {"target": 3, "better": "higher"}, "from": {"actual": "cases"}}
+
+
+@pytest.mark.parametrize(
+    ("combine", "lines", "workings"),
+    [
+        ("sum", [FIXED, FILES], ["Fixed part: 2 points", "Working: 8 × 10 / 100 = 0.8"]),
+        ("sum", [FIXED, MET], []),
+        ("mean", [{"award": "core.full"}, percentage("rate")], ["Working: 10 × 10 / 100 = 1"]),
+        (
+            "sum",
+            [FIXED | {"title": "Base"}, {"mean": [FILES, MET]}],
+            [
+                "Working for “Base”: 2 points",
+                "Working for “Rate”: 8 × 10 / 100 = 0.8",
+                "Working for “Cases”: 8 points",
+                "Working for “Rate” and “Cases” together: 4.4 points",
+            ],
+        ),
+        (
+            "sum",
+            [
+                FIXED,
+                FILES,
+                {"bonus": "core.full", "points": 1, "only_if": "full"},
+                per_case("bonus", "cases", 2, at_most=5),
+            ],
+            ["Fixed part: 2 points", "Working: 8 × 10 / 100 = 0.8", "Bonus: 4 × 2 = 8, at most 5 points"],
+        ),
+    ],
+)
+def test_a_term_is_stated_only_where_a_sum_with_a_working_counts_it(combine, lines, workings):
+    sheet = covenant([criterion(10, *lines, combine=combine)], {"rate": SHARE, "cases": COUNT})
+
+    assert printed_workings(scored(sheet, {"a": {"rate": 10, "cases": 4}})["a"], "en") == workings

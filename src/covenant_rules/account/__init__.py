@@ -3,7 +3,8 @@
 Start at `ledger.py` for the entries. `rows.py` makes the printed rows of them, and `render.py` gives those a format.
 
 - A criterion's sentence: `outcomes.py` finds its results, `phrases.py` words them, and `sentences.py` adds the points.
-- Arithmetic: `line_workings.py` for a line, `means.py` for a mean, and `sums.py` for caps, scaling and rounding.
+- Arithmetic: `line_workings.py` for a line, `terms.py` for a sum of lines, `means.py` for a mean,
+  and `sums.py` for caps, scaling and rounding.
 - Beside the points: `advice_sentence.py`, `notes.py`, `awaited.py` and `mid_year.py`.
 
 The points of a line, a *node* (a content or criterion) or the covenant come about in *steps*: a first amount, then
