@@ -5,7 +5,7 @@ import io
 import openpyxl
 import polars as pl
 import pytest
-from tests.support import years
+from tests.support import small_covenants, years
 from tests.support.slots import RELATIVE, covenant_with, one_slot, slot, year_of
 
 import covenant_rules as cr
@@ -112,6 +112,64 @@ def test_a_far_result_is_told_by_every_route(better, result, told, tmp_path):
         for usual in range(3900, 4000):  # so many calls compile a shortcut
             assert not codes(cr.evaluate(bloc, {"m": usual}, unit="a"))
         assert codes(cr.evaluate(bloc, {"m": result}, unit="a")) == told
+
+
+def two_targets(first, second, **terms):
+    """Return a covenant whose criteria 1.1 and 2.1 compare one figure with two targets."""
+    contents = []
+    for name, target in ("1", first), ("2", second):
+        criterion = small_covenants.criterion(10, small_covenants.proportional("m", target), not_applicable="drop")
+        contents.append(small_covenants.content(name, [criterion], not_applicable="drop"))
+    return small_covenants.covenant([], MONEY, contents=contents, **terms)
+
+
+@pytest.mark.parametrize(
+    ("post", "leaders_target", "told"),
+    [
+        ("leader", 4, []),
+        ("clerk", 4, ["1.1"]),
+        ("leader", 2000, ["2.1"]),
+        ("clerk", 2000, ["1.1"]),
+        ("both", 2000, ["2.1"]),
+    ],
+)
+def test_a_result_is_far_only_from_the_target_of_its_own_post(post, leaders_target, told):
+    covenant = two_targets(2000, leaders_target, posts={"clerk": ["1.1"], "leader": ["2.1"], "both": ["1.1", "2.1"]})
+    bloc = cr.load(covenant, registrations=[cr.model.Registration("a", "A", post=post)])
+
+    for result in cr.evaluate(bloc, {"m": 3}, unit="a"), cr.score(bloc, pl.DataFrame({"unit": ["a"], "m": [3]})):
+        messages = [warning.message("en") for warning in result.warnings if warning.code == "W424"]
+        assert [name for message in messages for name in ("1.1", "2.1") if name in message] == told
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("exempt", ["1", "1.1"])
+@pytest.mark.parametrize("size", [3, 6000])
+def test_exempt_rows_neither_count_as_far_nor_hide_a_later_row_that_is(exempt, size):
+    marks = ["yes"] * (size - 1) + [None]
+    frame = pl.DataFrame({"unit": [f"u{n}" for n in range(size)], "m": 3, f"not_applicable:{exempt}": marks})
+
+    scores = cr.score(cr.load(two_targets(2000, 4)), frame, decimals=2)
+
+    assert [warning.code for warning in scores.warnings] == ["W424"]
+    assert f"u{size - 1}" in scores.warnings[0].message("en")
+
+
+@pytest.mark.parametrize(("period", "count"), [("h1", 0), ("h2", 1)])
+def test_an_exemption_spares_a_far_result_only_in_its_period(period, count):
+    covenant = two_targets(2000, 40, periods=HALVES)
+    row = {"unit": "a", "m@h1": 3, "m@h2": 300, f"not_applicable:1.1@{period}": "yes", "note": "New"}
+
+    assert codes(cr.load(covenant, reports=[row])).count("W424") == count
+
+
+@pytest.mark.parametrize(("founded", "count"), [("2026-07-01", 0), ("2026-02-01", 1)])
+def test_a_result_is_not_far_from_a_target_that_ended_before_the_unit_began(founded, count):
+    covenant = two_targets(2000, 4, year={"from": "2026-01-01", "to": "2026-12-31"})
+    covenant["contents"][0]["criteria"][0]["lines"][0]["valid"] = {"to": "2026-06-30"}
+    units = {"covenant": "own", "units": [{"unit": "a", "title": "A", "active": {"from": founded}}]}
+
+    assert codes(cr.load(covenant, registrations=units, reports=[{"unit": "a", "m": 3}])).count("W424") == count
 
 
 def test_a_target_holds_in_each_period():
