@@ -1,14 +1,19 @@
 """Ranks of many blocs against `standing.rank`, which ranks one."""
 
 from fractions import Fraction
+from functools import cache
 
 import polars as pl
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from tests.properties.effort import never_few, seeded
+from tests.support import small_covenants as small
+from tests.support.shortcuts import replaced
 from tests.support.standings import rank
 
-from covenant_rules.columns.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, TIE, ranks
+import covenant_rules as cr
+from covenant_rules.columns.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, RANKS, TIE, ranks
 from covenant_rules.columns.results import fraction_column, rounded_range
 from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
 from covenant_rules.formula.interval import Interval
@@ -94,3 +99,66 @@ def test_a_known_order_by_hand():
     table = pl.DataFrame({BLOC_NUMBER: [0, 1, 0, 1, 0, 0], RANKED: True, LOW: totals, HIGH: totals})
     for method, wanted in ((Method.DENSE, [2, 2, 1, 1, 2, 3]), (Method.COMPETITION, [2, 2, 1, 1, 2, 4])):
         assert ranks(table, Ranking(method, rounded=True))["rank"].to_list() == wanted
+
+
+def budget(method, precision, breakers):
+    """Return a covenant whose content 1 adds two quotients of large amounts, which columns only estimate."""
+    money = {"unit": "money", "low": 0, "high": 10**13}
+    measures = {name: {"title": name, **money} for name in ("tax", "fees", "tax_plan", "fees_plan")}
+    amounts = [
+        {
+            "points": 40,
+            "rule": "core.achievement",
+            "from": {"actual": name},
+            "with": {"target": {"from": f"{name}_plan"}},
+        }
+        for name in ("tax", "fees")
+    ]
+    contents = [small.content("1", amounts), small.content("2", [small.criterion(20, small.percentage("rate"))])]
+    ranking = {"method": method, "precision": precision, "ties": "shared"}
+    ranking["tie_breakers"] = [{"points": name} for name in breakers]
+    return small.covenant([], measures | {"rate": small.SHARE}, contents=contents, ranking=ranking)
+
+
+@cache  # so that columns prepare its formulas once
+def loaded_budget(*ranking):
+    return cr.load(budget(*ranking)).covenant
+
+
+PLAN = 10**12
+# Few values, so that many tie. One đồng below the plan is too little for an estimate to show.
+TAX = st.sampled_from([PLAN, PLAN // 2, PLAN - 1, PLAN // 4, None])
+RATES = st.sampled_from([[90], [None], [70], [90, 90], [90, None], [90, 90, None], [70, 70, 90, None, None]])
+
+
+@pytest.mark.slow
+@seeded(never_few(600))
+@given(
+    rates_by_tax=st.lists(st.tuples(st.sampled_from("xxxy"), TAX, RATES), min_size=2, max_size=5),
+    method=st.sampled_from(["dense", "dense", "competition"]),
+    precision=st.sampled_from(["rounded", "exact"]),
+    breakers=st.sampled_from([("1",), ("1", "1.1"), ("2", "1")]),
+)
+def test_possible_places_depend_neither_on_the_size_of_a_table_nor_on_decimals(
+    rates_by_tax, method, precision, breakers
+):
+    units = [{"bloc": bloc, "tax": tax, "rate": rate} for bloc, tax, rates in rates_by_tax for rate in rates]
+    planned = dict.fromkeys(("fees", "tax_plan", "fees_plan"), PLAN)
+    rows = [{"unit": f"u{number}", **unit, **planned} for number, unit in enumerate(units)]
+    bloc = cr.load(budget(method, precision, breakers), reports=rows)
+    ordinary = {unit["unit"]: unit for unit in cr.score(bloc).to_dict()["units"]}
+    expected = [tuple(ordinary[row["unit"]][name] for name in RANKS) for row in rows]
+
+    for large_from, decimals in (len(rows) + 1, None), (len(rows) + 1, 2), (0, None):
+        with replaced({"columns.scorer.WORTH_ESTIMATES": large_from}):
+            table = cr.score(loaded_budget(method, precision, breakers), pl.DataFrame(rows), decimals=decimals).table
+        assert table.select(RANKS).rows() == expected
+
+
+def test_a_near_tie_above_the_last_place_is_sorted_exactly():
+    rates = [Fraction(10**17 + k, 3 * 10**17 + 1) for k in (3, 0, 5, 1, 4, 2)]
+    means = [50 * (rate + Fraction(1, 7)) for rate in rates]
+    totals = fraction_column([*means, Fraction(1)], None)
+    table = pl.DataFrame({BLOC_NUMBER: [0] * len(totals), RANKED: True, LOW: totals, HIGH: totals})
+
+    assert ranks(table, Ranking(Method.COMPETITION, rounded=False))["rank"].to_list() == [3, 6, 1, 5, 2, 4, 7]
