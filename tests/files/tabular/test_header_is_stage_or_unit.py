@@ -115,3 +115,45 @@ def test_a_special_zone_has_a_short_name_unless_another_place_has_it(name, unit)
     titles = {"a": "UBND đặc khu Phú Quốc", "b": "Đặc khu Cô Tô", "c": "Xã Cô Tô"}
 
     assert UnitNames({key: cr.Text.same(title) for key, title in titles.items()}).matches(name) == (unit,)
+
+
+@pytest.mark.parametrize("titles", [[], [["Results of 2026"]]])
+@pytest.mark.parametrize("label", ["county", "Mã", ""])
+@pytest.mark.parametrize("measures", [["rate", "revenue"], ["Hồ sơ đúng hạn", "Thu ngân sách"]])
+@pytest.mark.parametrize("rows_before", [1, 45])
+def test_a_county_that_is_named_like_a_measure_does_not_turn_its_table(titles, label, measures, rows_before):
+    counties = [[f"Ash {number}", 90, 50] for number in range(rows_before)]
+
+    with pytest.raises(cr.CovenantError) as refusal:
+        load(FIGURES, *titles, [label, *measures], *counties, ["Rate", 80, 60], ["Elm", 70, 70])
+
+    assert [error.code for error in refusal.value.diagnostics] == ["E501"]
+
+
+@pytest.mark.parametrize(
+    ("top", "units", "rows"),
+    [
+        ([["Mã", "Ash", "Elm"]], [], 2),
+        ([["class", "Tài chính", "Một cửa"]], [], 2),
+        ([["class", "Ash", "Elm"]], ["Ash", "Elm"], 1),
+        ([["Chỉ tiêu", "Tài chính", "Một cửa"]], [], 1),
+        ([["measure", "Tài chính", "Một cửa"]], [], 1),
+        ([["class", "Tài chính", "Elm"]], [], 1),
+        ([["class", "Ash", "Elm"]], [], 1),
+        ([[1, 2, 3], ["class", "Ash", "Elm"]], [], 2),
+        ([[1, 2, 3], ["class", "Ash", "Elm"]], [], 1),
+        ([["Results of 2026"], ["", "Ash", "Elm"]], [], 2),
+    ],
+)
+def test_units_side_by_side_may_be_named_or_numbered_like_measures(top, units, rows):
+    marks = [["Tài chính", 50, 30], ["Một cửa", 20, 10]]
+
+    standings = cr.score(load(GRADED, *top, *marks[:rows], units=units))
+
+    assert [result.card.criteria["1"].points.exact for result in standings] == [50, 30]
+
+
+def test_registered_units_that_are_named_like_measures_may_report_a_single_figure():
+    bloc = load(FIGURES, ["class", "Rate", "Revenue"], ["Hồ sơ đúng hạn", 50, 30], units=["Rate", "Revenue"])
+
+    assert [(report.unit, report.values["rate"]) for report in bloc.reports] == [("u0", 50), ("u1", 30)]
