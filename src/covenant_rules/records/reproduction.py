@@ -28,6 +28,7 @@ from covenant_rules.records.sources import compare_sources, restore_extracts
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
+from covenant_rules.scoring._shortcuts.plain_units import REPLAY_WITH_SHORTCUT
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity, diagnostic
@@ -46,6 +47,9 @@ REFUSED_TODAY = "W736"
 
 # Both releases that wrote format 1 called themselves 0.1.0, so a record does not say which of them made it.
 SEMANTICS_OF_FORMAT_1 = (2, 1)
+# Only generated code lacked `down-stops-at-zero`. These releases ran it for all plain units of a large bloc, and
+# earlier ones not for the first few. The semantics cannot tell them apart, since 0.14.0 has that of 0.13.0.
+ENGINES_WITH_FAULTY_SHORTCUT = ("covenant-rules 0.14.0", "covenant-rules 0.15.0")
 
 
 @frozen
@@ -238,7 +242,7 @@ class _Replay:
         """Load and score the record's texts with the corrections *undone* switched off, and compare the results."""
         parts = self.record.parts
         try:
-            with undoing(correction.name for correction in undone):
+            with undoing(self._names_to_undo(undone)):
                 registry = with_former_profiles(self.registry, self.fingerprints)
                 bloc = load_texts(parts, registry, f"{self.file}/")
                 standings = score(bloc, stage=parts["decision"]["stage"])
@@ -247,6 +251,12 @@ class _Replay:
             return _Attempt(refusals=error.diagnostics)
         difference = first_difference(comparable(parts["results"]), comparable(results))
         return _Attempt(standings, results, difference)
+
+    def _names_to_undo(self, corrections: Iterable[Correction]) -> tuple[str, ...]:
+        names = tuple(correction.name for correction in corrections)
+        if names and self.record.parts["engine"] in ENGINES_WITH_FAULTY_SHORTCUT:
+            return (*names, REPLAY_WITH_SHORTCUT)
+        return names
 
     def _check_rules(self, attempt: _Attempt) -> Iterator[Diagnostic]:
         """Yield an error if *attempt* applied other rules than the record names, or one with another formula."""
@@ -283,7 +293,7 @@ class _Replay:
         names = tuple(correction.name for correction in decisive)
         as_decided = earlier.standings
         assert as_decided is not None  # it matched
-        undone = tuple(correction.name for correction in corrections)
+        undone = self._names_to_undo(corrections)
         standings = _StandingsAsDecided(
             as_decided.bloc, as_decided.stage, as_decided.results, as_decided.receipt, undone=undone
         )
