@@ -109,7 +109,7 @@ def under_titles(frame):
 
 
 def dirty_table(seed, kind):
-    """Return a covenant and a frame of one *kind*: `titles`, `leader`, `mean` or `self-scores`."""
+    """Return a covenant and a frame of one *kind*: `ids`, `titles`, `leader`, `mean` or `self-scores`."""
     dice = Random(f"{kind} {seed}")
     terms = {"missing": dice.choice(["pending", "zero"]), "rounded_at": dice.choice(["total", "criterion"])}
     if kind == "leader":

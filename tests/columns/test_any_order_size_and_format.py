@@ -3,10 +3,12 @@
 The total is the rate, less the late reports, with 5 more for a plan and 1 for each level: `total_of` computes it.
 """
 
+import re
 from decimal import Decimal
 from fractions import Fraction
 from functools import partial
 from random import Random
+from unittest.mock import patch
 
 import numpy as np
 import pandas as pd
@@ -17,7 +19,7 @@ from hypothesis import strategies as st
 from tests.columns.calls import SLACK, count_calls
 
 import covenant_rules as cr
-from covenant_rules.columns import batch, plan, sources, spellings, tables, titles
+from covenant_rules.columns import batch, plan, sources, spellings, tables, titles, usual_names
 from covenant_rules.files.reports import readers
 from covenant_rules.files.tabular import labels
 from covenant_rules.files.tabular.values import parse_value
@@ -330,6 +332,37 @@ def test_columns_suspect_every_name_that_a_folder_doubts(last_code):
     assert len(doubted) > 300
     assert set(doubted) - set(pl.Series(names).filter(is_suspect)) == set()
     assert all(map(labels.may_be_no_unit, doubted))
+
+
+USUAL_LETTERS = [chr(code) for code in range(0x2000) if not re.search(usual_names.UNUSUAL, f"a{chr(code)}a")]
+
+
+@pytest.mark.slow
+@given(st.data())
+@settings(max_examples=60, deadline=None)
+def test_the_tolerant_pattern_finds_every_name_that_the_bare_one_finds(data):
+    pattern = f"{labels.NON_UNIT_PATTERN}|{labels.SIGNER}"
+    bare = data.draw(st.from_regex(pattern))
+    bare_letters = dict(zip(USUAL_LETTERS, spellings.bare_names(pl.Series(USUAL_LETTERS)), strict=True))
+    choices = [[own for own in USUAL_LETTERS if bare_letters[own] == letter] or [letter] for letter in bare]
+    dice = Random(bare)
+    spelt = ["".join(map(dice.choice, choices)) for _ in range(20)]
+    mixed = [" ".join(dice.choices([*LABELS, *PIECES], k=dice.randint(1, 3))) for _ in range(50)]
+    names = pl.Series([*spelt, *mixed, "Xã Tân Hòa"])
+    with patch.object(usual_names, "MANY_NAMES", 0):
+        doubtful = set(usual_names.doubtful_names(names))
+
+    assert set(names.filter(spellings.bare_names(names).str.contains(pattern))) <= doubtful
+    assert "Xã Tân Hòa" not in doubtful
+
+
+def test_all_spellings_of_a_usual_name_have_one_skeleton():
+    pieces = [*USUAL_LETTERS, *PIECES, ""]
+    names = pl.Series([f"H{first}{second}" for first in pieces for second in (*PIECES, *"aàyỳ", "")]).unique()
+    names = names.filter(~names.str.contains(usual_names.UNUSUAL))
+    keys = list(map(name_key, names))
+
+    assert len(set(zip(keys, usual_names.skeletons(names), strict=True))) == len(set(keys)) < len(names)
 
 
 # 3. A frame, its Parquet file and its CSV file give the same results.

@@ -13,6 +13,8 @@ which numpy runs over columns, with the very same points. Start at `batch.py`, w
 5. `plan.py` makes the program, and `program.py` runs it on the inputs from `row_group.py` and `aggregates.py`.
 6. `layout.py` chooses the columns of the scores, `results.py` writes their numbers, and `ranking.py` ranks.
 
+`threads.py` spreads names, chunks and ranks over the cores. No result depends on their number.
+
 A table that columns cannot score raises `NotPlainError`. `by_unit.py` then gives it to the *readers of a folder*,
 the slower code by which `load` reads reports. `spark.py` scores on a cluster.
 `like_folder.py` gives a large table the names and warnings that a small one gets from those readers.

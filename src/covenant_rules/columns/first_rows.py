@@ -18,24 +18,38 @@ from covenant_rules.columns.names import NAME_ERRORS
 from covenant_rules.columns.outcome import Request
 from covenant_rules.columns.sources import MANY_ROWS, ROW, Source
 from covenant_rules.compiler.documents.in_memory import Given
+from covenant_rules.files.reports.special_rows import UNKNOWN_MEASURE
 from covenant_rules.files.tabular.cells import MEASURE, UNIT
+from covenant_rules.files.tabular.headers import Header
 from covenant_rules.files.tabular.labels import column_role
+from covenant_rules.files.tabular.layout import is_unknown_id
 from covenant_rules.files.tabular.rows import MISSING_COLUMN, REPEATED_COLUMN, UNKNOWN_COLUMN
-from covenant_rules.text.diagnostics import ReportError
+from covenant_rules.text.diagnostics import Diagnostic, ReportError
 
 
 def check_header(request: Request, source: Source, original: Path | Given) -> None:
     """Raise a `ReportError` with those errors of the header that no later row can mend."""
-    codes = {MISSING_COLUMN, REPEATED_COLUMN, UNKNOWN_COLUMN}
-    # In a long table a wrong name costs only its unit the score. Under titles, a later row may show it to be spare.
-    if UNIT in source.header and MEASURE not in map(column_role, source.header):
-        codes |= NAME_ERRORS
     of_any_rows = evolve(request, stage=None, all_registered=False)
     try:
         score_by_unit(of_any_rows, Given(source.file, _first_rows(source, original)))
     except ReportError as error:
-        if errors := [problem for problem in error.diagnostics if problem.code in codes]:
+        if errors := [
+            problem for problem in error.diagnostics if _is_final(problem, source.header)
+        ]:
             raise ReportError(errors) from None
+
+
+def _is_final(error: Diagnostic, header: Sequence[str]) -> bool:
+    """Say whether an *error* of the first rows would refuse the whole table too."""
+    if error.code in (MISSING_COLUMN, REPEATED_COLUMN, UNKNOWN_COLUMN):
+        return True
+    # In a long table, or one with units side by side, a wrong name costs only its unit the score.
+    if UNIT not in header or MEASURE in map(column_role, header):
+        return False
+    if error.code == UNKNOWN_MEASURE:
+        # A later row may show that a title is spare and no typo, while an unknown id is always refused.
+        return is_unknown_id(error.values["measure"].en, Header((), {}, {}, uses_ids=True))
+    return error.code in NAME_ERRORS
 
 
 def _first_rows(
