@@ -200,6 +200,38 @@ def test_a_unit_in_two_differently_numbered_blocs_counts_once():
     assert labelled_sums(north, south) == [("Blood", str(10 + 11 + 11)), ("Militia", str(100 + 101 + 101))]
 
 
+@pytest.mark.parametrize(("recruits", "donors"), [(100, 10 + 11 + 11), (70, 10 + 11 + 10 + 11)])
+def test_a_figure_under_a_reworded_heading_still_tells_whether_namesakes_are_one_unit(recruits, donors):
+    north = numbered_bloc("north", [BLOOD, Row("Militia", "Recruits", 100)], units=("office", "binh"))
+    south = numbered_bloc("south", [BLOOD, Row("Defence", "Recruits", recruits)], units=("office", "cam"))
+
+    assert labelled_sums(north, south)[0][1] == str(donors)
+
+
+@pytest.mark.parametrize("part", ["heading", "title"])
+@pytest.mark.parametrize(
+    ("words", "sums"),
+    [
+        ("Blood ({} điểm)", ["42"]),
+        ("Blood: {} points.", ["42"]),
+        ("Blood ({} litres)", ["21", "21"]),
+        ("Pupils with {} points", ["21", "21"]),
+    ],
+)
+def test_the_points_that_a_title_states_do_not_split_a_sum(part, words, sums):
+    north = numbered_bloc("north", [BLOOD._replace(**{part: words.format(20)})])
+    south = numbered_bloc("south", [BLOOD._replace(**{part: words.format(30)})])
+
+    assert [total for _, total in labelled_sums(north, south)] == sums
+
+
+@pytest.mark.parametrize(("measure", "sums"), [("u5_children", ["222"]), ("1.1_actual", ["21", "201"])])
+def test_an_id_with_a_digit_in_its_word_is_no_row_number(measure, sums):
+    blocs = numbered_bloc("north", [BLOOD], ids=measure), numbered_bloc("south", [MILITIA], ids=measure)
+
+    assert [total for _, total in labelled_sums(*blocs)] == sums
+
+
 def test_periods_and_last_year_are_added_over_other_rows():
     def year(edition, value, starts):
         rows = [BLOOD._replace(value=value)]

@@ -8,7 +8,8 @@ _NUMBER_SEGMENT = re.compile(
     r"(?:[ivx]+|[a-z]|dd|ee|oo|ow|uw|muc)?(?:\d+(?:[a-z]|dd)?)?", re.IGNORECASE
 )
 # The server puts the kind of figure before the number, and `covenant_of` a rule's parameter after it.
-_AROUND_NUMBER = re.compile(r"^(?:count|percent|yes-no)-|(?<=\d)_\w+$")
+# In `u5_children` the digit belongs to a word, so that id is a name.
+_AROUND_NUMBER = re.compile(r"^(?:count|percent|yes-no)-|\b(\d+)_\w+$")
 
 
 def is_row_number(measure_id: str) -> bool:
@@ -17,5 +18,5 @@ def is_row_number(measure_id: str) -> bool:
     >>> [is_row_number(name) for name in ("II.3.a-1", "count-1-2", "1.2_actual", "jobs")]
     [True, True, True, False]
     """
-    number = _AROUND_NUMBER.sub("", measure_id)
+    number = _AROUND_NUMBER.sub(r"\1", measure_id)
     return all(map(_NUMBER_SEGMENT.fullmatch, re.split("[.-]", number)))
