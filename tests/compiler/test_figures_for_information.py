@@ -100,6 +100,10 @@ def test_a_rate_is_known_by_its_title(ending):
     assert pooling_with_title(f"Tỷ suất {ending}") is None
 
 
+def test_a_rate_with_its_unit_inside_the_title_is_not_added():
+    assert pooling_with_title("Tỷ lệ (%) hộ nghèo") is None
+
+
 @pytest.mark.parametrize(
     "title",
     [
