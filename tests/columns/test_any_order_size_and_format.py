@@ -360,7 +360,7 @@ def test_all_spellings_of_a_usual_name_have_one_skeleton():
     pieces = [*USUAL_LETTERS, *PIECES, ""]
     names = pl.Series([f"H{first}{second}" for first in pieces for second in (*PIECES, *"aàyỳ", "")]).unique()
     names = names.filter(~names.str.contains(usual_names.UNUSUAL))
-    keys = list(map(name_key, names))
+    keys = [name_key(bare) for bare in spellings.bare_names(names)]
 
     assert len(set(zip(keys, usual_names.skeletons(names), strict=True))) == len(set(keys)) < len(names)
 

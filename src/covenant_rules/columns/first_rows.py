@@ -47,7 +47,7 @@ def _is_final(error: Diagnostic, header: Sequence[str]) -> bool:
     if UNIT not in header or MEASURE in map(column_role, header):
         return False
     if error.code == UNKNOWN_MEASURE:
-        # A later row may show that a title is spare and no typo, while an unknown id is always refused.
+        # A later table may show that a title is spare and no typo, while an unknown id is always refused.
         return is_unknown_id(error.values["measure"].en, Header((), {}, {}, uses_ids=True))
     return error.code in NAME_ERRORS
 
