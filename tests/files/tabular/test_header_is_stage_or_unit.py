@@ -157,3 +157,12 @@ def test_registered_units_that_are_named_like_measures_may_report_a_single_figur
     bloc = load(FIGURES, ["class", "Rate", "Revenue"], ["Hồ sơ đúng hạn", 50, 30], units=["Rate", "Revenue"])
 
     assert [(report.unit, report.values["rate"]) for report in bloc.reports] == [("u0", 50), ("u1", 30)]
+
+
+def test_a_column_of_nothing_but_measures_is_one_whatever_the_units_are_called():
+    criteria = [cr.Criterion(name, f"Việc loại {name}", 10, rule="core.percentage") for name in "abc"]
+    text = "Số liệu tổ,A,B,C\nViệc loại a,40,50,60\nViệc loại b,70,80,90\n"
+
+    bloc = cr.load(cr.covenant_of("Tổ", criteria), reports=text.encode())
+
+    assert [report.values["b"] for report in bloc.reports] == [70, 80, 90]
