@@ -4,6 +4,7 @@ from fractions import Fraction
 from random import Random
 from statistics import mean, median
 
+import numpy as np
 import polars as pl
 import pytest
 from tests.columns.test_dirty_tables import ONLY_COLUMNS, UNIT_BY_UNIT, all_that_is_read
@@ -11,8 +12,10 @@ from tests.support.shortcuts import replaced
 
 import covenant_rules as cr
 from covenant_rules import model
+from covenant_rules.columns.results import exact_column
 
 SHARE = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 0, "high": 100}
+MEASURES = {name: model.Measure(name, "money", low=0, high=10**12) for name in ("done", "due")}
 AGGREGATES = {"mean": mean, "sum": sum, "median": median}
 
 
@@ -27,8 +30,7 @@ def against(kind):
         from_={"actual": SHARE},
         not_applicable="full",
     )
-    measures = {name: model.Measure(name, "money", low=0, high=10**12) for name in ("done", "due")}
-    return cr.load(cr.covenant_of("Thử", [criterion], measures=measures)).covenant
+    return cr.load(cr.covenant_of("Thử", [criterion], measures=MEASURES)).covenant
 
 
 def drawn_rows(count, blocs):
@@ -78,3 +80,19 @@ def test_points_that_are_too_long_to_write_name_a_way_out(way, tmp_path):
             cr.batch(against("mean"), tmp_path / "in.csv", tmp_path / "out.csv")
         assert cr.score(against("mean"), frame, decimals=2).table["total"].max() == 40
     assert "decimals=2" in caught.value.diagnostics[0].help("en")
+
+
+@pytest.mark.parametrize("target", [10, 100], ids=["all capped", "fractions"])
+def test_points_from_a_median_have_the_type_of_a_small_table(target):
+    figure = {"actual": {"bloc": "median", "of": SHARE}}
+    criterion = model.Criterion("1", "Thu", 40, rule="core.achievement", with_={"target": target}, from_=figure)
+    rules = cr.load(cr.covenant_of("Thử", [criterion], measures=MEASURES)).covenant
+    with replaced(ONLY_COLUMNS):
+        as_if_large = all_that_is_read(cr.score(rules, drawn_rows(6, blocs=2)))
+    assert as_if_large == all_that_is_read(cr.score(rules, drawn_rows(6, blocs=2)))
+
+
+def test_a_long_fraction_does_not_lengthen_the_decimals_beside_it():
+    tops = np.array([1, 2**70], object)
+    bottoms = np.array([29**1000, 2**71], object)
+    assert exact_column(tops, bottoms, None).to_list() == [f"1/{29**1000}", "0.5"]

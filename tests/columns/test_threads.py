@@ -118,3 +118,30 @@ def test_the_limit_of_polars_is_ours():
     program = "from covenant_rules.columns.threads import thread_limit; print(thread_limit())"
     environment = os.environ | {"POLARS_MAX_THREADS": "3"}
     assert int(subprocess.check_output([sys.executable, "-c", program], env=environment)) == 3
+
+
+LARGE_JOB = """
+import pickle, threading
+import polars as pl
+import covenant_rules as cr
+
+covenant = cr.load(cr.covenant_of("A", [cr.Criterion("a", "A", 100, rule="core.percentage")])).covenant
+row = pl.int_range(280_000)
+frame = pl.select(unit=pl.format("CB{}", row), bloc=pl.format("b{}", row // 500), a=row % 2 * 50)
+
+def job():
+    print(pickle.loads(pickle.dumps(cr.score(covenant, frame))).table["total"].sum())
+
+def late_job():
+    threading.main_thread().join()
+    job()
+
+job()
+threading.Thread(target=late_job).start()
+"""
+
+
+@pytest.mark.slow
+def test_a_large_table_is_scored_and_pickled_also_after_the_main_thread_has_ended():
+    printed = subprocess.check_output([sys.executable, "-c", LARGE_JOB], timeout=300)
+    assert list(map(float, printed.split())) == [140_000 * 50] * 2
