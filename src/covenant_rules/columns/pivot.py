@@ -60,6 +60,25 @@ def pivot(
     return units.hstack(columns), _refusals_by_unit(refusals, units[ROW], unit_of)
 
 
+def fill_blank_blocs(rows: pl.DataFrame, key: str) -> pl.DataFrame:
+    """Return *rows* with each blank bloc taken from the other rows of its unit, as in a folder.
+
+    The column *key* tells a unit's rows apart. A name that repeats a key, or stands in two blocs, may be that of two
+    units, so its rows stay as they are.
+    """
+    is_blank = as_text(BLOC).str.strip_chars() == ""
+    if not rows.select(BLOC).unique().select(is_blank.any()).item():
+        return rows
+    named_blocs = pl.col(BLOC).filter(~is_blank)
+    units = rows.group_by(UNIT).agg(
+        named_blocs.first(),
+        is_one_unit=(named_blocs.n_unique() == 1) & (pl.col(key).n_unique() == pl.len()),
+    )
+    known = units.filter("is_one_unit", as_text(UNIT).str.strip_chars() != "")
+    blocs = rows.select(UNIT).join(known, on=UNIT, how="left", maintain_order="left")[BLOC]
+    return rows.with_columns(pl.coalesce(pl.lit(blocs), BLOC))
+
+
 def _unknown_measures(
     measures: Iterable[int], names: pl.Series, known_columns: KnownColumns
 ) -> dict[int, Diagnostic]:

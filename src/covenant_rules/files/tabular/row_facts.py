@@ -84,11 +84,7 @@ def read_facts(
     period: str | None = table.caption.period
     if name := texts.get(PERIOD):
         label = header.labels[roles[PERIOD]][-1]
-        period = (
-            vocabulary.period(name)
-            or vocabulary.period(f"{label} {name}")  # `3` under `Tháng` (month) is `Tháng 3`
-            or vocabulary.month(name)  # `03/2026`
-        )
+        period = vocabulary.period_of_cell(name, label)
     if period is None:
         span = table.grid.span(row, roles[PERIOD])
         titles = ", ".join(
