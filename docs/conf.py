@@ -16,6 +16,7 @@ project = "covenant_rules"
 author = "covenant_rules"
 html_theme = "furo"
 html_title = "covenant_rules"
+html_show_copyright = False
 extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon", "api_names"]
 exclude_patterns = ["build"]
 myst_heading_anchors = 3

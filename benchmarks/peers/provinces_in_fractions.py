@@ -53,7 +53,8 @@ class _Year:
         return _hundredths(mean(points)) if points else None
 
     def is_rated(self, unit: str) -> bool:
-        person, months = self.people[unit], self._months_worked(unit)
+        person = self.people[unit]
+        months = self._months_worked(unit)
         joined = person["joined"]
         whole_months = sum(month > joined.month or joined.day == 1 for month in months)
         return bool(months) and (whole_months >= 6 or person["is_sick"])
