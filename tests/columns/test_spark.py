@@ -211,6 +211,21 @@ def test_spellings_medians_and_mergers_are_as_on_one_machine(session, tmp_path):
     )
 
 
+@pytest.mark.parametrize("blocs", ["bc", "cb", "kkbc", "zybc"])
+def test_a_row_without_a_bloc_stays_with_its_unit(session, tmp_path, blocs):
+    covenant = covenant_of(tmp_path, "competition", "zero")
+    rows = [{"unit": f"u{number}", "bloc": bloc, "measure": "done", "value": 4} for number, bloc in enumerate(blocs)]
+    table = pa.Table.from_pylist([*rows, {"unit": "u0", "bloc": None, "measure": "planned", "value": 5}])
+    same(spark.score(session.createDataFrame(table), covenant), cr.score(covenant, table))
+
+
+def test_a_unit_without_a_bloc_is_not_ranked_in_that_of_its_partition(session, tmp_path):
+    covenant = covenant_of(tmp_path, "competition", "zero")
+    frame = session.createDataFrame(evidence(3).set_column(1, "bloc", pa.array(["b", None, "c"])))
+    cells = spark.refused(frame, covenant, language="en").collect()
+    assert [(cell.unit, cell.code) for cell in cells] == [("u1", "E803")]
+
+
 def test_long_form_and_stages_are_as_on_one_machine(session, tmp_path):
     """Only one bloc states points, and one has no final report."""
     covenant = covenant_of(tmp_path, "competition", "pending")

@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from pyspark.sql import Column, DataFrame
 
 ORDER = "#order"
+KEY = "#key"
 # What is left of a name without these is the same in all its spellings.
 NOT_CONSONANT_OR_DIGIT = "[^bcfghjklmnpqrstvwxz0-9]"
 
@@ -149,13 +150,17 @@ def _score_partitions(
         request = evolve(request, stage=stage)
         rows = _at_stage(rows, spellings, request)
         figures = _at_stage(figures, spellings, request)
-    return _score_on_cluster(rows, _with_reported_names(request, figures), to_output)
+    key = _partition_key(rows, figures, request)
+    return _score_on_cluster(rows, key, _with_reported_names(request, figures), to_output)
 
 
 def _score_on_cluster(
-    rows: DataFrame, request: Request, to_output: Callable[[ScoredFrame], pa.Table]
+    rows: DataFrame,
+    key: Column | None,
+    request: Request,
+    to_output: Callable[[ScoredFrame], pa.Table],
 ) -> DataFrame:
-    """Score the *rows* of one stage in partitions that hold whole blocs; with registrations, all are in one."""
+    """Score the *rows* of one stage in the partitions that *key* gives them."""
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
     names = rows.columns
@@ -169,10 +174,7 @@ def _score_on_cluster(
             table = pa.Table.from_batches(all_batches).rename_columns(names)
             yield from _score_table(table, request, to_output).cast(schema).to_batches()
 
-    # A registered unit may have only one row. To see a second one under another bloc, all must be in one partition.
-    partition_column = None if registrations else bloc_column
-    partitioned = _partition_by_bloc(rows, partition_column)
-    return partitioned.mapInArrow(score_partition, from_arrow_schema(schema))
+    return _partitioned(rows, key).mapInArrow(score_partition, from_arrow_schema(schema))
 
 
 def _needs_one_machine(request: Request, *, has_stages: bool) -> bool:
@@ -205,19 +207,47 @@ def _score_table(
     return output.cast(pa.schema(types))
 
 
-def _partition_by_bloc(df: DataFrame, bloc_column: str | None) -> DataFrame:
-    """Return *df* numbered, each bloc's rows in one partition and in their order; without a column, all are in one."""
+def _partitioned(df: DataFrame, key: Column | None) -> DataFrame:
+    """Return *df* numbered, the rows of each *key* in one partition and in their order; without a key, all in one."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
 
     # Moving rows between partitions loses their order, which may break ties, so it is noted and restored.
     rows = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
-    if bloc_column is None:
-        rows = rows.repartition(1)
-    else:
-        # "Cụm 1" and "CUM 1" both become "cm1". Different blocs may share a partition without harm.
-        name = F.lower(F.col(f"c{df.columns.index(bloc_column)}").cast("string"))
-        rows = rows.repartition(F.regexp_replace(name, NOT_CONSONANT_OR_DIGIT, ""))
-    return rows.sortWithinPartitions(ORDER).drop(ORDER)
+    rows = rows.repartition(1) if key is None else rows.withColumn(KEY, key).repartition(KEY)
+    return rows.sortWithinPartitions(ORDER).drop(ORDER, KEY)
+
+
+def _partition_key(rows: DataFrame, figures: DataFrame, request: Request) -> Column | None:
+    """Return what the numbered *rows* of one bloc share, or None if all must stay together."""
+    from pyspark.sql import Window  # noqa: PLC0415
+    from pyspark.sql import functions as F  # noqa: N812, PLC0415
+
+    bloc = _column_of(BLOC, rows, request)
+    # A registered unit may have only one row. To see a second one under another bloc, all must be in one partition.
+    if bloc is None or request.bloc.registrations:
+        return None
+    key = _name_key(rows, bloc)
+    distinct = numbered(figures).select(_name_key(figures, bloc).alias(KEY)).distinct()
+    # Null comes first, if some row lacks its bloc.
+    first_keys = [row[KEY] for row in distinct.sort(KEY).take(3)]
+    if None not in first_keys:
+        return key
+    # Such a row goes with the other rows of its unit.
+    if unit := _column_of(UNIT, rows, request):
+        key = F.coalesce(key, F.min(key).over(Window.partitionBy(_text(rows.columns.index(unit)))))
+    # A unit without any bloc shares its partition with two blocs, since beside only one it would be ranked in that.
+    return F.when(~key.isin(first_keys[1:]), key)
+
+
+def _name_key(df: DataFrame, column: str) -> Column:
+    """Return what all spellings of the names in *column* share, once *df* is numbered; null for a blank.
+
+    "Cụm 1" and "CUM 1" both become "cm1". Different blocs may share a partition without harm.
+    """
+    from pyspark.sql import functions as F  # noqa: N812, PLC0415
+
+    name = _text(df.columns.index(column))
+    return F.when(name != "", F.regexp_replace(F.lower(name), NOT_CONSONANT_OR_DIGIT, ""))
 
 
 def _reported(df: DataFrame, request: Request) -> frozenset[str]:
