@@ -159,10 +159,22 @@ def test_registered_units_that_are_named_like_measures_may_report_a_single_figur
     assert [(report.unit, report.values["rate"]) for report in bloc.reports] == [("u0", 50), ("u1", 30)]
 
 
-def test_a_column_of_nothing_but_measures_is_one_whatever_the_units_are_called():
+def load_lettered(text):
     criteria = [cr.Criterion(name, f"Việc loại {name}", 10, rule="core.percentage") for name in "abc"]
-    text = "Số liệu tổ,A,B,C\nViệc loại a,40,50,60\nViệc loại b,70,80,90\n"
+    return cr.load(cr.covenant_of("Tổ", criteria), reports=text.encode())
 
-    bloc = cr.load(cr.covenant_of("Tổ", criteria), reports=text.encode())
+
+@pytest.mark.parametrize("further_row", ["", "Việc loại a,40,50,60\n"])
+@pytest.mark.parametrize("signature", ["", "Người lập biểu,,,\n"])
+def test_a_column_of_nothing_but_measures_is_one_whatever_the_units_are_called(further_row, signature):
+    bloc = load_lettered(f"Số liệu tổ,A,B,C\nViệc loại b,70,80,90\n{further_row}{signature}")
 
     assert [report.values["b"] for report in bloc.reports] == [70, 80, 90]
+
+
+@pytest.mark.parametrize("teams", ["AB", "ABC", "ABCD"])
+def test_teams_that_are_lettered_like_measures_do_not_turn_their_table(teams):
+    rows = "".join(f"{team},40,50,60\n" for team in teams)
+
+    with pytest.raises(cr.CovenantError, match="E501"):
+        load_lettered("Tổ,Việc loại a,Việc loại b,Việc loại c\n" + rows)
