@@ -78,3 +78,13 @@ def with_indicator(title, unit):
 def test_a_title_may_hold_its_year_and_level(before, now, unit, is_same):
     pairs = pair_measures(with_indicator(before, unit), with_indicator(now, unit))
     assert ("1-1" in pairs) == is_same
+
+
+def test_a_criterion_may_state_other_points_in_its_title():
+    def edition(points):
+        rate = cr.model.Measure("Tỷ lệ có việc làm", "percent", low=0, high=100)
+        title = f"Việc làm ({points} điểm)"
+        criterion = cr.Criterion("1", title, points, rule="core.percentage", from_={"value": "1-1"})
+        return cr.load(cr.covenant_of("Khối", [criterion], measures={"1-1": rate})).covenant
+
+    assert pair_measures(edition(30), edition(20)) == {"1-1": "1-1"}

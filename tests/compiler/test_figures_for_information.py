@@ -100,8 +100,9 @@ def test_a_rate_is_known_by_its_title(ending):
     assert pooling_with_title(f"Tỷ suất {ending}") is None
 
 
-def test_a_rate_with_its_unit_inside_the_title_is_not_added():
-    assert pooling_with_title("Tỷ lệ (%) hộ nghèo") is None
+@pytest.mark.parametrize("unit", ["number", "count"])
+def test_a_rate_with_its_unit_inside_the_title_is_not_added(unit):
+    assert pooling_with_title("Tỷ lệ (%) hộ nghèo", unit) is None
 
 
 @pytest.mark.parametrize(
@@ -123,8 +124,12 @@ def test_an_amount_that_only_mentions_a_rate_is_added(title):
     assert pooling_with_title(title) is Pooling.SUM
 
 
-def pooling_with_title(title):
-    measures = {"flags": model.Measure(title, "number", low=0, high=100, merge="sum")}
+def test_a_count_with_a_rate_inside_its_title_is_added():
+    assert pooling_with_title("Số xã có tỷ lệ (%) hộ nghèo giảm", "count") is Pooling.SUM
+
+
+def pooling_with_title(title, unit="number"):
+    measures = {"flags": model.Measure(title, unit, low=0, high=100, merge="sum")}
     return pooling_of(load(measures=measures).covenant.measures["flags"])
 
 

@@ -12,6 +12,7 @@ from collections.abc import Container, Hashable, Iterable, Mapping, Sequence
 from typing import TypeVar
 
 from covenant_rules.compiled.covenant import Covenant, underlying_measures
+from covenant_rules.compiled.titles import without_number_and_points
 from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import last_brackets, split_unit
 from covenant_rules.text.names import name_key
@@ -87,7 +88,7 @@ def place_descriptions(title: str, headings: Sequence[str], content: str) -> lis
 def pair_measures(old: Covenant, new: Covenant) -> dict[str, str]:
     """Return the new id of each measure that asks the same under the same criterion.
 
-    Its unit of measure may differ, and so may a year or a threshold in the titles.
+    Its unit of measure may differ, and so may a year, a threshold or points in the titles.
     """
     before = _measure_descriptions(old)
     after = _measure_descriptions(new)
@@ -121,7 +122,7 @@ def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
 def _for_any_year(
     measures: Mapping[str, list[Description]], covenant: Covenant
 ) -> dict[str, list[Description]]:
-    """Return the descriptions of *measures* without the years and thresholds in their titles, which change yearly.
+    """Return the descriptions of *measures* without what changes yearly in their titles, such as thresholds.
 
     So “Trồng 800 ha rừng năm 2026” (plant 800 ha of forest in 2026) can be paired with “Trồng 900 ha rừng năm 2027”.
     """
@@ -130,7 +131,8 @@ def _for_any_year(
         # A number is known as a threshold by the measure's own unit after it, such as the "ha" of "Trồng rừng (ha)".
         unit_of_measure = last_brackets(declared_title(covenant.measures[name]).vi)
         for titles in descriptions:
-            stripped = (_without_year_and_threshold(title, unit_of_measure) for title in titles)
+            bare = map(without_number_and_points, titles)
+            stripped = (_without_year_and_threshold(title, unit_of_measure) for title in bare)
             lasting[name].append(tuple(stripped))
     return lasting
 

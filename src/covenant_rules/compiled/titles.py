@@ -17,6 +17,12 @@ from covenant_rules.text.language import Text, word
 _LETTERS = {"dd": "đ", "DD": "Đ", "ee": "ê", "oo": "ô", "ow": "ơ", "uw": "ư"}
 _ROMAN = re.compile(r"\b[ivx]+\b")
 _POINTS = re.compile(r"(?i)\b(trừ|cộng|thưởng)\b.{0,20}?\d ?điểm|^điểm (trừ|cộng|thưởng) được")
+# "(200 điểm)", "(điểm chuẩn: 200)", "(200đ)" or "- 200 điểm", but not the range "8 - 10 điểm".
+_ENDS_IN_POINTS = (
+    r"(?i)(?:[(:]|(?<!\d) [-–]) ?"
+    r"(?:(?:tối đa:? )?\d[\d.,]* ?(?:điểm|points?)|điểm (?:chuẩn|tối đa):? \d[\d.,]*|\d{1,3} ?đ)\)?$"
+)
+_BEGINS_WITH_NUMBER = r"^(?:[IVX]+|\d{1,2}(?:\.\d{1,2})*)[.)] "
 _WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
 
 
@@ -56,6 +62,16 @@ def bare_title(title: str) -> str:
     if title.endswith("..."):
         return title
     return title.rstrip(" .:;,") or title
+
+
+def without_number_and_points(title: str) -> str:
+    """Return a row's title without the number and the points that tables often repeat in it.
+
+    >>> without_number_and_points("II. Kinh tế (200 điểm)")
+    'Kinh tế'
+    """
+    unnumbered = re.sub(_BEGINS_WITH_NUMBER, "", bare_title(title))
+    return re.sub(_ENDS_IN_POINTS, "", unnumbered).rstrip()
 
 
 def upper_first(text: str) -> str:

@@ -208,12 +208,45 @@ def test_a_figure_under_a_reworded_heading_still_tells_whether_namesakes_are_one
     assert labelled_sums(north, south)[0][1] == str(donors)
 
 
+def test_unrelated_rows_with_one_title_do_not_make_two_units_of_one():
+    ideas = Row("Other", "Ideas", 3)
+    north = numbered_bloc("north", [ideas, BLOOD], units=("office", "binh"))
+    south = numbered_bloc("south", [ideas, MILITIA], units=("office", "cam"), start=5)
+
+    assert labelled_sums(north, south)[0][1] == str(3 + 4 + 4)
+
+
+def test_a_figure_of_a_reworded_criterion_still_tells_namesakes_apart():
+    north = numbered_bloc("north", [BLOOD, Row("Militia", "Recruits", 100)], units=("office", "binh"))
+    south = numbered_bloc("south", [BLOOD, Row("Militia", "New recruits", 70)], units=("office", "cam"))
+
+    assert labelled_sums(north, south)[0][1] == str(10 + 11 + 10 + 11)
+
+
+@pytest.mark.parametrize("row", ["1a", "A1", "II"])
+def test_a_figure_that_is_named_after_a_lettered_row_is_matched_by_words(row):
+    def bloc_of(title, value):
+        figure = f"{row}_count"
+        criterion = cr.Criterion(row, title, 10, rule="core.declining", with_={"each": 1}, from_={"count": figure})
+        measures = {figure: cr.model.Measure("People", "count", low=0, high=99)}
+        reports = [{"unit": f"{title} {number}", figure: value} for number in (1, 2)]
+        return cr.score(cr.load(cr.covenant_of(title, [criterion], measures=measures), reports=reports))
+
+    assert [total for _, total in labelled_sums(bloc_of("Late", 1), bloc_of("Absent", 3))] == ["2", "6"]
+
+
 @pytest.mark.parametrize("part", ["heading", "title"])
 @pytest.mark.parametrize(
     ("words", "sums"),
     [
         ("Blood ({} điểm)", ["42"]),
         ("Blood: {} points.", ["42"]),
+        ("Blood ({}đ)", ["42"]),
+        ("Blood - {} điểm", ["42"]),
+        ("Blood (điểm chuẩn: {})", ["42"]),
+        ("{}. Blood", ["42"]),
+        ("Gifts ({}.000đ)", ["21", "21"]),
+        ("Pupils with 10 - {} points", ["21", "21"]),
         ("Blood ({} litres)", ["21", "21"]),
         ("Pupils with {} points", ["21", "21"]),
     ],

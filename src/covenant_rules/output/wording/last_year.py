@@ -124,7 +124,7 @@ class LastYear:
 
     def _name_then(self, former: Member, measure: Measure) -> str | None:
         """Return the id under which a predecessor reported a measure last year."""
-        if is_row_number(measure.id):
+        if is_row_number(measure.id, self.standings.covenant.nodes):
             return self._partners[former.bloc].get(measure.id)
         return reported_as(former.standings, former.unit, measure.id)
 
