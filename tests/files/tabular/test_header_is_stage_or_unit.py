@@ -165,9 +165,9 @@ def load_lettered(text):
 
 
 @pytest.mark.parametrize("further_row", ["", "Việc loại a,40,50,60\n"])
-@pytest.mark.parametrize("signature", ["", "Người lập biểu,,,\n"])
-def test_a_column_of_nothing_but_measures_is_one_whatever_the_units_are_called(further_row, signature):
-    bloc = load_lettered(f"Số liệu tổ,A,B,C\nViệc loại b,70,80,90\n{further_row}{signature}")
+@pytest.mark.parametrize("last_row", ["", "Người lập biểu,,,\n", "Tổng cộng,110,130,150\n"])
+def test_a_column_of_nothing_but_measures_is_one_whatever_the_units_are_called(further_row, last_row):
+    bloc = load_lettered(f"Số liệu tổ,A,B,C\nViệc loại b,70,80,90\n{further_row}{last_row}")
 
     assert [report.values["b"] for report in bloc.reports] == [70, 80, 90]
 
