@@ -178,3 +178,17 @@ def test_teams_that_are_lettered_like_measures_do_not_turn_their_table(teams):
 
     with pytest.raises(cr.CovenantError, match="E501"):
         load_lettered("Tổ,Việc loại a,Việc loại b,Việc loại c\n" + rows)
+
+
+@pytest.mark.parametrize(
+    ("units", "measures"),
+    [("Việc loại a,Việc loại b,Việc loại c", ["Việc loại a", "Việc loại b"]), ("A,B,C", ["b"])],
+    ids=["words", "letters"],
+)
+@pytest.mark.parametrize("signature", ["", "Người lập biểu,,,\n"])
+def test_a_column_of_measures_is_trusted_where_units_have_the_same_kind_of_name(units, measures, signature):
+    rows = "".join(f"{measure},70,80,90\n" for measure in measures)
+
+    bloc = load_lettered(f"Số liệu tổ,{units}\n{rows}{signature}")
+
+    assert [report.values["b"] for report in bloc.reports] == [70, 80, 90]
