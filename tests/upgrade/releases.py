@@ -29,6 +29,7 @@ RELEASES = {
     "e5aeb3f6": 14,
     "4cbe925c": 15,
     "62f60299": 16,
+    "406e1a5a": 17,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
