@@ -1,0 +1,66 @@
+"""A content of which exemptions leave no criterion, beside sums, means and the best."""
+
+import pytest
+from tests.scoring.years import TWO_MONTHS, covenant, criterion, score, totals
+
+import covenant_rules as cr
+
+EXEMPT = {"not_applicable:1.1": "yes", "other": 80}
+
+
+def content(number, **keys):
+    criteria = [criterion(f"{number}.1", "other")]
+    return {"id": str(number), "title": f"Phần {number}", "points": 100, "criteria": criteria, **keys}
+
+
+def two_contents(inner, outer, treatment, **keys):
+    terms = covenant(criterion(not_applicable=treatment), combine=inner, **keys)
+    terms["contents"].append(content(2))
+    return terms | {"combine": outer}
+
+
+@pytest.mark.parametrize("of_content", [None, "full", "drop"])
+@pytest.mark.parametrize(
+    ("inner", "outer", "treatment", "total"),
+    [
+        ("sum", "sum", "rescale_sheet", 160),
+        ("mean", "sum", "rescale_sheet", 160),
+        ("best_of", "sum", "rescale_sheet", 160),
+        ("mean", "sum", "drop", 80),
+        ("sum", "mean", "rescale", 80),
+        ("sum", "mean", "drop", 40),
+    ],
+)
+def test_the_other_content_makes_up_for_what_is_rescaled(inner, outer, treatment, total, of_content):
+    terms = two_contents(inner, outer, treatment)
+    terms["contents"][0]["not_applicable"] = of_content
+    assert totals(score(terms, {"a": EXEMPT})) == {"a": total}
+
+
+@pytest.mark.parametrize("inner", ["sum", "mean"])
+def test_a_dropped_content_takes_no_part_in_making_up_for_another(inner):
+    terms = two_contents(inner, "sum", "drop")
+    terms["contents"].append(content(3, not_applicable="rescale"))
+    assert totals(score(terms, {"a": EXEMPT | {"not_applicable:3": "yes"}})) == {"a": 80 * 2}
+
+
+def test_a_content_is_emptied_for_one_period_alone():
+    figures = {"not_applicable:1.1@t1": "yes", "other@t1": 80, "rate@t2": 20, "other@t2": 60}
+    terms = two_contents("sum", "mean", "rescale", periods=TWO_MONTHS)
+    assert totals(score(terms, {"a": figures})) == {"a": (80 + (20 + 60) / 2) / 2}
+
+
+def test_agreed_points_keep_a_content_in_the_mean():
+    assert totals(score(two_contents("sum", "mean", "rescale"), {"a": EXEMPT | {"agreed:1": 20}})) == {"a": 50}
+
+
+def test_the_account_takes_the_mean_without_the_emptied_content():
+    terms = two_contents("sum", "mean", "rescale")
+    terms["contents"].append(content(3))
+    standings = score(terms, {"a": EXEMPT | {"agreed:3": 60}})
+    assert "(80 + 60) / 2 = 70" in standings["a"].ledger().text("en")
+
+
+def test_no_exemption_from_the_content_itself_is_granted():
+    with pytest.raises(cr.CovenantError, match="E518"):
+        score(two_contents("mean", "sum", "rescale_sheet"), {"a": {"not_applicable:1": "yes", "other": 80}})
