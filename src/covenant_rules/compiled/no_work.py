@@ -12,7 +12,7 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.compiled.covenant import Making, Source
+from covenant_rules.compiled.covenant import Making, Source, as_operand
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import range_of
@@ -43,7 +43,7 @@ def _workload_of_ratio(ratio: Making, worst: Fraction) -> tuple[Source, ...]:
     """Return the divisor of *ratio*, unless it cannot be 0, or the ratio then counts as its *worst* anyway."""
     divisor = ratio.parts[1]
     is_worst_at_zero = ratio.numbers == (worst,)  # its one number is its `if_zero`
-    if is_worst_at_zero or not range_of(divisor.node).contains(Fraction(0)):
+    if is_worst_at_zero or not range_of(as_operand(divisor)).contains(Fraction(0)):
         return ()
     return ratio.parts[1:]
 
@@ -105,4 +105,4 @@ def _worst_value(figure: Source, better: str) -> Fraction | None:
 
 
 def _all_zero(work: Sequence[Source]) -> Node:
-    return tree.all_of(*(tree.apply(Op.EQUAL, amount.node, tree.ZERO) for amount in work))
+    return tree.all_of(*(tree.apply(Op.EQUAL, as_operand(amount), tree.ZERO) for amount in work))
