@@ -11,6 +11,7 @@ from covenant_rules.compiled.bloc import Bloc, is_checked
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.quantity import Quantity
+from covenant_rules.scoring.band_gaps import figures_in_gaps
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     NumberError,
@@ -31,6 +32,8 @@ def checked_stage(bloc: Bloc, stage: str | None) -> str:
     """Return the stage to score, after checking that its values are within their limits."""
     chosen = choose_stage(bloc, stage)
     problems = list(_beyond_limits(bloc, chosen))
+    if not problems:
+        problems = [gap.error() for gap in figures_in_gaps(bloc, chosen)]
     if problems:
         raise ReportError(problems)
     return chosen

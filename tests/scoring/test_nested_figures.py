@@ -1,0 +1,121 @@
+"""Computed figures inside others: their caps, their limits, their decimals, and who counts in the bloc's."""
+
+from fractions import Fraction
+
+import polars as pl
+import pytest
+from tests.scoring.years import COUNT, PERCENT, covenant, criterion, score, share, totals
+
+import covenant_rules as cr
+
+FIGURES = {"done": 15, "due": 10, "other": 40}
+
+
+def measures(**keys_of_rate):
+    rate = {"title": "Xong", "from": share("done", "due") | keys_of_rate}
+    return {"done": COUNT, "due": COUNT, "other": PERCENT, "rate": rate}
+
+
+def against(target, actual, name="1.1", **keys):
+    rule = {"rule": "core.achievement", "with": {"target": target}, "from": {"actual": actual}}
+    return criterion(name, **keys) | rule
+
+
+@pytest.mark.parametrize(
+    ("source", "if_capped", "if_not"),
+    [
+        ({"mean": ["rate", "other"]}, 70, 95),
+        ({"median": ["rate", "other"]}, 70, 95),
+        ({"sum": {"rate": 1, "other": -1}}, 60, 110),
+        ({"greatest": ["rate", "other"]}, 100, 150),
+        ({"mean": [{"least": ["rate", "rate"]}, "other"]}, 70, 95),
+        (share("rate", "other") | {"high": 500}, 250, 375),
+    ],
+    ids=str,
+)
+def test_only_a_capped_rate_is_held_to_its_limit_inside_another_figure(source, if_capped, if_not):
+    """The target of 500 is beyond what most of the capped figures can reach, and must load all the same."""
+    for capped, value in ((True, if_capped), (False, if_not)):
+        terms = covenant(against(500, source), measures=measures(capped=capped))
+        assert totals(score(terms, {"a": FIGURES})) == {"a": Fraction(value, 5)}
+
+
+def test_a_cap_does_not_narrow_the_targets_of_a_figure_that_a_rule_computes():
+    by_rule = {
+        "title": "Mức",
+        "rule": "core.proportional",
+        "with": {"points": 100, "target": 100, "exceed": "continue"},
+        "from": {"actual": {"mean": ["rate", "other"]}},
+    }
+    terms = covenant(against(140, "by_rule"), measures=measures(capped=True) | {"by_rule": by_rule})
+    assert totals(score(terms, {"a": FIGURES})) == {"a": 50}
+
+
+def test_a_mean_of_rates_is_a_percentage_up_to_the_limit_of_its_rates():
+    terms = covenant(criterion(source={"mean": ["rate", "other"]}), measures=measures())
+    assert totals(score(terms, {"a": FIGURES})) == {"a": 95}
+    with pytest.raises(cr.CovenantError, match="E521"):
+        score(terms, {"a": FIGURES | {"other": 60}})
+
+
+FOR_INFORMATION = {"id": "1.3", "title": "Xong", "points": 0, "indicator": {"figure": "rate", "better": "higher"}}
+
+
+@pytest.mark.parametrize(
+    ("others", "leader_counts"),
+    [
+        ([against(100, {"mean": ["rate", "other"]}, "1.2")], True),
+        ([against({"from": "rate"}, "other", "1.2")], True),
+        ([against(100, {"bloc": "mean", "of": {"mean": ["rate", "other"]}}, "1.2")], False),
+        ([against(100, "other", "1.2"), FOR_INFORMATION], False),
+    ],
+    ids=["in a mean", "as a target", "in the bloc's", "for information"],
+)
+def test_an_exempt_leader_counts_where_another_line_uses_its_rate(others, leader_counts):
+    compared = against({"from": {"bloc": "maximum", "of": "rate"}}, "rate", not_applicable="zero")
+    terms = covenant(compared, *others, measures=measures(), combine="mean")
+    figures = {"a": FIGURES | {"done": 8}, "b": FIGURES | {"done": 10, "not_applicable:1.1": "yes"}}
+    assert score(terms, figures)["a"].card.score("1.1").points == (80 if leader_counts else 100)
+
+
+MIXED_DECIMALS = {"whole": PERCENT, "fine": PERCENT | {"decimals": 1}}
+BANDS = {
+    "rule": "core.banded",
+    "with": {"table": {">= 90": 100, "<= 89": 0}},
+    "from": {"value": {"least": ["whole", "fine"]}},
+}
+GAP_IN = {
+    "1.1": covenant(criterion(not_applicable="full") | BANDS, measures=MIXED_DECIMALS),
+    "band": covenant(
+        criterion(source="band", not_applicable="full"),
+        measures=MIXED_DECIMALS | {"band": {"title": "Mức", "unit": "percent"} | BANDS},
+    ),
+}
+IN_GAP = {"whole": 100, "fine": 89.5}
+IN_BAND = {"whole": 100, "fine": 97.5}
+
+
+@pytest.mark.parametrize("special", [{}, {"not_applicable:1.1": "yes"}], ids=["scored", "exempt"])
+@pytest.mark.parametrize("name", GAP_IN)
+def test_a_figure_between_two_bands_is_refused_with_its_unit_and_line(name, special):
+    with pytest.raises(cr.CovenantError, match=rf"E330.*`b` give 89\.5 in `{name}`"):
+        score(GAP_IN[name], {"a": IN_BAND, "b": IN_GAP | special})
+
+
+@pytest.mark.parametrize("name", GAP_IN)
+def test_a_frame_refuses_only_the_row_between_two_bands(name):
+    frame = pl.DataFrame([{"unit": "a"} | IN_BAND, {"unit": "b"} | IN_GAP])
+    table = cr.score(cr.load(GAP_IN[name]).covenant, frame).table
+    assert table.select("status", "total").rows() == [("final", 100), ("refused", None)]
+
+
+def test_agreed_points_need_no_band():
+    assert totals(score(GAP_IN["1.1"], {"a": IN_GAP | {"agreed:1.1": 50}})) == {"a": 50}
+
+
+def test_a_figure_between_two_bands_stops_only_its_own_stage():
+    rows = [{"unit": "a", "stage": "self"} | IN_GAP, {"unit": "a", "stage": "final"} | IN_BAND]
+    bloc = cr.load(GAP_IN["1.1"], reports=rows)
+    assert totals(cr.score(bloc)) == {"a": 100}
+    with pytest.raises(cr.CovenantError, match=r"E330.*`a`"):
+        cr.score(bloc, stage="self")
