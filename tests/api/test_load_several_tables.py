@@ -3,7 +3,12 @@
 from collections import namedtuple
 from dataclasses import make_dataclass
 from decimal import Decimal
+from pathlib import PurePath
 
+import duckdb
+import pandas as pd
+import polars as pl
+import pyarrow as pa
 import pytest
 
 import covenant_rules as cr
@@ -39,6 +44,25 @@ def test_tables_of_any_form_are_read_together_and_recorded(tables):
     assert totals(cr.verify(cr.record(bloc)).standings) == TOTALS
 
 
+@pytest.mark.parametrize(
+    "frame_of",
+    [pd.DataFrame, pl.DataFrame, pa.Table.from_pylist, lambda rows: duckdb.from_arrow(pa.Table.from_pylist(rows))],
+    ids=["pandas", "polars", "pyarrow", "duckdb"],
+)
+def test_a_frame_is_read_beside_another_or_beside_rows(frame_of):
+    for tasks in (frame_of([task._asdict() for task in TASKS]), TASKS):
+        bloc = cr.load(COVENANT, reports=[frame_of(MARKS), tasks])
+
+        assert totals(cr.score(bloc)) == TOTALS
+    assert totals(cr.verify(cr.record(bloc)).standings) == TOTALS
+
+
+def test_rows_of_pandas_are_not_taken_for_frames():
+    rows = [row for _, row in pd.DataFrame(MARKS).iterrows()]
+
+    assert totals(cr.score(cr.load(cr.covenant_of("Month", [CONDUCT]), reports=rows))) == {"an": 27, "hoa": 20}
+
+
 def test_an_error_names_its_table_and_its_row_there():
     problems = cr.check(COVENANT, reports=[MARKS, [TASKS[0], TASKS[1]._replace(done=-1)]])
 
@@ -60,3 +84,14 @@ def test_marks_among_tasks_are_pointed_to_two_lists():
 def test_what_is_neither_rows_nor_tables_is_refused(rows):
     with pytest.raises(TypeError, match=r"^reports has a row of type"):
         cr.load(COVENANT, reports=rows)
+
+
+def test_files_in_mixed_case_are_listed_alike_where_paths_ignore_case(tmp_path, monkeypatch):
+    for name in ("an", "Hoa"):
+        (tmp_path / f"{name}.csv").write_text(f"unit,conduct\n{name},20\n", encoding="utf-8")
+    covenant = cr.covenant_of("Month", [CONDUCT], ranking=m.Ranking("ordinal", "rounded", "listed"))
+    monkeypatch.setattr(PurePath, "__lt__", lambda left, right: str(left).lower() < str(right).lower())  # as on Windows
+
+    standings = cr.score(cr.load(covenant, reports=tmp_path))
+
+    assert {result.unit: result.rank for result in standings} == {"Hoa": 1, "an": 2}
