@@ -39,9 +39,13 @@ def run(*command, cwd, **variables):
 
 @pytest.fixture(scope="module")
 def written(tmp_path_factory):
-    """Return the folder that `covenant-rules plugins new tourism` writes, and what it says."""
+    """Return the folder that `covenant-rules plugins new tourism` writes, and what it says.
+
+    As on Windows, the system's encoding is not UTF-8, in which the kit writes its `×`.
+    """
     here = tmp_path_factory.mktemp("new")
-    done = run(sys.executable, "-m", "covenant_rules", "plugins", "new", "tourism", "--json", cwd=here)
+    ascii_only = {"LC_ALL": "C", "PYTHONCOERCECLOCALE": "0", "PYTHONUTF8": "0"}
+    done = run(sys.executable, "-m", "covenant_rules", "plugins", "new", "tourism", "--json", cwd=here, **ascii_only)
     assert done.returncode == 0, done.stdout + done.stderr
     return here / "covenant-rules-tourism", json.loads(done.stdout)
 
