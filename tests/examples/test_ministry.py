@@ -13,6 +13,7 @@ import polars as pl
 import pytest
 import yaml
 from polars import col
+from tests.docs.pages import blocks
 
 import covenant_rules as cr
 
@@ -53,6 +54,11 @@ def cell(column, value, row=3):
 
 def repeat_first(rows):
     return pl.concat([rows.head(1), rows])
+
+
+def joined_in_utc(zone):
+    evening_before = col("joined").cast(pl.Datetime) - pl.duration(hours=7)
+    return lambda rows: rows.with_columns(evening_before.dt.replace_time_zone(zone))
 
 
 def write_as_year(province, folder):
@@ -163,6 +169,8 @@ def test_gaps_give_the_ranges_of_the_folder(ministry, tmp_path):
         ("people", cell("violation", "không"), "violation.*one of these"),
         ("people", cell("body", "tốt"), "body.*one of these"),
         ("people", cell("leads_from", 13), "leads_from.*one of these"),
+        ("people", joined_in_utc("UTC"), "joined: .*Export this column as Date"),
+        ("people", joined_in_utc(None), "people.parquet, joined: .*as Date"),
     ],
 )
 def test_a_faulty_table_is_refused(ministry, province, table, change, message):
@@ -170,6 +178,19 @@ def test_a_faulty_table_is_refused(ministry, province, table, change, message):
 
     with pytest.raises(ministry.TableError, match=message):
         ministry.rate(province)
+
+
+@pytest.mark.parametrize("leads_from", [7, None])
+def test_a_leader_who_is_scored_as_staff_is_named_once(ministry, province, leads_from):
+    edit(province, "people", cell("leads_from", leads_from, row=1))
+    # Exports also give answers for people who lead nobody.
+    united = pl.when(unit="cc-1", on_leave=False).then(False).otherwise("united")
+    edit(province, "months", lambda rows: rows.with_columns(united=united))
+
+    _, [warning] = ministry.rate(province)
+
+    assert warning.startswith("cc-0: ")
+    assert "leads_from" in warning
 
 
 EXPORTS = {
@@ -215,3 +236,13 @@ def test_the_program_names_what_it_left_out_and_rates_the_other_provinces(provin
     assert "cc-0, t3: Không tính" in process.stdout
     assert not (faulty / "results.parquet").exists()
     assert pl.read_parquet(province / "results.parquet")["total"].count() == 50
+
+
+def test_the_guide_makes_a_province_to_try(ministry, tmp_path, monkeypatch):
+    (block,) = [block for block in blocks(ROOT / "docs/decree-335.md") if "write_province" in block.text]
+    monkeypatch.chdir(tmp_path)
+    exec(block.text, {})
+
+    results, warnings = ministry.rate(Path("an-giang"))
+
+    assert (len(results), warnings) == (500, [])
