@@ -68,21 +68,21 @@ def describe_rounds(rows: Sequence[Sequence[float]]) -> str:
         return "Each of our calls ran once."
     shares = [ratio / median(ratios) for ratios in repeated for ratio in ratios]
     return (
-        f"A repeated comparison gives the median of {len(repeated[0])} rounds; single rounds lay "
-        f"up to {100 * (1 - min(shares)):.0f} % below it and {100 * (max(shares) - 1):.0f} % above."
+        f"A repeated comparison gives each side's median of {len(repeated[0])} rounds; the ratios of single rounds lay "
+        f"up to {100 * (1 - min(shares)):.0f} % below their median and {100 * (max(shares) - 1):.0f} % above."
     )
 
 
 def _without_repeats(rows: Sequence[str]) -> Iterator[str]:
-    """Yield the rows; one that only sets another peer beside the call above it leaves out our side."""
+    """Yield the rows; one that only sets another peer beside the call and time above it leaves out our side."""
     above = None
     for row in rows:
-        call, _, rest = row.split(" | ", 2)
-        if call == above:
+        call, our_time, rest = row.split(" | ", 2)
+        if (call, our_time) == above:
             yield f"||| {rest}"
         else:
             yield row
-        above = call
+        above = (call, our_time)
 
 
 def _by_call(measurements: Sequence[Measurement], kind: type) -> list[list]:
@@ -104,12 +104,14 @@ def _timings_row(timings: Sequence[Timing]) -> str:
 
 def _families_row(comparisons: Sequence[Comparison]) -> str:
     worst = max(comparisons, key=attrgetter("ratio"))
+    seconds = median(own.seconds for own in comparisons)
+    peer_seconds = median(own.peer_seconds for own in comparisons)
     cells = (
         worst.call,
-        format_duration(median(own.seconds for own in comparisons)),
+        format_duration(seconds),
         worst.peer,
-        format_duration(median(own.peer_seconds for own in comparisons)),
-        f"{median(own.ratio for own in comparisons):.2f} ×",
+        format_duration(peer_seconds),
+        f"{seconds / peer_seconds:.2f} ×",
         f"{worst.ratio:.2f} × ({worst.family})",
     )
     return f"| {' | '.join(cells)} |"

@@ -61,7 +61,7 @@ def _row(job: Job, cells: Sequence[str]) -> str:
 def _time_cells(sides: Mapping[str, Result], timer: str) -> list[str]:
     ours = sides[OURS]
     ratios = [
-        f"{median(_ratios(ours, sides[peer], timer)):.2f} ×" if peer in sides else ""
+        f"{ours.seconds(timer) / sides[peer].seconds(timer):.2f} ×" if peer in sides else ""
         for peer in PEERS
     ]
     return [format_duration(ours.seconds(timer)), *ratios]

@@ -5,7 +5,7 @@ import pytest
 from attrs import evolve
 from benchmarks import scale
 from benchmarks.scale_report import Result, tables
-from benchmarks.scale_sides import DUCKDB, OURS, POLARS, Usage, run, write_table
+from benchmarks.scale_sides import DUCKDB, OURS, POLARS, ZEN, Usage, run, write_table
 from benchmarks.scale_tables import Job, as_exported, draw_table
 
 pytestmark = pytest.mark.slow
@@ -45,19 +45,20 @@ def test_any_other_difference_stops_the_run(ours, theirs, culprit):
         count(ours, theirs)
 
 
-def test_the_tables_compare_round_with_round():
+def test_the_tables_divide_the_printed_time_also_by_a_peer_that_ran_once():
     sides = {
         OURS: Result([Usage(8, 4, 100), Usage(2, 1, 900), Usage(4, 2, 900)], 0),
         DUCKDB: Result([Usage(8, 8, 200)] * 3, 7),
         POLARS: Result([Usage(2, 4, 50)] * 3, 3),
+        ZEN: Result([Usage(20, 20, 50)], 1),
     }
 
     lines = tables({Job("money", 1000): sides}).splitlines()
 
-    assert lines[2] == "| money | 1,000 | 2 s | 0.25 × | 0.50 × |  |"
-    assert lines[6] == "| money | 1,000 | 4 s | 0.50 × | 2.00 × |  |"
-    assert lines[8].endswith("3 rounds; single rounds lay up to 50 % below it and 100 % above.")
-    assert lines[-1] == "| money | 1,000 | 100 / 200 / 50 | 7 / 3 / – |"
+    assert lines[2] == "| money | 1,000 | 2 s | 0.25 × | 0.50 × | 0.10 × |"
+    assert lines[6] == "| money | 1,000 | 4 s | 0.50 × | 2.00 × | 0.20 × |"
+    assert lines[8].endswith("3 rounds; the ratios of single rounds lay up to 50 % below their median and 100 % above.")
+    assert lines[-1] == "| money | 1,000 | 100 / 200 / 50 | 7 / 3 / 1 |"
 
 
 def test_the_command_writes_the_page_and_the_plot(tmp_path, monkeypatch):
