@@ -48,7 +48,7 @@ def test_the_first_script_of_the_readme_runs():
     process = run_small(script)
 
     assert process.stderr == ""
-    assert "Total: 97" in process.stdout  # 95 % of 60, and all of 40
+    assert "Total: 97" in process.stdout  # 95 % of 60, and all of 30 and of 10
 
 
 def test_a_folder_is_scored_explained_and_written_as_json():
