@@ -23,6 +23,13 @@ def test_a_copy_keeps_both_terms_of_a_sum_that_come_to_read_one_measure():
     assert totals(score(terms, {"a": {"rate": 40, "other": 80}})) == {"a": 50 / 2 + 60 / 2}
 
 
+def test_a_condition_of_a_copy_names_its_own_line():
+    award = {"award": "core.percentage", "from": {"value": "rate"}}
+    bonus = {"bonus": "core.per_case", "only_if": "1.1/1", "with": {"each": 1}, "from": {"count": "cases"}}
+    terms = covenant(criterion(points=50, lines=[award, bonus]), copy_reading(rate="other"))
+    assert totals(score(terms, {"a": {"rate": 80, "other": 100, "cases": 3}})) == {"a": 40 + (50 + 3)}
+
+
 @pytest.mark.parametrize(
     ("of_covenant", "of_content", "of_filling", "status"),
     [

@@ -58,7 +58,7 @@ def test_the_account_takes_the_mean_without_the_emptied_content():
     terms = two_contents("sum", "mean", "rescale")
     terms["contents"].append(content(3))
     standings = score(terms, {"a": EXEMPT | {"agreed:3": 60}})
-    assert "(80 + 60) / 2 = 70" in standings["a"].ledger().text("en")
+    assert "(80 + 60) / 2 = 70" in standings["a"].ledger.text("en")
 
 
 def test_no_exemption_from_the_content_itself_is_granted():

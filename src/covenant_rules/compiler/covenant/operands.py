@@ -1,4 +1,4 @@
-"""Figures inside a computed figure, such as the two rates in a mean: what each counts as, and the limits that follow."""
+"""Figures inside a computed figure, such as the rates in a mean: what each counts as, and the limits that follow."""
 
 from __future__ import annotations
 
