@@ -52,8 +52,8 @@ CHOICES = (
 UNCHANGED = ("covenant", "edition", "id", "title", "source", "wording", "review", "owner", "facts", "bloc")
 
 
-def other_values(value):
-    """Yield what could stand in place of *value*."""
+def other_values(value, measures=()):
+    """Yield what could stand in place of *value*; *measures* has the unit of each measure by its id."""
     if isinstance(value, bool):
         yield not value
     elif isinstance(value, int | Fraction):
@@ -64,11 +64,13 @@ def other_values(value):
         yield value.replace("=", "") if "=" in value else f"{value[0]}={value[1:]}"
         yield value.translate(str.maketrans("<>", "><"))
         yield re.sub(r"\d+", lambda number: str(int(number[0]) + 1), value, count=1)
+    elif isinstance(value, str) and value in measures:
+        yield from (other for other in measures if other != value and measures[other] == measures[value])
     elif isinstance(value, str):
         yield from dict.fromkeys(word for words in CHOICES if value in words for word in words if word != value)
 
 
-def changes(node, path):
+def changes(node, path, measures=()):
     """Yield the path of every key under *node*, with each of its other values."""
     children = node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ()
     for key, value in children:
@@ -78,13 +80,21 @@ def changes(node, path):
         # The strategy sums the task lists itself, by these keys.
         if path != ("registrations", "units") and "tasks" not in (*path, key):
             yield (*path, key), REMOVED
-        yield from (((*path, key), other) for other in other_values(value))
-        yield from changes(value, (*path, key))
+        yield from (((*path, key), other) for other in other_values(value, measures))
+        yield from changes(value, (*path, key), measures)
+
+
+def units_of_measures(year):
+    covenant = year.load().covenant
+    quantities = {name: measure.quantity for name, measure in covenant.measures.items()}
+    quantities |= {name: figure.source.quantity for name, figure in covenant.computed.items()}
+    return {name: quantities[name].unit for name in year.covenant.get("measures", ()) if name in quantities}
 
 
 def all_changes(year):
+    measures = units_of_measures(year)
     for part in ("covenant", "awards", "registrations", "links"):
-        yield from changes(getattr(year, part), (part,))
+        yield from changes(getattr(year, part), (part,), measures)
 
 
 def changed(year, path, value):
