@@ -153,7 +153,20 @@ MET = {"award": "core.target_met", "points": 8, "with": {"target": 3, "better": 
     [
         ("sum", [FIXED, FILES], ["Fixed part: 2 points", "Working: 8 × 10 / 100 = 0.8"]),
         ("sum", [FIXED, MET], []),
-        ("mean", [{"award": "core.full"}, percentage("rate")], ["Working: 10 × 10 / 100 = 1"]),
+        ("mean", [{"award": "core.full"}, percentage("rate")], ["Fixed part: 10 points", "Working: 10 × 10 / 100 = 1"]),
+        (
+            "best_of",
+            [percentage("rate"), MET | {"points": 10}],
+            ["Working for “Rate”: 10 × 10 / 100 = 1", "Working for “Cases”: 10 points"],
+        ),
+        (
+            "sum",
+            [
+                {"award": "core.full"},
+                {"best_of": [per_case("bonus", "cases", 2, at_most=5), {"bonus": "core.full", "points": 6}]},
+            ],
+            ["Bonus: 4 × 2 = 8, at most 5 points", "Fixed bonus: 6 points"],
+        ),
         (
             "sum",
             [FIXED | {"title": "Base"}, {"mean": [FILES, MET]}],
@@ -176,7 +189,34 @@ MET = {"award": "core.target_met", "points": 8, "with": {"target": 3, "better": 
         ),
     ],
 )
-def test_a_term_is_stated_only_where_a_sum_with_a_working_counts_it(combine, lines, workings):
+def test_a_term_is_stated_only_beside_a_term_with_a_working(combine, lines, workings):
     sheet = covenant([criterion(10, *lines, combine=combine)], {"rate": SHARE, "cases": COUNT})
 
     assert printed_workings(scored(sheet, {"a": {"rate": 10, "cases": 4}})["a"], "en") == workings
+
+
+def two_rates(figure, *, capped):
+    """Return the result of a unit with rates of 150 % and 40 %, whose limit is 100 %."""
+    measures = {"a": COUNT, "b": COUNT, "plan": COUNT, "both": {"title": "Both", "from": figure}}
+    for name, part in (("first", "a"), ("second", "b")):
+        ratio = {"of": part, "to": "plan", "if_zero": 0}
+        measures[name] = {"title": name.title(), "from": {"ratio": ratio, "low": 0, "high": 100, "capped": capped}}
+    line = {"award": "core.target_met", "with": {"target": 80, "better": "higher"}, "from": {"actual": "both"}}
+    return scored(covenant([criterion(10, line)], measures), {"a": {"a": 15, "b": 4, "plan": 10}})["a"]
+
+
+@pytest.mark.parametrize(
+    ("language", "working"), [("en", "“First”: 150 %, which counts as 100 %"), ("vi", "“First”: 150%, tính là 100%")]
+)
+def test_a_part_beyond_its_cap_says_what_it_counts_as(language, working):
+    mean = {"mean": ["first", "second"]}
+
+    assert working in two_rates(mean, capped=True).ledger.text(language)
+    assert working not in two_rates(mean, capped=False).ledger.text(language)
+
+
+@pytest.mark.parametrize(("capped", "first"), [(True, 100), (False, 150)])
+def test_a_difference_of_rates_comes_out_as_printed(capped, first):
+    result = two_rates({"sum": {"first": 1, "second": -1}}, capped=capped)
+
+    assert f"“First” ({first}) − “Second” (40) = {first - 40}" in " ".join(result.ledger.text("en").split())
