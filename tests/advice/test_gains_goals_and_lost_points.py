@@ -324,6 +324,30 @@ def test_a_tie_breaker_decides_how_much_a_rank_needs(tmp_path):
     assert ways == {"n": 5, "r": 61}
 
 
+def two_rates(figures, tie_breakers):
+    """Return the standings by two rates of 10 points each; *figures* has each unit's bloc and rates."""
+    criteria = [cr.Criterion(name, name, 10, rule="core.percentage", from_={"value": name}) for name in "xy"]
+    measures = {name: cr.Measure(name, "percent", low=0, high=100) for name in "xy"}
+    measures["place"] = cr.Measure("Place", from_={"bloc": "rank_highest_first", "of": "x"})
+    ranking = {"method": "competition", "precision": "exact", "ties": "shared", "tie_breakers": tie_breakers}
+    rows = [{"unit": unit, "bloc": bloc, "x": x, "y": y} for unit, (bloc, x, y) in figures.items()]
+    return cr.score(cr.load(cr.covenant_of("C", criteria, measures=measures, ranking=ranking), reports=rows))
+
+
+@pytest.mark.parametrize("goal", [Goal(total=F(12)), Goal(rank=1), Goal(rank=2)], ids=["total", "first", "second"])
+@pytest.mark.parametrize("tie_breakers", [[], [{"points": "x"}], [{"lowest": "x"}], [{"highest": "place"}]], ids=str)
+@pytest.mark.parametrize("other_bloc", [{}, {"d": ("east", 90, 90), "e": ("west", 5, 5)}], ids=["one", "three"])
+def test_advice_promises_the_rank_that_its_figures_bring(goal, tie_breakers, other_bloc):
+    figures = {"a": ("north", 50, 30), "b": ("north", 60, 60), "c": ("north", 55, 45), **other_bloc}
+    ways = seek_goal(two_rates(figures, tie_breakers), "a", goal).ways
+
+    assert ways
+    for way in ways:
+        advised = {"x": 50, "y": 30} | {change.measure: change.after for change in way.changes}
+        followed = two_rates(figures | {"a": ("north", advised["x"], advised["y"])}, tie_breakers)
+        assert way.rank == followed["a"].rank
+
+
 def test_where_no_measure_suffices_a_few_together_do(tmp_path):
     """a has 1 + 1 = 2: cases can bring 4, the rate 4, so 9 needs both: all of one, and 3 of the other."""
     bloc = two_units(tmp_path, a=(2, 20), b=(10, 100))
