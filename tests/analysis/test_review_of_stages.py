@@ -14,6 +14,7 @@ from covenant_rules.analysis.review import (
     TOTAL,
     entry_changes,
     review_against_earlier,
+    review_for_stage,
     review_stages,
 )
 from covenant_rules.compiled.bloc import Report, Waiver
@@ -288,3 +289,26 @@ def test_a_part_and_its_whole_are_credited_together():
         "part: 40 → 70",
         "whole: 80 → 70 (these 2 changes together: +5.00)",
     ]
+
+
+@pytest.mark.parametrize(
+    ("kind", "writer"), [("html", "covenant_rules.output.html.page"), ("xlsx", "covenant_rules.office.xlsx.standings")]
+)
+def test_a_large_bloc_compares_no_entries(bloc, monkeypatch, kind, writer):
+    compared = []
+    monkeypatch.setattr("covenant_rules.analysis.review.entry_changes", lambda *reports: compared.append(reports) or ())
+    standings = cr.score(bloc, stage="appraised")
+    cr.render(standings, kind)
+    assert compared
+
+    compared.clear()
+    monkeypatch.setattr(f"{writer}.MAX_ACCOUNTS", 1)
+    cr.render(standings, kind)
+    assert not compared
+
+
+def test_a_review_of_totals_has_the_totals_and_their_inflation(bloc):
+    totals = review_for_stage(bloc, "appraised", totals_only=True)
+
+    assert [row.points for row in totals.units[0].rows] == [point(20, 19, "16.5")]
+    assert totals.inflation == review_stages(bloc).inflation[:1]
