@@ -78,6 +78,21 @@ def test_an_exempt_leader_counts_where_another_line_uses_its_rate(others, leader
     assert score(terms, figures)["a"].card.score("1.1").points == (80 if leader_counts else 100)
 
 
+@pytest.mark.parametrize("gap", [{"done": None}, {"invalid:done": "yes"}], ids=["missing", "rejected"])
+@pytest.mark.parametrize(
+    ("treatment", "result"), [("zero", ("final", 0)), ("not_classified", ("not_classified", None))]
+)
+@pytest.mark.parametrize("figure", ["done", "rate"])
+def test_a_rank_earns_nothing_without_the_units_own_figure(figure, treatment, result, gap):
+    rank = {"bloc": "rank_lowest_first", "of": figure}
+    terms = covenant(against(2, rank, when_missing=treatment, when_invalid=treatment), measures=measures())
+    rows = [{"unit": "a", "done": 5, "due": 10, "note": "Hội nghị"} | gap, {"unit": "b", "done": 8, "due": 10}]
+    bloc = cr.load(terms, reports=rows)
+    unit = cr.score(bloc)["a"]
+    assert (unit.card.status, unit.total) == result
+    assert cr.score(bloc.covenant, pl.DataFrame(rows)).table.select("status", "total").row(0) == result
+
+
 MIXED_DECIMALS = {"whole": PERCENT, "fine": PERCENT | {"decimals": 1}}
 BANDS = {
     "rule": "core.banded",

@@ -291,3 +291,11 @@ def test_a_large_jury_is_one_step_in_the_account():
     criteria.append(criteria[0] | {"id": "1.2"})
     standings = score(sheet, {"a": {f"m{juror}@{month}": 50 + juror for juror in range(21) for month in ("t1", "t2")}})
     assert standings["a"].ledger.entries[0].steps[0].en == "the median of the jurors' marks: 60"
+
+
+def test_a_criterion_that_has_lapsed_asks_for_no_figure_of_its_penalty():
+    award = {"award": "core.percentage", "from": {"value": "other"}, "valid": {"to": "2026-06-30"}}
+    penalty = {"penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
+    dated = criterion("1.2", points=50, lines=[award, penalty], not_applicable="rescale")
+    terms = covenant(criterion(points=50), dated, when_missing="not_classified")
+    assert totals(score(terms, {"a": {"rate": 80}}, {"a": {"active": {"from": "2026-07-01"}}})) == {"a": 80}

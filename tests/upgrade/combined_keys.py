@@ -70,6 +70,19 @@ def emptied_content(combine):
     return year(terms, {"an": {"not_applicable:1.1": "yes", "other": 80}})
 
 
+def rejected_beside(aggregate):
+    scored = criterion(when_invalid="zero") | against(50, {"bloc": aggregate, "of": "rate"})
+    return year(covenant(scored), {"an": {"rate": 80}, "binh": {"rate": 90, "invalid:rate": "yes"}})
+
+
+def late_joiner(**figures):
+    award = {"award": "core.percentage", "from": {"value": "other"}, "valid": {"to": "2026-06-30"}}
+    penalty = {"penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
+    dated = criterion("1.2", points=50, lines=[award, penalty], not_applicable="rescale")
+    terms = covenant(criterion(points=50), dated, when_missing="not_classified")
+    return year(terms, {"an": {"rate": 80, **figures}}, {"an": {"active": {"from": "2026-07-01"}}})
+
+
 # Each year with the correction that changes it, if any.
 STORED_BY_0_17 = {
     "capped-rate-in-a-mean": ("inner-caps-count", mean_of_rates(capped=True)),
@@ -85,6 +98,10 @@ STORED_BY_0_17 = {
     "copy-whose-bonus-reads-the-result": (None, copy_with_plan("done")),
     "rejected-for-the-merged-unit": ("merged-figures-can-be-rejected", merger("an")),
     "rejected-for-a-predecessor": (None, merger("dong")),
+    "rejected-under-a-rank": ("rank-needs-own-figure", rejected_beside("rank_lowest_first")),
+    "rejected-under-a-mean": (None, rejected_beside("mean")),
+    "lapsed-without-figure": ("lapsed-criteria-need-nothing", late_joiner()),
+    "lapsed-with-figure": (None, late_joiner(cases=2)),
     "emptied-mean": ("emptied-content-leaves", emptied_content("mean")),
     "emptied-sum": (None, emptied_content("sum")),
 }

@@ -19,7 +19,7 @@ from covenant_rules.compiled.bloc import (
     Report,
     Waiver,
 )
-from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.covenant import Covenant, own_measures
 from covenant_rules.compiled.switches import id_at_period, split_variable_name
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.interval import Interval
@@ -112,7 +112,7 @@ class Situation:
             id_at_period(name, period)
             for line, period in live_lines(self.evidence)
             if line.when_missing is Unknown.NOT_CLASSIFIED
-            for name in line.measures
+            for name in own_measures(line, self.evidence.shared_covenant)
         )
 
     @cached_property

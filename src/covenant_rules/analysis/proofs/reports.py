@@ -23,7 +23,7 @@ from covenant_rules.analysis.proofs.solver import Solver, nearest_allowed
 from covenant_rules.analysis.proofs.space import Space
 from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
-from covenant_rules.compiled.covenant import Covenant, Line, underlying_measures
+from covenant_rules.compiled.covenant import Covenant, Line, own_measures, underlying_measures
 from covenant_rules.compiled.switches import (
     Role,
     formula_in_period,
@@ -230,16 +230,17 @@ class Reports:
         line_id, _, period = line_in_period.partition("@")
         evidence = self.party.evidence
         line = evidence.participation.lines[line_id]
+        measures = own_measures(line, self.party.covenant)
         # The registration may lack a fact, like its date. That is no special row, so the cause is named as *absent* is.
         lacks_fact = any(
-            name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in line.measures
+            name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in measures
         )
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._add_unknown(absent)
             yield absent
         if not self.with_special_rows:  # only complete reports are meant, so no figure is lacking
             return
-        for measure in line.measures:
+        for measure in measures:
             figure = id_at_period(measure, period or None)
             for kind, absent_lines in self._absent_lines_by_special_row(figure).items():
                 if line.id in absent_lines:
