@@ -7,6 +7,7 @@ import random
 import shutil
 import subprocess
 import sys
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from tests.folders.nations import write_mixed_nation
 from tests.scoring import years
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules import spark
 from covenant_rules.columns.spark_tasks import with_task_sums
 from covenant_rules.compiled.bloc import Registration
@@ -338,3 +340,100 @@ def test_doubles_beside_tasks_get_no_exponent(session):
         "9.5",
         None,
     }
+
+
+SHARE = m.Criterion("share", "Share", 30, rule="core.percentage")
+WORK = m.Criterion("work", "Work", 70, rule="core.achievement", with_={"target": 100}, from_={"actual": "jobs.quality"})
+WITH_TASKS = cr.covenant_of("C", [SHARE, WORK], tasks={"jobs": m.TaskList("Tasks", each_fault=25, none_assigned=0)})
+TWO_RATES = [SHARE, m.Criterion("fees", "Fees", 70, rule="core.percentage")]
+TASK_COLUMNS = "task coefficient assigned done defects late"
+
+
+@pytest.fixture
+def frame_from(session):
+    """Give a maker of frames, in a session with four partitions, the time of Vietnam, and ANSI mode off."""
+    options = {"shuffle.partitions": "4", "session.timeZone": "Asia/Ho_Chi_Minh", "ansi.enabled": "false"}
+    before = {name: session.conf.get(f"spark.sql.{name}") for name in options}
+    for name, value in options.items():
+        session.conf.set(f"spark.sql.{name}", value)
+
+    def make(columns, rows):
+        return session.createDataFrame(pa.table(list(zip(*rows, strict=True)), names=columns.split()))
+
+    yield make
+    for name, value in before.items():
+        session.conf.set(f"spark.sql.{name}", value)
+
+
+def results(frame, covenant, **options):
+    scores = spark.score(frame, covenant, **options)
+    return {(row.unit.lower(), row.bloc, row.total, row.rank) for row in scores.collect()}
+
+
+@pytest.mark.parametrize(("column", "blocs"), [("bloc", [1, 2, 3, 4]), ("Khối", ["A1", "B2", "C3", "D4"])])
+def test_tasks_stay_with_their_person_and_bloc(frame_from, column, blocs):
+    """`em` has only tasks, and An's stand under two spellings. Every mark is a decimal zero."""
+    people = list(zip(["an", "binh", "chi", "dung"], blocs, strict=True))
+    marks = frame_from(f"unit {column} measure value", [(*person, "share", Decimal("0E-10")) for person in people])
+    tasks = [(*person, "t1", 1, 2, 2, 0, 0) for person in [*people, ("em", blocs[2])]]
+    tasks.append(("An", blocs[0], "t2", 1, 2, 0, 0, 0))
+
+    assert results(marks, WITH_TASKS, tasks=frame_from(f"unit {column} {TASK_COLUMNS}", tasks)) == {
+        ("an", blocs[0], 35, 1),
+        ("binh", blocs[1], 70, 1),
+        ("chi", blocs[2], 70, None),
+        ("em", blocs[2], None, None),
+        ("dung", blocs[3], 70, 1),
+    }
+
+
+def test_tasks_under_another_bloc_make_no_second_person(frame_from):
+    marks = frame_from("unit bloc measure value", [("an", "Cụm A", "share", 50), ("binh", "Cụm E", "share", 50)])
+    tasks = frame_from(f"unit bloc {TASK_COLUMNS}", [(unit, "CỤM E", "t1", 1, 2, 2, 0, 0) for unit in ("An", "binh")])
+
+    with pytest.raises(ReportError, match="E641") as refusal:
+        spark.score(marks, WITH_TASKS, tasks=tasks)
+
+    assert [error.values["unit"].en for error in refusal.value.diagnostics] == ["An"]
+
+
+def test_tasks_without_blocs_find_their_person_in_any_spelling(frame_from):
+    people = list(zip(["an", "ân", "hòa", "hà", "huy"], [1, 2, 3, 4, 5], strict=True))
+    marks = frame_from("unit bloc measure value", [(*person, "share", 50) for person in people])
+    tasks = frame_from(f"unit {TASK_COLUMNS}", [(unit.upper(), "t1", 1, 2, 1, 0, 0) for unit, _ in people])
+
+    assert results(marks, WITH_TASKS, tasks=tasks) == {(*person, 15 + 35, 1) for person in people}
+
+
+def test_a_row_without_a_bloc_goes_to_the_namesake_that_lacks_it(frame_from):
+    rows = [("an", f"k{number}", "share", 50) for number in range(6)]
+    rows += [("an", f"k{number}", "fees", 100) for number in range(5)]
+    frame = frame_from("unit bloc measure value", [*rows, ("An", None, "fees", 10)])
+
+    complete = {("an", f"k{number}", 15 + 70, 1) for number in range(5)}
+    assert results(frame, cr.covenant_of("C", TWO_RATES)) == {*complete, ("an", "k5", 15 + 7, 1)}
+
+
+def test_warnings_are_listed_once_and_only_on_request(frame_from):
+    """The last blocs have only another stage, so that some partition lacks the scored one."""
+    rows = [("an", "k0", "final", 90), ("an", "k0", "final", 90), ("binh", "k0", "final", 0.9)]
+    rows += [("chi", "k0", "final", 150), *((f"late-{number}", f"k{number}", "self", 80) for number in range(6))]
+    frame = frame_from("unit bloc stage share Blok", [(*row, "x") for row in rows])
+    covenant = cr.covenant_of("C", [SHARE])
+
+    listed = spark.refused(frame, covenant, language="en", warnings=True).collect()
+
+    assert sorted(row.code for row in listed if row.code != "W776") == ["E156", "W504", "W614", "W771"]
+    absent = [unit for row in listed if row.code == "W776" for unit in row.reason.split(": ")[1].split(", ")]
+    assert sorted(absent) == [f"late-{number}" for number in range(6)]
+    assert [row.code for row in spark.refused(frame, covenant, language="en").collect()] == ["E156"]
+
+
+def test_a_timestamp_is_its_local_day_and_all_blocs_may_be_blank(frame_from):
+    day = m.Measure("Day", "date", low=date(2026, 1, 1), high=date(2026, 12, 31))
+    fine = m.Line(penalty="core.per_day", with_={"each": 1}, from_={"days": {"sum": {"sent": 1, "due": -1}}})
+    late = m.Criterion("late", "Late", 0, lines=[fine])
+    covenant = cr.covenant_of("C", [SHARE, late], measures={"sent": day, "due": day})
+    frame = frame_from("unit bloc share sent due", [("an", "", 100, date(2026, 6, 17), date(2026, 6, 15))])
+
+    assert results(frame.withColumn("sent", frame["sent"].cast("timestamp")), covenant) == {("an", None, 30 - 2, 1)}
