@@ -4,15 +4,18 @@ The figures have few values, so units often tie, and a missing figure has few co
 """
 
 from fractions import Fraction
+from functools import cache
 from itertools import product
 
 from attrs import evolve, frozen
 from tests.differential.independent import RULES, rounded
-from tests.properties.award_reference import Meeting, Unit
+from tests.properties.award_reference import READY_CONDITIONS, READY_QUOTAS, VETO_LINE, Meeting, Unit
 from tests.properties.shrinking import shrinking
 from tests.support.years import core, load_without_lints
 
 import covenant_rules as cr
+from covenant_rules.plugin import Citation, Sector
+from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.years.covenant import ROUNDING_MODES
 from covenant_rules.testing.years.drawing import COVENANT_ID, Drawing
 from covenant_rules.testing.years.year import BlocYear, report_row
@@ -29,7 +32,7 @@ SLOT = {"unfilled": "pending", "with": {"below": "proportion", "each": 1}}
 LINES = [
     {"award": "core.proportional", "with": {"target": 3, "exceed": "stop"}, "from": {"actual": "files"}},
     {"penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "late"}},
-    {"veto": "core.if_any", "with": {"lose": 1}, "from": {"count": "scandals"}},
+    {"id": VETO_LINE, "veto": "core.if_any", "with": {"lose": 1}, "from": {"count": "scandals"}},
 ]
 TARGET = {"id": "1.1", "title": "Own target", "points": 4, "registered": SLOT, "limits": {"bonus": BONUS_CAP}}
 MEETINGS = {
@@ -57,6 +60,18 @@ COVENANT = {
         {"id": "2", "title": "Service", "points": 4, "criteria": [FILES]},
     ],
 }
+
+
+@cache
+def registry():
+    """Return the core rules, and a sector with the ready quotas and conditions that the reference knows."""
+    sector = Sector("desk", vi="Một cửa", en="Front desk", api=1)
+    source = Citation("A made-up regulation", read="text")
+    for name, limit in READY_QUOTAS.items():
+        sector.quota(name.removeprefix("desk."), vi=name, en=name, source=source, limit=limit)
+    for name, when in READY_CONDITIONS.items():
+        sector.condition(name.removeprefix("desk."), vi=name, en=name, source=source, when=when)
+    return Registry.of(sector)
 
 
 @frozen
@@ -88,7 +103,7 @@ class SmallYear:
             if body.is_exempt:
                 rows.append(report_row(name, "not_applicable:1.2", "yes", "No meetings"))
         registrations = {"covenant": COVENANT_ID, "units": units}
-        return load_without_lints(BlocYear(covenant, registrations, self.policy, rows, [], core()))
+        return load_without_lints(BlocYear(covenant, registrations, self.policy, rows, [], registry()))
 
     def conclude(self):
         return cr.conclude(cr.score(self.load()))
@@ -186,7 +201,8 @@ def score_by_hand(body, year):
     values = (bonus, -penalty, numbers["points", "1"], figures["files"], -figures["meetings"])
     tie_breakers = [values[TIE_BREAKERS.index(name)] for name in year.ranking["tie_breakers"]]
     key = (at(year.ranking["precision"], total), *tie_breakers)
-    return Unit(body.bloc, key if body.is_ranked else None, numbers, is_vetoed=figures["scandals"] > 0)
+    exempt_from = ("1.2",) if body.is_exempt else ()
+    return Unit(body.bloc, key if body.is_ranked else None, numbers, figures["scandals"] > 0, exempt_from)
 
 
 def small_years(draw_awards):
