@@ -4,6 +4,10 @@ from __future__ import annotations
 
 import pytest
 from tests.awards.blocs import concluded, given, states
+from tests.output.reading import word_text
+
+from covenant_rules.office.docx.minutes import write_minutes
+from covenant_rules.office.docx.year import Year
 
 
 def ballot(
@@ -145,3 +149,19 @@ def test_equal_votes_for_one_office_need_another_vote() -> None:
 
     assert head == {"a": "open", "b": "open", "c": "refused"}
     assert deputy == {"a": "refused", "b": "open", "c": "refused"}
+
+
+@pytest.mark.parametrize(
+    ("count", "winners", "waiting", "reason"),
+    [
+        ("{present: 2, votes: {b: 2}}", [], "abc", "A quota of 2, and a ballot without a quorum gives no order"),
+        ("{stated: [b]}", ["b"], "ac", "A quota of 2, and no count of votes gives the order behind those stated"),
+    ],
+)
+def test_the_minutes_say_why_places_wait_for_a_valid_count(count, winners, waiting, reason):
+    text = ballot(9, "present", "> 50 %", count, quorum=TWO_THIRDS).replace("{passed: phieu}", "")
+    text = text.replace("at_most: none", "at_most: 2, order: votes, ballot: phieu, ties: all, unused: lost")
+    conclusions = concluded({"a": 90, "b": 80, "c": 70}, text)
+
+    assert states(conclusions, "danh-hieu") == dict.fromkeys(winners, "given") | dict.fromkeys(waiting, "open")
+    assert reason in word_text(write_minutes(Year(conclusions.standings, "en")))

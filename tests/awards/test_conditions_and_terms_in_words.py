@@ -236,3 +236,10 @@ def test_more_than_no_case_is_one_or_more_unless_a_merged_unit_takes_the_mean(me
     cases = Measure("cases", Text.same("Số vụ"), Quantity("count", low=0), merge)
     policy = evolve(POLICY, measures={"cases": cases})
     assert condition_text(policy, Measured("measure", band(0, with_low=False), "cases")).vi == f"Số vụ: {words}"
+
+
+def test_an_exception_without_a_base_is_signed_as_its_percentage():
+    quota = ONE.replace("at_most: 1", "at_most: 1, exception: {percent: 75}")
+    standings = scored(UNITS, f"awards: [{{id: co, title: Flag, when: [], quota: {quota}}}]")
+
+    assert "may raise the limit to at most 75" in str(list(agreed_terms(Year(standings, "en"))))

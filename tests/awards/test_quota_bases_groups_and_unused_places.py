@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from attrs import evolve
-from tests.awards.blocs import bloc, concluded, given, states, with_policy
+from tests.awards.blocs import bloc, codes, concluded, given, states, with_policy
 from tests.awards.quota_policies import DECREE
 
 from covenant_rules.awards.conclude import conclude
@@ -552,3 +552,28 @@ def test_without_registrations_there_is_no_conflict() -> None:
         facts=f"{{{people(u1=2)}, registered: {{co: [u1p1, u1p2]}}}}",
     )
     assert concluded(ranked(3), text).conflicts == ()
+
+
+def best_class(amount: str) -> str:
+    best = f'{{id: tot, title: Good, points: ">= 50", otherwise: next, quota: {{{amount}, {CUT}}}}}'
+    return f'vetoed: none\nclasses: [{best}, {{id: kem, title: Poor, points: "< 50"}}]'
+
+
+@pytest.mark.parametrize("amount", ["at_most: 1", "percent: 50, at_least: 1"])
+@pytest.mark.parametrize("classes", ["tot", "[tot, kem]"])
+def test_a_circle_through_a_base_is_refused_only_where_it_could_add_places(amount, classes):
+    text = awards(award("at_most: none", when=f"[{{class: {classes}}}]"), more=best_class(f"{amount}, of: award co"))
+
+    if "percent" in amount and "kem" in classes:
+        assert codes(bloc(ranked(4)), text) == ["E872"]
+    else:
+        assert list(concluded(ranked(4), text).classes.values()) == ["tot", "kem", "kem", "kem"]
+
+
+def test_raising_an_award_does_not_raise_the_class_of_the_same_id():
+    raised = award(f"at_most: 1, exception: {{at_most: 2}}, {CUT}", name="tot")
+    facts = "{exceptions: [{quota: tot, at_most: 2, authority: The province, because: Floods}]}"
+    conclusions = concluded(ranked(3), awards(raised, facts=facts, more=best_class("at_most: 1")))
+
+    assert given(conclusions, "tot") == ["u1", "u2"]
+    assert list(conclusions.classes.values()) == ["tot", "kem", "kem"]
