@@ -6,7 +6,7 @@ from attrs import evolve
 from tests.properties.wide_policies import wide_year
 
 # Every third year is on conditions, which have the most pairs.
-SEEDS = [*range(300), *range(300, 2100, 3)]
+SEEDS = [*range(600), *range(600, 2100, 3)]
 WORDS = {"covenant", "id", "title", "source", "note", "because", "authority", "illustrative", "ballot.manner"}
 LIMITS_OF_FACTS = {"ballot.written", "quota.exception"}  # they only say which facts are refused (E883, E891)
 NOT_DECIDING = WORDS | LIMITS_OF_FACTS
