@@ -257,3 +257,19 @@ def test_an_undecided_earlier_award_leaves_only_conditions_on_that_award_open():
     now = year({"a": 50, "b": 50}, year=2026, awards=awards, links=links, sources={"s": before})
 
     assert [state(now, name, "a") for name in ("after-flag", "after-cup")] == ["open", "refused"]
+
+
+@pytest.mark.parametrize(
+    ("source", "link", "total", "is_warned"),
+    [
+        ({"mergers": True}, {"over": "mean"}, 60 + 30 / 2, False),
+        ({"mergers": False}, {"over": "mean"}, 60, True),
+        ({"mergers": True, "match": {"a": ["a", "b"]}}, {"over": "mean"}, (60 + 30) / 2, False),
+        ({"mergers": True, "match": {"a": "a"}}, {"over": "mean"}, 60, True),
+        ({"mergers": True}, {"is": ">= 70"}, 0, True),
+    ],
+)
+def test_a_merger_counts_or_is_named_beside_over_and_a_band(source, link, total, is_warned):
+    merged = {"a": {"title": AN_BINH, "merged_from": ["b"], "shares": {"b": 50}}}
+    bloc = this_year(links_to(source, take="figure", of="x", **link), merged, measures=SUMMED)
+    assert (totals(bloc)["a"], "W487" in warned(bloc)) == (total, is_warned)

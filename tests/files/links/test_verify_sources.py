@@ -121,3 +121,18 @@ def test_the_record_of_one_bloc_is_not_taken_for_that_of_another(titles, tmp_pat
     printed = "".join(capsys.readouterr())
     assert "`k2`: compared" in printed
     assert "sources NOT compared: 1" in printed
+
+
+@pytest.mark.parametrize("as_record", [False, True])
+def test_a_record_that_took_a_figure_of_a_period_of_leave_verifies_with_its_source(as_record, tmp_path):
+    """0.17.0 took 10 from the half-year of leave. Today the link finds no result there."""
+    here = Path(__file__).parent
+    source = (here / "source-with-leave.json").read_bytes()
+    stored = record_file.read(source, "source").parts
+    for name in ("covenant.yaml", "registrations.yaml", "reports.csv"):
+        (tmp_path / name).write_text(stored[name], encoding="utf-8")
+
+    record = (here / "figure-of-leave.json").read_bytes()
+    verification = cr.verify(record, sources={"s": source if as_record else tmp_path})
+
+    assert verification.standings["a"].total == 10

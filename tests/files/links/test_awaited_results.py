@@ -1,0 +1,97 @@
+"""When a link waits for its source, and when it finds no result."""
+
+import pytest
+
+import covenant_rules as cr
+from covenant_rules.testing.years.year import report_row
+
+from .years import links_to, parts, titled, totals, warned, year
+
+FIGURE = {"take": "figure", "of": "x"}
+PART = {"take": "points", "of": "1.1"}
+PERCENT = {"unit": "percent", "low": 0, "high": 100, "decimals": 1}
+HALF_YEARS = [
+    {"id": "h1", "title": "H1", "weight": 1, "valid": {"from": "2025-01-01", "to": "2025-06-30"}},
+    {"id": "h2", "title": "H2", "weight": 1, "valid": {"from": "2025-07-01", "to": "2025-12-31"}},
+]
+
+
+def reporting(reports, criterion=(), **options):
+    """Return what `load` takes for a year with these *reports*, by unit and then by measure or special row."""
+    values = parts(dict.fromkeys(reports), **options)
+    values["path"]["contents"][0]["criteria"][0].update(criterion)
+    rows = [report_row(unit, key, str(value), "Hội đồng") for unit in reports for key, value in reports[unit].items()]
+    return values | {"reports": rows}
+
+
+def linking(source, figure=None, **link):
+    return year({"a": figure, "b": None}, links=links_to(**link), sources={"s": cr.load(**source)})
+
+
+@pytest.mark.parametrize(
+    ("report", "criterion", "link", "expected"),
+    [
+        ({}, {}, FIGURE, None),
+        ({"agreed:1.1": 30}, {}, FIGURE, 7),
+        ({"points:1.1": 30}, {}, FIGURE, 7),
+        ({}, {"when_missing": "zero"}, FIGURE, 7),
+        ({}, {"when_missing": "zero"}, FIGURE | {"over": "mean"}, None),
+        ({}, {"when_missing": "zero", "from": {"value": {"bloc": "mean", "of": "x"}}}, FIGURE, None),
+        ({"x": 30, "invalid:x": "yes"}, {"when_missing": "zero", "when_invalid": "pending"}, FIGURE, None),
+        ({}, {"when_missing": "not_classified"}, FIGURE, 7),
+        ({}, {"when_missing": "not_classified"}, PART, 7),
+        ({"not_applicable:1.1": "yes"}, {"not_applicable": "drop"}, PART, 7),
+    ],
+)
+def test_the_default_counts_once_the_source_has_finished_without_a_result(report, criterion, link, expected):
+    source = reporting({"a": report, "b": {"x": 10}}, criterion)
+    assert totals(linking(source, default=7, **link)) == {"a": expected, "b": 10}
+
+
+@pytest.mark.parametrize("options", [{}, {"when_missing": "zero"}, {"periods": HALF_YEARS}])
+def test_a_unit_that_did_not_exist_has_no_points_in_a_part(options):
+    source = titled(parts({"a": None, "b": None}, **options), a={"active": {"from": "2026-01-01"}})
+    assert totals(linking(source, default=7, **PART))["a"] == 7
+
+
+def test_a_unit_without_a_result_reports_the_figure_unless_there_is_a_default():
+    source = reporting({"a": {"agreed:1.1": 30}, "b": {"x": 10}})
+    with pytest.raises(cr.CovenantError, match=r"(?s)E469.*`default`"):
+        linking(source, figure=25, default=7, **FIGURE)
+    bloc = linking(source, figure=25, **FIGURE)
+    assert totals(bloc)["a"] == 25
+    assert "W452" in warned(bloc)
+
+
+def test_a_figure_that_a_further_source_awaits_is_awaited():
+    first = year({"a": None, "b": 10})
+    second = parts({"a": None, "b": None}, when_missing="zero") | {"links": links_to(**FIGURE), "sources": {"s": first}}
+    assert totals(linking(second, default=7, **FIGURE)) == {"a": None, "b": 10}
+
+
+def test_a_deputy_who_is_not_classified_still_hands_on_the_figure_of_the_staff():
+    """Without the deputy's 20, the mean of 10, 10 and 20 would have too many decimals."""
+    reports = {unit: {"x": x, "y": 0} for unit, x in {"a": 20, "b": 10, "c": 10, "d": 20}.items()}
+    values = reporting(
+        reports | {"deputy": {}, "head": {"y": 0}},
+        {"from": {"value": {"greatest": ["x", "y"]}}, "when_missing": "not_classified"},
+        measures={name: {"title": name, **PERCENT} for name in ("x", "y")},
+    )
+    match = {"deputy": ["a"], "head": ["deputy", "b", "c", "d"]}
+    assert totals(cr.load(**values, links=links_to({"path": ".", "match": match}, over="mean", **FIGURE)))["head"] == 15
+
+
+@pytest.mark.parametrize("link", [FIGURE, {"take": "points"}])
+@pytest.mark.parametrize("first_half", [{"x@h1": 10, "not_applicable:@h1": "yes"}, {}], ids=["leave", "not classified"])
+def test_a_leaders_mean_leaves_out_a_period_without_a_result(link, first_half):
+    """The leader has 50 in the first half-year, and the mean of 50 and 30 in the second."""
+    reports = {"head": {}, "a": {"x@h1": 50, "x@h2": 50}, "b": first_half | {"x@h2": 30}}
+    values = reporting(reports, periods=HALF_YEARS, when_missing="not_classified")
+    links = links_to({"path": ".", "match": {"head": "all"}}, over="mean", period="each", **link)
+    assert totals(cr.load(**values, links=links))["head"] == 45
+
+
+def test_a_built_in_figure_is_taken_from_a_period_of_leave_too():
+    source = reporting({"a": {"not_applicable:@h1": "yes"}, "b": {}}, periods=HALF_YEARS)
+    link = {"take": "figure", "of": "registration.periods_worked@h1", "is": "1"}
+    assert totals(linking(source, **link)) == {"a": 1, "b": 0}
