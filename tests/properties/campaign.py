@@ -3,6 +3,7 @@
     python -m tests.properties.campaign 0 10000
     python -m tests.properties.campaign 0 500 --linked
     python -m tests.properties.campaign 512 513 --only ranges_hold --keep failed
+    python -m tests.properties.campaign 0 2000 --only computed_counts_as_reported year_equals_longhand
 
 A seed always gives the same year and the same changes, so a range can be split or resumed.
 """
@@ -12,13 +13,14 @@ import sys
 from collections import Counter
 from pathlib import Path
 
+from tests.properties.equal_years import LAWS
 from tests.properties.invariants import INVARIANTS, Run, options_for
 from tests.properties.link_invariants import LINK_INVARIANTS
 from tests.support.years import year_of
 
 from covenant_rules.testing.years.strategy import seeded_tape
 
-CHECKS = {check.__name__: check for check in (*INVARIANTS, *LINK_INVARIANTS)}
+CHECKS = {check.__name__: check for check in (*INVARIANTS, *LINK_INVARIANTS, *LAWS)}
 PROGRESS_EVERY = 250
 SHOWN_OF_A_KIND = 3
 
@@ -28,6 +30,12 @@ def check_seed(seed, names, without=(), *, linked=False):
     if seed % 3:
         without = [*without, "forfeits"]
     for name in names:
+        if CHECKS[name] in LAWS:  # it draws its own years, so there is none to keep
+            try:
+                CHECKS[name](seeded_tape(seed))
+            except Exception as error:
+                yield name, None, error
+            continue
         options = options_for(CHECKS[name])
         options["without"] += without
         year = year_of(seed, linked=linked, **options)
@@ -56,7 +64,7 @@ def main(arguments=None):
             kinds[kind] += 1
             if kinds[kind] <= SHOWN_OF_A_KIND:
                 print(f"seed {seed}, {name}: {' '.join(message.split())[:300]}", flush=True)
-                if options.keep:
+                if options.keep and year:
                     year.write(options.keep / f"{seed}-{name}")
         if (seed + 1) % PROGRESS_EVERY == 0:
             print(f"{kinds.total()} failures so far; resume at {seed + 1}", flush=True)

@@ -2,11 +2,13 @@
 
 It knows nothing of formulas over whole sheets. Only the points of a single line are evaluated from
 the line's own formula; sums, caps, gates, treatments and rounding are done independently, and so are
-the figures that a rule computes, from their declarations.
+the figures that a rule computes, from their declarations. So it cannot see what the compiler drops:
+`equal_years.py` and the independent scorer look for that.
 """
 
 from __future__ import annotations
 
+import statistics
 from copy import copy
 from fractions import Fraction
 from math import ceil, floor
@@ -21,7 +23,9 @@ from covenant_rules.formula.labels import figure_label_of
 from covenant_rules.formula.tree import Constant, evaluate, rewrite, symbols
 from covenant_rules.model.terms import Combine, NotApplicable, Stage, Unknown
 
-LEAVING = (NotApplicable.DROP, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
+RESCALING = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
+LEAVING = (NotApplicable.DROP, *RESCALING)
+AGGREGATES = {"maximum": max, "minimum": min, "mean": statistics.mean, "median": statistics.median, "sum": sum}
 
 
 class Earned(NamedTuple):
@@ -127,14 +131,26 @@ class Year:
                     )
                 elif content.combine is Combine.SUM and content.id not in self.report.stated:
                     # nobody in the content is left to make up for what is rescaled there
-                    empty = all(c.id in self.absent and c.not_applicable in LEAVING for c in content.criteria)
+                    empty = self.is_emptied(content, LEAVING)
                     scaled = {NotApplicable.RESCALE_SHEET, *([NotApplicable.RESCALE] if empty else [])}
                     for c in content.criteria:
                         if c.id in self.absent:
                             dropped += c.points * (c.not_applicable is NotApplicable.DROP)
                             removed += c.points * (c.not_applicable in scaled)
+                elif self.is_emptied(content, RESCALING):
+                    removed += content.points
+                elif self.is_emptied(content, LEAVING):
+                    dropped += content.points
             total = self.scale(total, everything - dropped, removed)
         return limited(total, self.sheet.limits)
+
+    def is_emptied(self, node, treatments):
+        """Say whether *node* is a content that applies, but whose criteria are all exempt under these *treatments*."""
+        if not hasattr(node, "criteria") or node.id in self.absent or node.id in self.report.stated:
+            return False
+        return all(
+            criterion.id in self.absent and criterion.not_applicable in treatments for criterion in node.criteria
+        )
 
     def content(self, content):
         earned = [self.criterion(criterion) for criterion in content.criteria]
@@ -163,6 +179,7 @@ class Year:
             (child, parts)
             for child, parts in zip(children, earned, strict=True)
             if not (child.id in self.absent and child.not_applicable in LEAVING)
+            and not self.is_emptied(child, RESCALING)
         ]
         if not counting:
             return NONE
@@ -323,10 +340,19 @@ class Year:
             return self.registration.targets[key]
         if role is None:
             return self.measured(self.registration, name)
+        if role is Role.PRESENT:
+            (mark,) = key
+            is_absent = self.report.not_applicable.keys() & {mark, id_at_period(mark, self.period)}
+            return Fraction(not is_absent and self.measures[mark]["juror"] != self.registration.unit)
         aggregate, measure = key
         compared = [r for r in self.bloc.registrations if self.is_compared(r, measure)]
         found = [self.measured(r, measure) for r in compared or [self.registration]]
-        return {"maximum": max, "minimum": min, "mean": lambda v: sum(v) / len(v), "sum": sum}[aggregate](found)
+        if aggregate in AGGREGATES:
+            return AGGREGATES[aggregate](found)
+        if self.registration not in compared:  # it ranks behind all that are
+            return Fraction(len(found) + 1)
+        ordered = sorted(found, reverse=aggregate == "rank_highest_first")
+        return Fraction(ordered.index(self.measured(self.registration, measure)) + 1)
 
     def applying(self, registration):
         """Return the criteria that apply to a unit."""
@@ -347,7 +373,7 @@ class Year:
 
     def is_compared(self, registration, measure):
         lines = fill(self.bloc.covenant, registration).lines
-        using = {line.id for line in lines if any(s.name.split(":")[-1] == measure for s in symbols(line.formula))}
+        using = {line.id for line in lines if measure in measures_in(line.formula)}
         live = {line.id for c in self.applying(registration) for line in c.lines if self.in_force(line, registration)}
         return self.is_assessed(registration) and (not using or bool(using & live))
 
@@ -362,7 +388,22 @@ class Year:
             other.registration = registration
             value = other.figure(measure)
             return Fraction(self.measures[measure]["names"].index(value)) if isinstance(value, str) else value
-        return self.reports[registration.unit].values[id_at_period(measure, self.period)]
+        values, key = self.reports[registration.unit].values, id_at_period(measure, self.period)
+        is_mark = "juror" in (self.measures or {}).get(measure, {})
+        return values.get(key, Fraction(0)) if is_mark else values[key]  # an absent juror's mark does not count
+
+
+def measures_in(formula):
+    """Return the measures that *formula* uses: reported ones, those of the bloc, and those that a rule computes."""
+    names = {symbol.name.split(":")[-1] for symbol in symbols(formula)}
+
+    def note_figure(node):
+        if label := figure_label_of(node):
+            names.add(label.id)
+        return node
+
+    rewrite(formula, note_figure)
+    return names
 
 
 def as_read(written):
