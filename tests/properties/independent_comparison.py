@@ -2,103 +2,112 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-from tempfile import TemporaryDirectory
+from collections import Counter
 
-import polars as pl
-from tests.differential.independent import Unit, score
-from tests.differential.random_blocs import Writer
+from tests.differential.independent import score
+from tests.differential.random_blocs import Writer, as_text
+from tests.differential.random_reports import Reporter
 
 import covenant_rules as cr
 
-COLUMNS = ("unit", "measure", "value", "note")
+NO_LIMITS = "E343"  # the scorer does not work out whether the points of a line have an upper limit
 IMPOSSIBLE_POINTS = "E522"
-YEARS = 8  # reports for each sheet: a sheet takes longer to read than to score
+YEARS = 8  # reports for each covenant, which takes longer to read than to score
 
 
-def bloc_years(seed: int, folder: Path) -> Iterator[tuple[Writer, cr.Standings]]:
-    """Yield a random sheet with one set of reports after another, and what the library makes of them."""
-    writer = Writer(seed)
-    for name, text in writer.texts.items():
-        (folder / name).write_text(text, encoding="utf-8")
-    bloc = cr.load(folder)
-    yield writer, cr.score(bloc)
-    for _ in range(YEARS - 1):
-        writer.report_all()
-        frame = pl.DataFrame(writer.rows, schema=dict.fromkeys(COLUMNS, pl.String), orient="row")
-        try:
-            reported = cr.with_frame(bloc, frame)
-        except cr.CovenantError as error:
-            if {one.code for one in error.diagnostics} != {IMPOSSIBLE_POINTS}:
-                raise
-        else:
-            yield writer, cr.score(reported)
+def load(texts, reports=None):
+    return cr.load(texts["covenant.yaml"].encode(), registrations=texts["registrations.yaml"].encode(), reports=reports)
 
 
-def differences(writer: Writer, standings: cr.Standings) -> list[str]:
-    """Return where the library and the independent scorer disagree."""
-    units, ranks = score(writer.texts)
-    stated = any(row[1].startswith("points:") for row in writer.rows)
-    found = [f"{unit.name} {what}" for unit in units for what in _apart(unit, standings[unit.name].card)]
-    if any(unit.pending for unit in units):
-        if writer.treatments == ("pending",) and not stated:
-            found += _beyond(writer, standings)
-        return found
-    if stated and "tie_breakers" in writer.sheet["ranking"]:
-        return found  # a tie may hang on a criterion in a content whose points were stated
+def differences(units, standings):
+    """Yield where the library disagrees. What waits for a figure must have the scorer's result in its range."""
     for unit in units:
-        rank, place = ranks.get(unit.name), standings[unit.name].position
-        if rank != place.rank:
-            found.append(f"{unit.name} rank: {rank} but {place}")
-    return found
+        if unit.errors:
+            yield f"{unit.name} accepted: in spite of {sorted(unit.errors)}"
+        standing = standings[unit.name]
+        for difference in (*_card_differences(unit, standing.card), *_rank_differences(unit, standing.position)):
+            yield f"{unit.name} {difference}"
 
 
-def _apart(unit: Unit, card: cr.Scorecard) -> Iterator[str]:
-    """Yield the numbers of a unit that differ, nothing missing."""
-    if unit.pending:
+def _card_differences(unit, card):
+    if unit.is_classified != card.is_classified:
+        yield f"classified: {unit.is_classified} but {card.status}"
+    if not unit.is_classified:
         return
-    if not unit.assessed:  # exempt from everything, it has no total
-        if card.is_classified:
-            yield f"status: not classified but {card.status}"
-        return
-    pairs = {"total": (unit.total, card.total)}
+    pairs = {}
     for (kind, name), value in unit.got.items():
-        pairs[f"{kind} {name}"] = value, getattr(card.score(name) if name else card, kind)
-    for what, (ours, theirs) in pairs.items():
-        if not ours == theirs.low == theirs.high:
-            yield f"{what}: {ours} but {theirs}"
-    if unit.vetoed != bool(card.vetoes) and not card.stated:  # under stated points only vetoes still count
+        is_in_every_period = all((kind, name) in period.got for period in unit.cards)
+        if is_in_every_period:
+            pairs[f"{kind} {name}"] = value, getattr(card.score(name) if name else card, kind)
+    pairs["total"] = unit.total, card.total
+    for name, (ours, theirs) in pairs.items():
+        if not (theirs.contains(ours) if unit.pending else ours == theirs.low == theirs.high):
+            yield f"{name}: {ours} but {theirs}"
+    if unit.pending or card.stated:  # the scorer does not look for vetoes under stated points
+        return
+    if unit.vetoed != bool(card.vetoes):
         yield f"veto: {unit.vetoed} but {card.vetoes}"
+    if card.status == cr.Status.PENDING:
+        yield "status: nothing is awaited, but it is pending"
 
 
-def _beyond(writer: Writer, standings: cr.Standings) -> Iterator[str]:
-    """Yield totals and ranks that lie beyond what was announced, once all that was missing is reported."""
-    rows = writer.rows
-    writer.complete_rows()
-    units, ranks = score(writer.texts)
-    writer.rows = rows
+def _rank_differences(unit, place):
+    if not unit.is_rank_open:
+        if unit.rank != place.rank:
+            yield f"rank: {unit.rank} but {place}"
+    elif "stated" not in unit.tie_gaps and (place.best is None or not place.best <= unit.rank <= place.worst):
+        yield f"rank: {unit.rank} is beyond {place}"
+
+
+def _errors(error):
+    return sorted(
+        {f"{problem.code} {problem.message('en')}" for problem in error.diagnostics if problem.code[0] == "E"}
+    )
+
+
+def _foreseen_errors(units, reports):
+    """Return the codes with which the manual lets the library refuse a year."""
+    codes = set()
+    if any(row["measure"].startswith("points:") for row in reports.rows):
+        codes.add(IMPOSSIBLE_POINTS)
     for unit in units:
-        total, place = standings[unit.name].card.total, standings[unit.name].position
-        if unit.pending:  # a slot was never filled
-            return
-        if not total.contains(unit.total):
-            yield f"{unit.name} total: {unit.total} is beyond {total}"
-        rank = ranks.get(unit.name)
-        if rank is not None and not place.best <= rank <= place.worst:
-            yield f"{unit.name} rank: {rank} is beyond {place}"
+        for figures in unit.periods:
+            codes.update(code for line, _ in figures.report.lines for code in figures.errors(line))
+    return codes
 
 
-def compare(seeds: range) -> tuple[int, list[str]]:
-    """Return how many bloc-years were compared, and every difference with its seed."""
-    number, found = 0, []
-    with TemporaryDirectory() as folder:
-        for seed in seeds:
-            try:
-                for writer, standings in bloc_years(seed, Path(folder)):
-                    number += 1
-                    found += [f"{seed}.{number}: {one}" for one in differences(writer, standings)]
-            except cr.CovenantError as error:  # stated points that the sheet cannot give, a line with dates alone
-                refused = {one.code for one in error.diagnostics} - {IMPOSSIBLE_POINTS, "E223"}
-                found += [f"{seed}: refused, {code}" for code in refused]
-    return number, found
+def compare_year(bloc, texts, units, reports):
+    """Return what became of a year, and its differences."""
+    try:
+        reported = load(texts, [reports.rows, reports.tasks]) if reports.tasks else cr.with_frame(bloc, reports.rows)
+        standings = cr.score(reported)
+    except cr.CovenantError as error:
+        errors, foreseen = _errors(error), _foreseen_errors(units, reports)
+        unforeseen = [f"refused: {message}" for message in errors if message[:4] not in foreseen]
+        return f"years refused with {errors[0][:4]}", unforeseen
+    is_open = any(unit.is_rank_open for unit in units)
+    return "years compared by ranges" if is_open else "years compared exactly", list(differences(units, standings))
+
+
+def compare(seeds):
+    """Return how many covenants and years were compared or refused, and every difference with its seed and year."""
+    counts, found = Counter(), []
+    for seed in seeds:
+        writer = Writer(seed)
+        texts, reporter = writer.texts, Reporter(writer)
+        counts["covenants"] += 1
+        try:
+            bloc = load(texts)
+        except cr.CovenantError as error:
+            errors = _errors(error)
+            counts[f"covenants refused with {errors[0][:4]}"] += 1
+            if not any(message.startswith(NO_LIMITS) for message in errors):  # other errors follow from that one
+                found += [f"{seed}: refused: {message}" for message in errors]
+            continue
+        covenant, registrations = as_text(writer.covenant), as_text(writer.registrations)
+        for year in range(YEARS):
+            reports = reporter.draw()
+            outcome, apart = compare_year(bloc, texts, score(covenant, registrations, reports), reports)
+            counts[outcome] += 1
+            found += [f"{seed}.{year}: {difference}" for difference in apart]
+    return counts, found

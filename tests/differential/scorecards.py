@@ -1,0 +1,202 @@
+"""The independent scorer's points for one unit in one period, from its lines up to its total."""
+
+from __future__ import annotations
+
+from collections import Counter
+from fractions import Fraction
+
+from tests.differential.caps import FAR, both_combined, combined, earned, limited
+from tests.differential.rule_formulas import ZERO, rounded
+from tests.differential.shorthands import EFFECTS, effect, group_kind, members
+
+LEFT_OUT = ("drop", "rescale", "rescale_sheet")
+
+
+def weight(part):
+    return Fraction(part.get("weight", 1))
+
+
+class Scorecard:
+    """`got` has the points, bonus and penalty of each part by its id, where "" is the whole covenant."""
+
+    def __init__(self, figures):
+        self.figures, self.report, self.sheet = figures, figures.report, figures.report.sheet
+        self.pending = self.unclassified = self.vetoed = False
+        self.got, self.errors = {}, set()
+        self.noted("", self.whole(), "")
+
+    def line(self, line, standard, is_met):
+        """Return the points of a line or group: its rule, its cap, its rounding. *is_met* tests an `only_if`."""
+        if not self.report.in_force(line) or self.report.special("waiver:" + line["id"]):
+            return ZERO
+        standard, cap = Fraction(line.get("points", standard)), Fraction(line.get("at_most", FAR))
+        if members(line):
+            in_force = filter(self.report.in_force, members(line))
+            parts = [(earned(self.line(member, standard, is_met)), weight(member)) for member in in_force]
+            return min(combined(group_kind(line), parts)[0], cap)
+        self.errors.update(self.figures.errors(line))
+        gaps = set()
+        points = min(self.figures.ruled(line[effect(line)], line, standard, gaps), cap)
+        if self.note_gaps({line.get(gap, "pending") for gap in gaps}):
+            return ZERO
+        if "only_if" in line and not is_met(line["only_if"]):
+            return ZERO
+        if step := Fraction(line.get("round_to", 0)):
+            return rounded(points / step, 0, self.sheet["rounding"]["mode"]) * step
+        return self.round(points, "line")
+
+    def note_gaps(self, treatments):
+        """Note how the gaps of a line are treated, and return whether it counts as 0, so that it waits no more."""
+        self.pending |= bool(treatments) and "zero" not in treatments
+        self.unclassified |= "not_classified" in treatments
+        return "zero" in treatments
+
+    def round(self, points, stage):
+        how = self.sheet["rounding"]
+        return rounded(points, how["decimals"], how["mode"]) if how["at"] == stage else points
+
+    def limited(self, numbers, node):
+        return limited(numbers, node)
+
+    def criterion(self, node):
+        """Return award, bonus and penalty of a criterion, within its limits."""
+        standard = Fraction(node["points"])
+        if not node["lines"]:
+            is_zero = self.note_gaps({node["registered"]["unfilled"]})
+            return earned(ZERO) if is_zero else limited(earned(ZERO), node)
+        sums = dict.fromkeys(EFFECTS, ZERO)
+
+        def is_met(condition):
+            if condition == "full":
+                taken = min(sums["penalty"], Fraction(node.get("limits", {}).get("penalty", FAR)))
+                return sums["award"] - taken >= standard
+            named = next(line for line in node["lines"] if line["id"] == condition)
+            amount = self.line(named, standard, is_met)
+            return amount >= Fraction(named.get("points", standard)) if "award" in named else amount == 0
+
+        for kind in EFFECTS:
+            same = [line for line in node["lines"] if effect(line) == kind and self.report.in_force(line)]
+            parts = [(earned(self.line(line, standard, is_met)), weight(line)) for line in same]
+            sums[kind] = combined(node.get("combine", "sum") if kind == "award" else "sum", parts)[0]
+        self.vetoed |= sums["veto"] > 0
+        return limited(earned(sums["award"], sums["bonus"], sums["penalty"]), node)
+
+    def exemption(self, node):
+        """Return the `not_applicable` of a part from which the unit is exempt, else None."""
+        if self.report.stated(node):
+            return None
+        if self.report.is_exempt(node):
+            return node["not_applicable"]
+        emptying = self.emptying(node)
+        return "rescale" if emptying and "drop" not in emptying else None
+
+    def emptying(self, node):
+        """Return the exemptions of a content's criteria if they leave none of them, else an empty set."""
+        exemptions = {self.exemption(criterion) for criterion in node.get("criteria", [])}
+        return exemptions if exemptions.issubset(LEFT_OUT) else set()
+
+    def given(self, node):
+        """Return the points of a part that is stated or exempt, or None if it is scored."""
+        if stated := self.report.stated(node):
+            return Fraction(stated)
+        if exemption := self.exemption(node):
+            return self.full(node) if exemption == "full" else ZERO
+        return None
+
+    def scored_parts(self, nodes, score, stage):
+        """Return the numbers and weight of each content or criterion that is not left out."""
+        parts = []
+        for node in nodes:
+            if (given := self.given(node)) is None:
+                numbers = self.noted(node["id"], score(node), stage)
+            else:
+                numbers = self.noted(node["id"], earned(given), "")
+            if self.exemption(node) not in LEFT_OUT:
+                parts.append((numbers, weight(node)))
+        return parts
+
+    def standards(self, nodes):
+        """Return the standard points of *nodes*: under `kept` those that count, and the others by their exemption."""
+        standards = Counter()
+        for node in nodes:
+            exemption = self.exemption(node)
+            standards[exemption if exemption in LEFT_OUT else "kept"] += Fraction(node["points"])
+        return standards
+
+    def content(self, content):
+        parts = self.scored_parts(content["criteria"], self.criterion, "criterion")
+        if self.emptying(content) - {"drop"}:
+            return earned(ZERO)  # its floor lapses
+        standards = self.standards(content["criteria"])
+        return self.rescaled(content, parts, standards["kept"], standards["rescale"])
+
+    def whole(self):
+        parts = self.scored_parts(self.sheet["contents"], self.content, "content")
+        kept = made_up = ZERO
+        for content in self.sheet["contents"]:
+            is_scored_sum = self.given(content) is None and content.get("combine", "sum") == "sum"
+            if self.given(content) is None and not is_scored_sum and self.emptying(content):
+                continue  # a mean or the best of nothing is dropped whole
+            standards = self.standards(content["criteria"] if is_scored_sum else [content])
+            made_up += standards["rescale_sheet"]
+            if "kept" in standards:
+                kept += standards["kept"] + standards["rescale"]
+            else:
+                made_up += standards["rescale"]
+        return self.rescaled(self.sheet, parts, kept, made_up)
+
+    def rescaled(self, node, parts, kept, made_up):
+        """Combine and cap *parts*. In a sum, their *kept* standard points make up for *made_up* others."""
+        how = node.get("combine", "sum")
+        award, bonus, penalty, *sums = combined(how, parts)
+        more = award * made_up / kept if how == "sum" and kept else ZERO
+        return self.limited((award + more, bonus, penalty, *(points + more for points in sums)), node)
+
+    def full(self, node):
+        """Return the standard points of an exempt part, rounded as if each of its lines had earned its own."""
+        standard, at = Fraction(node["points"]), self.sheet["rounding"]["at"]
+        stage = "content" if "criteria" in node else "criterion"
+        if at == "total" or (at, stage) == ("content", "criterion"):
+            return standard
+        if stage == "content":
+            parts = [(Fraction(one["points"]), self.full(one), one.get("weight", 1)) for one in node["criteria"]]
+        else:
+            parts = [self.full_line(line, standard) for line in node["lines"] if effect(line) == "award"]
+        exact, as_earned = both_combined(parts, node.get("combine", "sum"))
+        return as_earned if at != stage and exact == standard else self.round(standard, at)
+
+    def full_line(self, line, standard):
+        """Return the most of a scoring line or group, exact and rounded, and its weight."""
+        cap = Fraction(line.get("at_most", FAR))
+        if not members(line):
+            most = min(Fraction(line.get("points", standard)), cap)
+            return most, self.round(most, "line"), line.get("weight", 1)
+        how = group_kind(line)
+        exact, as_earned = both_combined([self.full_line(one, standard) for one in members(line)], how)
+        return min(exact, cap), min(as_earned, cap), line.get("weight", 1)
+
+    def noted(self, name, numbers, stage):
+        """Note the parts of a node and return them; its points are rounded with and without bonus and penalty."""
+        award, bonus, penalty, *sums = numbers
+        award, points, up, down = (self.round(one, stage) for one in (award, *sums))
+        for kind, value in ("points", points), ("bonus", bonus), ("penalty", penalty):
+            self.got[kind, name] = value
+        return award, bonus, penalty, points, up, down
+
+
+class Flawless(Scorecard):
+    """The scorecard of a unit that has just the standard points of all that applies to it."""
+
+    def criterion(self, node):
+        return earned(Fraction(node["points"]))
+
+    def given(self, node):
+        if super().given(node) is None:
+            return None
+        return ZERO if self.exemption(node) in LEFT_OUT else Fraction(node["points"])
+
+    def limited(self, numbers, node):
+        return numbers
+
+    def round(self, points, stage):
+        return points
