@@ -47,4 +47,4 @@ def test_the_results_of_a_bloc_stay_together_where_blocs_use_the_same_ids():
 
     text = summary(bloc("north", UNITS), bloc("south", {"Dong": {}, "Em": {}}, titles=titles))
 
-    assert re.findall("(?m)^- (Jobs|Faults|Cattle|Fires) ", text) == ["Jobs", "Faults", "Cattle", "Fires"]
+    assert re.search("- North: Jobs .* Faults .*\n- South: Cattle .* Fires ", text)

@@ -5,6 +5,7 @@ import shutil
 from io import BytesIO
 from itertools import permutations
 
+import docx
 import openpyxl
 import pytest
 from attrs import evolve
@@ -50,7 +51,7 @@ def test_the_example_has_the_numbers_of_its_article():
 def test_only_like_is_added_to_like(unlike):
     text = summary(bloc("north", NORTH), bloc("south", SOUTH, **unlike))
 
-    assert re.findall(r"Jobs.* in (\d) units came to (\S+),", text) == [("2", "800"), ("2", "1,000")]
+    assert re.findall(r"Jobs.*? in (\d) units came to (\S+),", text) == [("2", "800"), ("2", "1,000")]
 
 
 @pytest.mark.parametrize(("target", "named"), [(60, ["60"]), (70, [])])
@@ -164,6 +165,35 @@ def test_equal_numbers_under_other_headings_stay_apart_and_say_whose_they_are():
     sums = labelled_sums(numbered_bloc("north", [BLOOD]), numbered_bloc("south", [MILITIA]))
 
     assert sums == [("North – Blood", "21"), ("South – Militia", "201")]
+
+
+def test_a_label_leaves_out_the_points_of_a_heading():
+    north = numbered_bloc("north", [BLOOD._replace(heading="Blood (60 điểm)")])
+
+    assert labelled_sums(north, numbered_bloc("south", [MILITIA]))[0] == ("North – Blood", "21")
+
+
+def unlike_blocs():
+    """All count faults; two count jobs, and the first counts visits instead."""
+    west = bloc("west", {"Em": {}, "Giang": {}}, titles={"jobs": "Visits"})
+    return [west, bloc("north", NORTH), bloc("south", SOUTH)]
+
+
+def test_a_result_names_its_blocs_unless_it_is_of_all():
+    sums = re.findall(
+        r"(?m)^- (?:(.*): )?(Faults|Jobs|Visits) in \d units came to ([\d,]*\d)", summary(*unlike_blocs())
+    )
+
+    assert sums == [("", "Faults", "84"), ("North, South", "Jobs", "1,800"), ("West", "Visits", "1,000")]
+
+
+def test_the_annex_names_blocs_once_above_their_rows(monkeypatch):
+    monkeypatch.setattr("covenant_rules.office.docx.summary._words_for_results", lambda *_, **__: 0)
+    blocs = [*unlike_blocs(), bloc("east", {"Ha": {}}, titles={"jobs": "Trees"})]
+    *_, common, single = docx.Document(BytesIO(cr.papers(blocs, language="en")["tong-hop.docx"])).tables
+
+    assert [row.cells[0].text for row in common.rows][-4:] == ["North, South", "Jobs", "West", "Visits"]
+    assert [row.cells[0].text for row in single.rows][1:] == ["East", "Ha"]
 
 
 def test_a_table_without_headings_fits_one_heading_but_not_two():

@@ -80,6 +80,9 @@ def table(
 
 def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -> str:
     """Return the XML of a row. If it has fewer cells than there are columns, its second cell spans the spare ones."""
+    if len(row.cells) == 1:  # a heading across the whole table
+        heading = _cell(row.cells[0], "l", bold=True, keep=keep)
+        return _row([heading], [sum(widths)], "<w:cantSplit/>", spans=[len(widths)])
     spans = [1] * len(row.cells)
     spans[1] += len(widths) - len(row.cells)
     third_cell = 1 + spans[1]  # the column in which it begins
