@@ -12,6 +12,7 @@ import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
 from covenant_rules.output.wording.pooling import Pooling, pooling_of
+from covenant_rules.wording.quotations import Quotations
 
 PLAN = cr.Criterion("plan", "Plan", 100, rule="core.percentage")
 FLAGS = cr.Criterion("flags", "Flags", 0, indicator=model.Indicator("flags", "higher"))
@@ -196,6 +197,33 @@ def test_import_offers_the_sentence_and_does_not_apply_it():
     assert len(cr.load(cr.apply_wording(covenant, "3", SENTENCE)).covenant.measures) == 3
     with pytest.raises(cr.CovenantError, match="E963"):
         cr.apply_wording(covenant, "2", SENTENCE)
+
+
+def imported_review(cells):
+    table = f"STT;Tiêu chí;ĐVT;Điểm;Cách chấm\n1;Nhiệm vụ;;100;\n2;Khách du lịch;{cells}"
+    return cr.import_table(table.encode()).definition()["contents"][0]["criteria"][-1]["review"]
+
+
+@pytest.mark.parametrize("cells", ["lượt;;Không tính điểm", "lượt;0;Không chấm điểm.", "lượt;Không tính điểm;"])
+def test_import_proposes_the_sentence_for_a_row_marked_not_scored(cells):
+    review = imported_review(cells)
+
+    assert review["proposed"] == SENTENCE
+    assert review["open"] == imported_review("lượt;;")["open"]
+
+
+@pytest.mark.parametrize("cells", [";;Không tính điểm", "lượt;;Nộp chậm thì không tính điểm", "lượt;5;Không tính điểm"])
+def test_it_is_not_proposed_without_a_unit_under_a_condition_or_beside_points(cells):
+    assert "proposed" not in imported_review(cells)
+
+
+@pytest.mark.parametrize("sentence", [SENTENCE, 'Ask "Khách du lịch (lượt)", averaged: not scored.'])
+def test_the_typed_sentence_is_not_quoted_as_a_rule(sentence):
+    covenant = cr.apply_wording(cr.import_table(TABLE.encode()).definition(), "3", sentence)
+    criterion = cr.load(covenant).covenant.nodes["3"]
+
+    assert Quotations("vi").of(criterion) == []
+    assert Quotations("vi").of(evolve(criterion, wording="Không tính điểm")) == ["Quy định: Không tính điểm"]
 
 
 @pytest.mark.slow

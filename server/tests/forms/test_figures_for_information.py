@@ -7,7 +7,7 @@ import pytest
 from covenant_rules_server.state.snapshots import Snapshot
 
 from ..pages import text_of
-from ..people import account
+from ..people import account, upload
 from ..publishing import totals
 from ..uploaded_tables import table
 
@@ -62,3 +62,57 @@ def test_the_review_before_handing_in_shows_the_blank(database):
     clerk = account("xa-a", (bloc.year, "unit", "xa-a")).at(bloc.round)
 
     assert "Tiền thu hồi (triệu đồng) —" in clerk.get("units/xa-a/review").text
+
+
+def table_with_units(*rows):
+    lines = (f"{number};{row}" for number, row in enumerate(rows, 1))
+    return upload("bang.csv", "\n".join(["TT;Nội dung;ĐVT;Điểm;Cách chấm", *lines]))
+
+
+def bloc_asking(row, typed):
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table_with_units("Nhiệm vụ;;100;", row))
+    head.change("setup/units", {"names": "Xã A"})
+    head.change("setup/criteria/2", typed)
+    return head, bloc
+
+
+def asks_in_millions(bloc):
+    declared = Snapshot.of(bloc.round).rules.bloc.covenant.measures
+    return "Tiền thu hồi (triệu đồng)" in [declared[name].title.vi for name in measures(bloc)]
+
+
+@pytest.mark.parametrize(
+    ("row", "is_kept"),
+    [
+        ("Tiền thu hồi;Triệu đồng;;", True),
+        ("Tiền thu hồi;;;", True),
+        ("Tiền thu hồi;triệu đồng;;Không tính điểm", True),
+        ("Tiền thu hồi;tỷ đồng;;", False),
+        ("Tiền thu hồi (tỷ đồng);;;", False),
+        ("Tiền thu hồi;%;;", False),
+        ("Tiền thu hồi;tỷ đồng;;Điểm do hội đồng xem xét sau", False),
+        ("Tiền thu hồi;;5;", False),
+        ("Tiền thu hồi;;;Mỗi lần chậm trừ 1 điểm", False),
+    ],
+)
+def test_an_upload_keeps_it_while_its_row_asks_the_same(database, row, is_kept):
+    head, bloc = bloc_asking("Tiền thu hồi;triệu đồng;;", {"wording": SENTENCE})
+
+    head.change("setup/upload", {"covenant": table_with_units("Nhiệm vụ;;90;", "Phong trào;;10;", row)})
+
+    assert len(list(Snapshot.of(bloc.round).rules.bloc.covenant.criteria)) == 3
+    assert asks_in_millions(bloc) == is_kept
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("typed", [{"way": "proposed", "row-0": "on"}, {"wording": SENTENCE}], ids=["chosen", "typed"])
+def test_a_row_marked_not_scored_is_signed_without_a_command(database, typed):
+    head, bloc = bloc_asking("Tiền thu hồi;triệu đồng;;Không tính điểm", typed)
+    signed = text_of(head.get("papers?name=giao-uoc.docx").content)
+
+    assert asks_in_millions(bloc)
+    assert "có thể để trống" in signed
+    assert "Hỏi “" not in signed
+    assert not Snapshot.of(bloc.round).rules.bloc.warnings
+    assert "Dòng 3" not in head.get("setup").text

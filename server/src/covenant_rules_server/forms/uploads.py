@@ -158,10 +158,11 @@ class UploadForm(TableFields, DraftForm):
     def _with_table(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
         """Return the draft with an imported scoring table as its covenant, and keep what no table can state.
 
-        That is the rules of criteria with targets, the units' targets for them, and the settings of contents. The
-        table's row numbers are the new ids, so all of these must move. `notices` tells the head what was kept or lost.
+        That is the rules of criteria with targets, the units' targets for them, figures for information, and the
+        settings of contents. The table's row numbers are the new ids, so all of these must move.
+        `notices` tells the head what was kept or lost.
         """
-        kept = keep_criteria(self.draft.rules, parts["covenant"])
+        kept = keep_criteria(self.draft.rules, parts["covenant"], open_rows)
         old = self.draft.rules.definition("covenant")
         nodes = {node["id"]: node for node, _siblings in outline(parts["covenant"]["contents"])}
         self.notices += rescale_bonuses(old, {old_id: nodes[new_id] for old_id, new_id in kept.new_ids.items()})
@@ -214,6 +215,7 @@ def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
                 "questions": [*map(both_languages, row.questions)],
                 "criterion": criterion,
                 "marks": list(row.marks),
+                "unit_of_measure": row.unit_of_measure,
             }
 
 

@@ -69,6 +69,11 @@ PATTERNS = FrozenDict(
         "if_full": Pattern(r"đạt (?:đủ )?điểm chuẩn", "trường hợp đạt điểm chuẩn mục này thì cộng điểm"),
         # A veto: “(not classified)”.
         "unranked": Pattern(r"không (?:được )?(?:xếp loại|xếp hạng|xét thi đua)", "(không xếp loại)"),
+        # “Not scored” as a phrase of its own, and not as in `nộp chậm thì không tính điểm` (if late, no points).
+        "unscored": Pattern(
+            r"(?:^|[\n(\[,;.:–-] ?)không (?:tính|chấm) điểm(?: thi đua)? ?(?:$|[\n)\],;.])",
+            "chỉ để theo dõi, không tính điểm",
+        ),
         # Some units are left out: “not assessed for communes”.
         "not_for_all": Pattern(
             r"\b(?:không|chỉ) (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)? (?:đối với|với|cho) "
