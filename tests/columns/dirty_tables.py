@@ -1,11 +1,13 @@
-"""Draws a covenant with a wide table of texts, as an office's system might export it."""
+"""Draws a covenant with a wide table of texts, as an office's system might export it, and feigns its size."""
 
 from random import Random
 from unicodedata import normalize
+from unittest.mock import Mock
 
 import polars as pl
 
 import covenant_rules as cr
+from covenant_rules.columns.names import NotPlainError
 
 COUNT = {"unit": "count", "low": 0, "high": 900}
 MEASURES = {
@@ -27,6 +29,42 @@ NAMES = [
     "P.7",
     "Hà\xa0Tiên",
 ]
+
+AS_IF_LARGE = {
+    "columns.batch.MAX_EXAMINED_ROWS": 0,
+    "columns.batch.MANY_ROWS": 0,
+    "columns.tables.MAX_EXAMINED_ROWS": 0,
+    "columns.titles.MANY_ROWS": 0,
+    "columns.like_folder.FEWEST_ROWS": 0,
+    "columns.sources.MANY_ROWS": 3,
+    "columns.tables.CHUNK": 20,
+    "columns.plan.FEW_ROWS": 0,
+    "columns.plan.WORTH_OWN_BOUNDS": 1,
+    "columns.cells.SAMPLE": 10,
+    "columns.usual_names.MANY_NAMES": 0,
+    "columns.spellings.SLICE": 16,
+    "columns.ranking.PIECE": 8,
+    "columns.gaps.MAX_NAMED_CELLS": 1,
+    "columns.scorer.MAX_WARNED_ROWS": 1,
+}
+ONLY_COLUMNS = AS_IF_LARGE | {"columns.batch.score_by_unit": None}
+AS_IF_TOO_LARGE_FOR_A_FOLDER = AS_IF_LARGE | {
+    "columns.batch.SMALL_CELLS": 5,
+    "columns.tables.SMALL_CELLS": 5,
+    "columns.batch.MAX_CELLS": 5,
+    "columns.like_folder.MAX_CELLS": 5,
+    "files.tabular.frame_reader.MAX_CELLS": 5,
+}
+UNIT_BY_UNIT = {"columns.batch._require_columns": Mock(side_effect=NotPlainError)}
+
+
+def all_that_is_read(scores):
+    return {
+        "types": scores.table.schema,
+        "rows": scores.table.rows(),
+        "bad": [(cell.row, cell.column, cell.value, cell.unit, str(cell.found)) for cell in scores.bad],
+        "warnings": list(map(str, scores.warnings)),
+    }
 
 
 def covenant(*, missing="pending", revenue="core.achievement", compared=None, rounded_at="total", periods=()):

@@ -7,7 +7,7 @@ from statistics import mean, median
 import numpy as np
 import polars as pl
 import pytest
-from tests.columns.test_dirty_tables import ONLY_COLUMNS, UNIT_BY_UNIT, all_that_is_read
+from tests.columns.dirty_tables import ONLY_COLUMNS, UNIT_BY_UNIT, all_that_is_read
 from tests.support.shortcuts import replaced
 
 import covenant_rules as cr

@@ -12,8 +12,7 @@ import polars as pl
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.columns.dirty_tables import clean_rows, covenant, dirty_table
-from tests.columns.test_dirty_tables import AS_IF_LARGE, all_that_is_read
+from tests.columns.dirty_tables import AS_IF_LARGE, all_that_is_read, clean_rows, covenant, dirty_table
 from tests.support.shortcuts import replaced
 
 import covenant_rules as cr

@@ -5,8 +5,8 @@ which numpy runs over columns, with the very same points. Start at `batch.py`, w
 
 1. `sources.py` opens the frame or file. `joined.py`, `task_tables.py` and `task_sums.py` add up lists of tasks.
 2. `oddities.py` drops totals and extra columns, `titles.py` puts ids in the header, and `names.py` says what they mean.
-3. `tables.py` picks the stage and gives each unit one row, for which `pivot.py` turns a long table into a wide one,
-   and `periods.py` spreads a column of periods. If a name is unknown, `first_rows.py` may refuse the table at once.
+3. `tables.py` picks the stages and gives each unit one row. Where it has several, for measures, periods or stages,
+   `pivot.py` joins them. If a name is unknown, `first_rows.py` may refuse the table at once.
 4. `scorer.py` takes a chunk of rows at a time. `cells.py` reads its numbers, and `unit_registry.py` adds what the units
    registered. `checks.py` finds contradictions, `gaps.py` empty cells, and `plausibility.py` unlikely figures.
    `given_points.py` checks stated points and self-scores, and `computed_aggregates.py` compares computed figures.
@@ -17,6 +17,7 @@ which numpy runs over columns, with the very same points. Start at `batch.py`, w
 
 A table that columns cannot score raises `NotPlainError`. `by_unit.py` then gives it to the *readers of a folder*,
 the slower code by which `load` reads reports. `spark.py` scores on a cluster.
+Both ways ask `owners.py` whose each row is, the slow one through `namesakes.py`.
 `like_folder.py` gives a large table the names and warnings that a small one gets from those readers.
 
 - A *wide table* has a column for each measure. A *long table* has a row for each unit and `measure`, with its `value`.

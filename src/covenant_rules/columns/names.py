@@ -87,6 +87,7 @@ class Kind(StrEnum):
 
 
 YES_NO_KINDS = (Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)  # special rows that hold yes or no
+OF_THE_YEAR = (Kind.TARGET, Kind.RANKED)  # facts of a registration, which have no period
 PREFIXES = (Kind.TARGET, Kind.STATED, *YES_NO_KINDS)
 
 

@@ -1,0 +1,129 @@
+"""A stage of corrections laid over the stage that it corrects, for all units at once.
+
+`files/reports/corrected_stages.py` does the same for a folder, and a property compares the two.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+import numpy as np
+import polars as pl
+
+from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.cells import Finding
+from covenant_rules.columns.names import OF_THE_YEAR, ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.sources import ROW
+from covenant_rules.files.reports.corrected_stages import INHERITED_DECISIONS
+from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.special_answers import row_holds
+from covenant_rules.text.diagnostics import NumberError, diagnostic
+
+DECISIONS = (Kind.STATED, Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)  # in a warning's order
+
+
+class Placed(NamedTuple):
+    """Where the cells of one name stand: their column, and each unit's row, or the number of rows if it has none."""
+
+    meaning: ColumnMeaning
+    column: str
+    positions: Ints
+
+
+StageCells = Mapping[str, Placed]  # by name, such as `rate@q1`
+
+
+def laid_over(earlier: StageCells, corrections: StageCells, rows: pl.DataFrame) -> StageCells:
+    """Return the cells that hold after *corrections*: a filled cell replaces, and an empty one keeps.
+
+    Raises:
+        NotPlainError: `ranked` differs between the stages. A no then holds, whichever stage gives it.
+    """
+    if Kind.RANKED in earlier and any(_changes(Kind.RANKED, earlier, corrections, rows)):
+        raise NotPlainError(cause="corrections")
+    nowhere = len(rows)
+    in_force = {**earlier, **corrections}
+    for name, (meaning, column, old) in earlier.items():
+        positions = old
+        # A new figure also ends a rejection, which was about the earlier one.
+        if meaning.kind is Kind.INVALID and meaning.key in corrections:
+            positions = np.where(corrections[meaning.key].positions == nowhere, old, nowhere)
+        if name in corrections:
+            new = corrections[name].positions
+            positions = np.where(new == nowhere, positions, new)
+        in_force[name] = Placed(meaning, column, positions)
+    return in_force
+
+
+def kept_decisions(
+    earlier: StageCells, corrections: StageCells, rows: pl.DataFrame
+) -> dict[int, list[str]]:
+    """Return for each corrected unit the special rows that stay in force, as a warning lists them."""
+    is_corrected = np.any([cells.positions < len(rows) for cells in _reported(corrections)], axis=0)
+    in_force = laid_over(earlier, corrections, rows)
+    decisions = [cells for cells in earlier.values() if cells.meaning.kind in DECISIONS]
+    decisions.sort(key=lambda cells: DECISIONS.index(cells.meaning.kind))
+    kept = defaultdict(list)
+    for meaning, column, positions in decisions:
+        is_kept = (positions < len(rows)) & (positions == in_force[meaning.name].positions)
+        units = np.flatnonzero(is_kept & is_corrected)
+        cells = rows[column].gather(positions[units])
+        holds = {cell: _holds(meaning.kind, cell) for cell in cells.unique()}
+        for unit, cell in zip(units.tolist(), cells, strict=True):
+            if holds.get(cell):
+                kept[unit].append(f"`{meaning.heading}`")
+    # Who types `Hủy` (cancel) means to withdraw a waiver, but it stays, with that word as its authority.
+    for name in (cells.meaning.name for cells in decisions if cells.meaning.kind is Kind.WAIVER):
+        for unit, old, new in _changes(name, earlier, corrections, rows):
+            if _holds(Kind.WAIVER, old) and _holds(Kind.WAIVER, new):
+                kept[unit].append(f"`{name}` (“{old}” → “{new}”)")
+    return kept
+
+
+def warn_of_kept(
+    kept: Mapping[int, list[str]],
+    corrections: StageCells,
+    rows: pl.DataFrame,
+    names: pl.Series,
+    *,
+    earlier: str,
+    stage: str,
+) -> Iterator[Finding]:
+    """Yield a warning for the *kept* decisions of each unit, at its first correction."""
+    reported = _reported(corrections)
+    for unit, decisions in sorted(kept.items()):
+        first = min(reported, key=lambda cells: cells.positions[unit])
+        listed = ", ".join(decisions)
+        warning = diagnostic(
+            INHERITED_DECISIONS, unit=names[unit], stage=stage, earlier=earlier, rows=listed
+        )
+        yield rows[ROW][int(first.positions[unit])], first.meaning.heading, warning
+
+
+def _reported(stage: StageCells) -> list[Placed]:
+    """Return the cells that belong to a report, and not to a registration."""
+    return [cells for cells in stage.values() if cells.meaning.kind not in OF_THE_YEAR]
+
+
+def _changes(
+    name: str, earlier: StageCells, corrections: StageCells, rows: pl.DataFrame
+) -> Iterator[tuple[int, str, str]]:
+    """Yield each unit that gives *name* differently at the two stages, with both texts."""
+    if name not in corrections:
+        return
+    old, new = earlier[name].positions, corrections[name].positions
+    units = np.flatnonzero((old < len(rows)) & (new < len(rows)))
+    cells = rows[earlier[name].column]
+    pairs = pl.DataFrame({"unit": units, "old": cells[old[units]], "new": cells[new[units]]})
+    for unit, before, after in pairs.filter(pl.col("old") != pl.col("new")).iter_rows():
+        if cell_text(before) != cell_text(after):
+            yield unit, cell_text(before), cell_text(after)
+
+
+def _holds(kind: Kind, cell: object) -> bool:
+    try:
+        return kind is Kind.STATED or row_holds(kind, cell)
+    except NumberError:  # the scorer refuses it
+        return False

@@ -1,0 +1,105 @@
+"""Stages that correct each other give the same in columns as unit by unit.
+
+`python -m tests.columns.test_corrections FIRST LAST` runs more seeds.
+"""
+
+import sys
+from random import Random
+
+import pytest
+from tests.columns.dirty_tables import ONLY_COLUMNS, UNIT_BY_UNIT
+from tests.columns.true_years import TARGET, WEIGHTS, as_long, covenant, frame
+from tests.support.shortcuts import replaced
+
+import covenant_rules as cr
+
+STAGES = ("self", "review", "final")
+UNITS = [("An", "x"), ("Ba", "x"), ("Hòa", "y"), ("An", "y"), ("Ca", "z"), ("Du", "z")]
+FIGURES = {"rate": ["50", "77,5", "100%"], "late": ["0", "1", "4"], "done": ["90", "150", "260"]}
+DECISIONS = {
+    "invalid:rate": ["có", "có", "không"],
+    "not_applicable:b": ["có", "có", "không"],
+    "waiver:b/2": ["Hội đồng", "Hủy", "không"],
+}
+SLIPS = [{"rate": "180"}, {"late": "chưa có"}, {"done": "\u200b"}, {TARGET: "75"}, {"unit": None}]
+
+
+def drawn_rows(dice):
+    """Return the rows of up to three stages, of which all but the first are sparse."""
+    periods = dice.choice([[{}], [{"period": period} for period in WEIGHTS]])
+    is_long = dice.random() < 0.4
+    # Agreed points in a long table are always scored unit by unit.
+    decisions = DECISIONS if is_long or dice.random() < 0.5 else DECISIONS | {"agreed:a": ["33", "12,5"]}
+    rows = []
+    for stage in sorted(dice.sample(STAGES, dice.choice([1, 2, 2, 3, 3])), key=STAGES.index):
+        share = 0.4 if rows else 0.9
+        for unit, bloc in dice.sample(UNITS, 4 if rows else 5):
+            target = {TARGET: dice.choice(["100", "210"])} if dice.random() < share else {}
+            for period in periods:
+                row = {"unit": unit, "bloc": bloc, "stage": stage, "note": "Hội nghị", **period, **target}
+                row |= {name: dice.choice(cells) for name, cells in FIGURES.items() if dice.random() < share}
+                row |= {name: dice.choice(cells) for name, cells in decisions.items() if dice.random() < 0.25}
+                rows.append(row)
+    for row in dice.sample(rows, dice.choice([0, 1, 2])):
+        row.update(dice.choice([*SLIPS, {"unit": row["unit"].upper()}, {"bloc": "z"}]))
+    if is_long:
+        rows = as_long(rows)
+    if dice.random() < 0.2:
+        at = dice.randrange(len(rows))
+        rows.insert(at, rows[at])
+    return rows[:: dice.choice([1, -1])]
+
+
+def outcome(scores, stage):
+    counting = STAGES[: STAGES.index(stage) + 1]
+    of_stages = [w for w in scores.warnings if w.code in ("W656", "W658") and w.values["stage"].en in counting]
+    refused = {cell.unit for cell in scores.bad}
+    return {
+        "types": scores.table.schema,
+        "rows": scores.table.rows(),
+        # A folder names a second bloc at the first figure of its stage, which may stand in another row.
+        "bad": {(cell.unit, cell.found.code, cell.found.code == "E641" or cell.row) for cell in scores.bad},
+        "split": [(w.span.line, w.message("en")) for w in scores.warnings if w.code == "W771"],
+        "nothing to correct": [w.message("en") for w in of_stages if w.code == "W656"],
+        "kept": sorted(
+            (w.values["unit"].en, w.values["stage"].en, w.values["earlier"].en, sorted(w.values["rows"].en.split(", ")))
+            for w in of_stages
+            if w.code == "W658" and w.values["unit"].en not in refused
+        ),
+    }
+
+
+def both_ways(seed):
+    dice = Random(seed)
+    rows = drawn_rows(dice)
+    stages = [stage for stage in STAGES if any(row["stage"] == stage for row in rows)]
+    stage = dice.choice([*stages, stages[-1], stages[-1]])
+    for way in (ONLY_COLUMNS, UNIT_BY_UNIT):
+        with replaced(way):
+            scores = cr.score(covenant(periods="period" in rows[0]), frame(rows), stage=stage, ledger=True)
+        yield outcome(scores, stage)
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize("seed", range(40))
+def test_corrections_are_the_same_in_both_ways(seed):
+    in_columns, by_unit = both_ways(seed)
+    assert in_columns == by_unit
+
+
+@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
+def test_agreed_points_that_stay_are_named_at_the_first_correction(way):
+    rows = [
+        {"unit": "An", "stage": "self", "agreed:a": 33, "note": "Hội nghị"},
+        {"unit": "An", "stage": "final", "late": 1},
+    ]
+    with replaced(way):
+        scores = cr.score(covenant(periods=False), frame(rows))
+    (warning,) = (warning for warning in scores.warnings if warning.code == "W658")
+    assert (warning.span.line, warning.span.column, warning.values["rows"].en) == (2, 5, "`agreed:a`")
+
+
+if __name__ == "__main__":
+    for seed in range(*map(int, sys.argv[1:])):
+        print(seed, end="\r")
+        test_corrections_are_the_same_in_both_ways(seed)
