@@ -8,8 +8,10 @@ import subprocess
 import sys
 import textwrap
 from decimal import Decimal
+from errno import EACCES
 from fractions import Fraction
 from functools import cache
+from pathlib import Path
 
 import pyarrow as pa
 import pyarrow.csv as pacsv
@@ -21,6 +23,7 @@ from covenant_rules.cli import run
 from covenant_rules.columns import batch, sources, tables
 from covenant_rules.columns.sources import FileError
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
+from covenant_rules.output.atomic_write import WriteError, check_writable
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Text
 
@@ -299,6 +302,43 @@ def test_an_older_side_file_does_not_outlive_its_run(covenant, tmp_path):
     (tmp_path / "out.bad.csv").write_text("row\n", encoding="utf-8")
     cr.batch(covenant, write(tmp_path / "in.parquet", evidence(reports(60))), tmp_path / "out.parquet")
     assert not (tmp_path / "out.bad.csv").exists()
+
+
+def hold_open(held, monkeypatch):
+    """Refuse to rename, replace or delete the file *held*, as Windows does while Excel has it open."""
+
+    def guarded(move):
+        def move_unless_held(*paths, **options):
+            if held in paths:
+                raise PermissionError(EACCES, "Permission denied")
+            return move(*paths, **options)
+
+        return move_unless_held
+
+    for name in ("rename", "replace", "unlink"):
+        monkeypatch.setattr(Path, name, guarded(getattr(Path, name)))
+
+
+@pytest.mark.parametrize("held", ["out.csv", "out.bad.csv"])
+def test_an_open_result_is_named_and_both_results_stay(covenant, tmp_path, monkeypatch, held):
+    source = tmp_path / "in.csv"
+    source.write_text("unit,rate\na,90\nb,150\n", encoding="utf-8")
+    cr.batch(covenant, source, tmp_path / "out.csv")
+    source.write_text("unit,rate\na,90\nb,80\n", encoding="utf-8")
+    before = {path: path.read_bytes() for path in tmp_path.iterdir()}
+    hold_open(tmp_path / held, monkeypatch)
+    with pytest.raises(FileError) as caught:
+        cr.batch(covenant, source, tmp_path / "out.csv")
+    assert held in caught.value.diagnostics[0].message("en")
+    assert {path: path.read_bytes() for path in tmp_path.rglob("*.csv")} == before
+
+
+def test_any_open_output_is_found_before_the_work(tmp_path, monkeypatch):
+    out = tmp_path / "out.xlsx"
+    out.touch()
+    hold_open(out, monkeypatch)
+    with pytest.raises(WriteError, match="E560"):
+        check_writable(out)
 
 
 def test_what_a_bloc_compares_is_found_in_one_more_reading(tmp_path):
