@@ -158,10 +158,13 @@ def test_equal_votes_for_one_office_need_another_vote() -> None:
         ("{stated: [b]}", ["b"], "ac", "A quota of 2, and no count of votes gives the order behind those stated"),
     ],
 )
-def test_the_minutes_say_why_places_wait_for_a_valid_count(count, winners, waiting, reason):
+def test_reasons_and_minutes_say_why_places_wait_for_a_valid_count(count, winners, waiting, reason):
     text = ballot(9, "present", "> 50 %", count, quorum=TWO_THIRDS).replace("{passed: phieu}", "")
     text = text.replace("at_most: none", "at_most: 2, order: votes, ballot: phieu, ties: all, unused: lost")
     conclusions = concluded({"a": 90, "b": 80, "c": 70}, text)
 
     assert states(conclusions, "danh-hieu") == dict.fromkeys(winners, "given") | dict.fromkeys(waiting, "open")
-    assert reason in word_text(write_minutes(Year(conclusions.standings, "en")))
+    assert reason in conclusions.why("a", "danh-hieu", language="en")
+    minutes = word_text(write_minutes(Year(conclusions.standings, "en")))
+    assert "not decided" in minutes
+    assert ("the meeting had no quorum" in minutes) == ("present" in count)
