@@ -150,9 +150,12 @@ def draw_figure(tape, year):
     while True:
         figure = Figure(tape)
         try:
-            return figure, {place: figure.draw_report() for place in places}
+            reports = {place: figure.draw_report() for place in places}
         except UnreportableError:
             continue
+        # Caps can make a figure constant. That is known even without a report, unlike a reported one.
+        if len({value for _, value in reports.values()}) > 1:
+            return figure, reports
 
 
 def draw_twins(tape):

@@ -14,7 +14,7 @@ def test_a_computed_figure_counts_as_a_reported_one(seed):
     equal_years.computed_counts_as_reported(seeded_tape(seed))
 
 
-@pytest.mark.parametrize("seed", range(examples(800)))
+@pytest.mark.parametrize("seed", range(examples(1000)))
 def test_a_year_equals_its_longhand(seed):
     equal_years.year_equals_longhand(seeded_tape(seed))
 

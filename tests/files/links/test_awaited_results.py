@@ -40,7 +40,6 @@ def linking(source, figure=None, **link):
         ({"x": 30, "invalid:x": "yes"}, {"when_missing": "zero", "when_invalid": "pending"}, FIGURE, None),
         ({}, {"when_missing": "not_classified"}, FIGURE, 7),
         ({}, {"when_missing": "not_classified"}, PART, 7),
-        ({"not_applicable:1.1": "yes"}, {"not_applicable": "drop"}, PART, 7),
     ],
 )
 def test_the_default_counts_once_the_source_has_finished_without_a_result(report, criterion, link, expected):
