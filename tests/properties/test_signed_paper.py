@@ -190,3 +190,12 @@ def test_the_paper_says_which_rate_a_second_name_stands_for(figure):
     )
 
     assert first != second
+
+
+def test_a_mean_that_is_narrowed_to_fit_its_rule_keeps_its_title():
+    rates = [rate(100) | {"capped": False}, rate(100, to="other") | {"capped": False}]
+    criterion = {"rule": "core.percentage", "from": {"value": "figure"}}
+
+    assert "“figure” is the mean of" in str(
+        paper_with({"figure": {"from": {"mean": rates}}}, "en", criterion=criterion)
+    )

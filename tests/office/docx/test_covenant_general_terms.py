@@ -308,3 +308,36 @@ def test_an_unlimited_award_for_a_rank_says_that_ties_count():
     )
 
     assert "ranks first. Every unit that qualifies is proposed for it, even if several share a rank" in terms_of(bloc)
+
+
+@pytest.mark.parametrize(
+    ("combine", "keys", "treatment", "words", "total"),
+    [
+        ("mean", {}, "rescale", "the mean or the best of the contents leaves that content out", 8),
+        ("mean", {}, "drop", "that content still counts, with 0 points", 4),
+        ("sum", {"combine": "mean"}, "rescale_sheet", "it is exempt from that content, and the whole is scaled up", 16),
+        ("sum", {"combine": "mean"}, "drop", "all of that content is left out", 8),
+        ("sum", {"limits": {"floor": 3}}, "rescale", "the floor of that content does not apply", 16),
+    ],
+)
+def test_a_content_without_criteria_counts_as_the_paper_says(combine, keys, treatment, words, total):
+    exempt = cr.Criterion("a", "A", 10, rule="core.full", not_applicable=treatment)
+    scored = cr.Criterion("b", "B", 10, rule="core.percentage")
+    contents = [covenant.Content("1", "One", 10, [exempt], **keys), covenant.Content("2", "Two", 10, [scored])]
+    rows = [{"unit": "u", "b": 80, "not_applicable:a": "no such task"}]
+    bloc = cr.load(cr.covenant_of("C", contents, combine=combine), reports=rows)
+
+    assert f"every criterion of a content (1), {words}" in terms_of(bloc)
+    assert cr.score(bloc)["u"].total == total
+
+
+def test_a_line_on_a_rank_says_what_a_missing_figure_does():
+    rank = {"value": {"bloc": "rank_highest_first", "of": "rate"}}
+    criterion = cr.Criterion("a", "A", 10, rule="core.banded", with_={"table": {"<= 1": 10, "> 1": 5}}, from_=rank)
+    rows = [{"unit": "u", "rate": 80}, {"unit": "v", "rate": None}]
+    bloc = cr.load(cr.covenant_of("C", [criterion], measures=RATE, when_missing="zero"), reports=rows)
+
+    assert "missing or rejected, that line gives and takes nothing" in terms_of(bloc)
+    assert cr.score(bloc)["v"].total == 0
+    assert "not known yet" not in cr.score(bloc)["v"].ledger.text("en")
+    assert "not known yet" in cr.score(bloc)["u"].ledger.text("en")
