@@ -197,6 +197,18 @@ def lines_of(criterion, measures):
     return criterion.get("lines", [])
 
 
+def placed(value, place):
+    """Return a line or measure whose figures of the bloc say where they are written.
+
+    Two that compare the same unnamed formula in different lines may leave out different units.
+    """
+    if isinstance(value, list):
+        return [placed(inner, place) for inner in value]
+    if is_of_the_bloc(value):
+        return value | {"place": place}
+    return {key: placed(inner, place) for key, inner in value.items()} if isinstance(value, dict) else value
+
+
 def completed(lines, prefix, inherited, targets):
     """Yield *lines* with their ids, the keys that they inherit and the settings that the unit registered."""
     for n, written in enumerate(lines, 1):
@@ -205,12 +217,14 @@ def completed(lines, prefix, inherited, targets):
             line[kind] = list(completed(line[kind], line["id"] + ".", inherited, targets))
         else:
             line["with"] = line.get("with", {}) | targets.get(line.get("registered_as", line["id"]), {})
+            line = placed(line, line["id"])
         yield line
 
 
 def written_out(covenant, registrations, registration):
     """Return the covenant as it holds for the unit with this *registration*."""
     measures = covenant.get("measures", {}) | registrations.get("measures", {})
+    measures |= {name: placed(measure, f"measure {name}") for name, measure in measures.items() if "from" in measure}
     earlier, contents = {}, []
     for content in covenant["contents"]:
         criteria = []

@@ -70,9 +70,7 @@ class Unit:
     def figure_of_the_year(self, name):
         figures = [card.figures.limited(name, self.tie_gaps) for card in self.cards]
         weights = [weight(card.report.period) for card in self.cards]
-        mean = sum(map(mul, figures, weights)) / sum(weights)
-        merged = {"sum": sum(figures), "mean": mean, "maximum": max(figures), "minimum": min(figures)}
-        return merged[self.sheet["measures"][name].get("merge", "mean")]
+        return sum(map(mul, figures, weights)) / sum(weights)
 
     def tie_value(self, kind, name):
         if kind in ("highest", "lowest"):

@@ -89,7 +89,7 @@ def compare_year(bloc, texts, units, reports):
     return "years compared by ranges" if is_open else "years compared exactly", list(differences(units, standings))
 
 
-def compare(seeds):
+def compare(seeds, years=YEARS):
     """Return how many covenants and years were compared or refused, and every difference with its seed and year."""
     counts, found = Counter(), []
     for seed in seeds:
@@ -105,7 +105,7 @@ def compare(seeds):
                 found += [f"{seed}: refused: {message}" for message in errors]
             continue
         covenant, registrations = as_text(writer.covenant), as_text(writer.registrations)
-        for year in range(YEARS):
+        for year in range(years):
             reports = reporter.draw()
             outcome, apart = compare_year(bloc, texts, score(covenant, registrations, reports), reports)
             counts[outcome] += 1
