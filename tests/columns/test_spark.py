@@ -395,6 +395,10 @@ def test_tasks_under_another_bloc_make_no_second_person(frame_from):
         spark.score(marks, WITH_TASKS, tasks=tasks)
 
     assert [error.values["unit"].en for error in refusal.value.diagnostics] == ["An"]
+    assert results(marks, WITH_TASKS, tasks=tasks, strict=False) == {
+        ("an", "Cụm A", None, None),
+        ("binh", "CỤM E", 30 / 2 + 70, 1),
+    }
 
 
 def test_tasks_without_blocs_find_their_person_in_any_spelling(frame_from):
