@@ -26,8 +26,8 @@ def test_a_rejection_for_a_predecessor_leaves_the_figure_missing_and_is_named():
     assert cr.score(bloc)["a"].card.status == "pending"
     assert warnings_of(bloc, "W510") == ["`rate` of `p`, which was merged into `a`, does not count"]
 
-    as_advised = cr.load(TERMS, **parts(figures | {"a": REJECTED}, UNITS))
-    assert warnings_of(as_advised, "W510") == []
+    for settled in (REJECTED, {"agreed:1.1": 60}):
+        assert warnings_of(cr.load(TERMS, **parts(figures | {"a": settled}, UNITS)), "W510") == []
 
 
 def test_a_rejection_that_outlasts_a_predecessors_correction_is_named():

@@ -94,3 +94,17 @@ def test_a_built_in_figure_is_taken_from_a_period_of_leave_too():
     source = reporting({"a": {"not_applicable:@h1": "yes"}, "b": {}}, periods=HALF_YEARS)
     link = {"take": "figure", "of": "registration.periods_worked@h1", "is": "1"}
     assert totals(linking(source, **link)) == {"a": 1, "b": 0}
+
+
+@pytest.mark.parametrize("when_missing", ["zero", "not_classified"])
+def test_a_source_without_any_report_has_not_finished(when_missing):
+    source = parts({"a": None, "b": None}, when_missing=when_missing)
+    assert totals(linking(source, default=7, **FIGURE)) == {"a": None, "b": None}
+
+
+def test_an_absorbed_unit_that_finished_without_its_figure_is_named():
+    source = reporting({"a": {"x": 30}, "m": {}}, when_missing="zero")
+    values = parts({"a": None}, measures={"x": {"title": "x", "merge": "sum", **PERCENT}})
+    links = links_to({"mergers": True}, **FIGURE)
+    bloc = cr.load(**titled(values, a={"merged_from": ["m"]}), links=links, sources={"s": cr.load(**source)})
+    assert "W487" in warned(bloc)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from attrs import evolve
 
+from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant, underlying_measures
 from covenant_rules.compiled.links import ResultColumn
 from covenant_rules.compiled.switches import Role, id_at_period
@@ -26,9 +27,11 @@ def without_gaps_of_unclassified(column: ResultColumn, standings: Standings) -> 
         unit = result.unit
         if result.card.is_classified or unit not in values or values[unit].exact is not None:
             continue
+        evidence = evidence_of(standings.bloc, standings.stage).of(unit)
+        if evidence.participation.worked and not _has_begun(standings.bloc):
+            continue
         # The result may be open only because the unit itself waits for a link, as a deputy does for the staff.
-        linked = evidence_of(standings.bloc, standings.stage).of(unit).linked
-        if all(figure.value.exact is not None for figure in linked.values()):
+        if all(figure.value.exact is not None for figure in evidence.linked.values()):
             del values[unit]
     return evolve(column, values=values)
 
@@ -40,7 +43,7 @@ def is_awaited(
     if not evidence.counts_in_aggregates(id_at_period(measure, period)):
         return False  # the unit is exempt or absent, or the figure was rejected for good
     # Like a figure of the bloc, `over` waits for everybody. Else a failure to report could raise a leader's mean.
-    if is_combined or undone("finished-source-is-not-awaited"):
+    if is_combined or not _has_begun(evidence.bloc) or undone("finished-source-is-not-awaited"):
         return True
     if evidence.participation.lines_using(measure, period) is None:
         return True  # no line says what its absence counts
@@ -56,6 +59,11 @@ def is_awaited(
         _is_pending(name, period, evidence) or _is_in_bloc_figure(name, evidence.shared_covenant)
         for name in gaps
     )
+
+
+def _has_begun(source: Bloc) -> bool:
+    """Say whether a source has any input. Before that, `when_missing: zero` does not mean that it has finished."""
+    return bool(source.reports or source.links.extracts)
 
 
 def _is_pending(measure: str, period: str | None, evidence: UnitEvidence) -> bool:
