@@ -125,15 +125,23 @@ def filled(slot, registration):
     return slot | filling | {"with": slot["registered"].get("with", {}) | filling.get("with", {})}
 
 
+def divisor_of(figure, measures):
+    """Return the divisor of a figure that is one rate, else None."""
+    if figure in TASK_RATES:
+        return "work.assigned"
+    if isinstance(figure, str):
+        figure = measures.get(figure, {}).get("from", {})
+    listed = figure.get("least") or figure.get("greatest")
+    if listed and all(operand == listed[0] for operand in listed):  # the greatest of a rate and itself is that rate
+        return divisor_of(listed[0], measures)
+    return figure["ratio"]["to"] if "ratio" in figure else None
+
+
 def indicator_of(criterion, measures):
     """Return a criterion's indicator. That of a rate also has its divisor under `work`."""
     if "indicator" in criterion:
-        figure = criterion["indicator"]["figure"]
-        if figure in TASK_RATES:
-            return criterion["indicator"] | {"work": "work.assigned"}
-        if isinstance(figure, str):
-            figure = measures.get(figure, {}).get("from", {})
-        return criterion["indicator"] | ({"work": figure["ratio"]["to"]} if "ratio" in figure else {})
+        work = divisor_of(criterion["indicator"]["figure"], measures)
+        return criterion["indicator"] | ({"work": work} if work else {})
     part, whole = renamed(list(READY[criterion["use"]]), criterion.get("from", {}))
     rate = {"ratio": {"of": part, "to": whole, "if_zero": "100"}, "low": "0", "high": "100", "capped": "true"}
     return {"figure": rate, "better": "higher", "work": whole}

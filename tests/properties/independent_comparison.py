@@ -10,7 +10,7 @@ from tests.differential.random_reports import Reporter
 
 import covenant_rules as cr
 
-NO_LIMITS = "E343"  # the scorer does not work out whether the points of a line have an upper limit
+NO_LIMITS = ("E232", "E343")  # the scorer does not work out whether a figure or a line has an upper limit
 IMPOSSIBLE_POINTS = "E522"
 YEARS = 8  # reports for each covenant, which takes longer to read than to score
 
@@ -80,11 +80,16 @@ def compare_year(bloc, texts, units, reports):
     """Return what became of a year, and its differences."""
     try:
         reported = load(texts, [reports.rows, reports.tasks]) if reports.tasks else cr.with_frame(bloc, reports.rows)
-        standings = cr.score(reported)
     except cr.CovenantError as error:
         errors, foreseen = _errors(error), _foreseen_errors(units, reports)
         unforeseen = [f"refused: {message}" for message in errors if message[:4] not in foreseen]
         return f"years refused with {errors[0][:4]}", unforeseen
+    try:
+        standings = cr.score(reported)
+    except cr.CovenantError as error:  # a figure must be refused as it is read, while its unit can be named
+        return "years stopped", [f"stopped: {message}" for message in _errors(error)]
+    if any(figures.is_late_figure_refused for unit in units for figures in unit.periods):
+        return "years skipped, since a late figure lies between two bands", []
     is_open = any(unit.is_rank_open for unit in units)
     return "years compared by ranges" if is_open else "years compared exactly", list(differences(units, standings))
 
