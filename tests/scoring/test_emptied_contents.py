@@ -44,8 +44,8 @@ def test_a_dropped_content_takes_no_part_in_making_up_for_another(inner):
     assert totals(score(terms, {"a": EXEMPT | {"not_applicable:3": "yes"}})) == {"a": 80 * 2}
 
 
-@pytest.mark.parametrize(("treatment", "total"), [("rescale", 80 * 2), ("drop", 30 + 80)])
-def test_a_floor_is_not_given_on_top_of_what_makes_up_for_the_content(treatment, total):
+@pytest.mark.parametrize(("treatment", "total"), [("rescale", (30 + 80) * 2), ("drop", 30 + 80)])
+def test_an_emptied_content_keeps_its_floor_as_signed_years_have_it(treatment, total):
     terms = two_contents("sum", "sum", treatment)
     terms["contents"][0]["limits"] = {"floor": 30}
     assert totals(score(terms, {"a": EXEMPT, "b": {"rate": 0, "other": 80}})) == {"a": total, "b": 30 + 80}
