@@ -188,3 +188,35 @@ def test_blocs_that_agree_with_the_registrations_stay_in_columns():
     with replaced(ONLY_COLUMNS):
         scores = cr.score(cr.load(terms, registrations=units), table)
     assert scores.table.select("bloc", "total", "rank").rows() == [("x", 20 + 30, 2), ("x", 40 + 30, 1)]
+
+
+def test_tasks_under_two_blocs_make_no_namesakes():
+    work = model.Criterion(
+        "a", "A", 100, rule="core.achievement", with_={"target": 100}, from_={"actual": "jobs.quality"}
+    )
+    terms = cr.covenant_of("C", [work], tasks={"jobs": model.TaskList("Tasks", each_fault=25, none_assigned=0)})
+    task = {"unit": "An", "coefficient": 1, "assigned": 10, "done": 5, "defects": 0, "late": 0}
+    scores = cr.score(terms, pl.DataFrame([task | {"bloc": bloc, "task": bloc} for bloc in "xy"]))
+    assert scores.table["status"].to_list() == ["refused"]
+    assert {cell.found.code for cell in scores.bad} == {"E641"}
+
+
+def two_rates():
+    return cr.covenant_of("C", [model.Criterion(name, name, 50, rule="core.percentage") for name in ("files", "fees")])
+
+
+def test_two_files_that_disagree_on_a_bloc_make_no_namesakes(tmp_path):
+    folder = tmp_path / "reports"
+    folder.mkdir()
+    (folder / "a.csv").write_text("unit,bloc,files\nAn,x,100\nBa,x,90\n")
+    (folder / "b.csv").write_text("unit,bloc,fees\nAn,y,100\nBa,x,70\n")
+    cr.batch(two_rates(), folder, tmp_path / "scores.parquet")
+    scores = pl.read_parquet(tmp_path / "scores.parquet")
+    assert scores.select("unit", "status").rows() == [("An", "refused"), ("Ba", "final")]
+
+
+def test_a_small_table_that_names_its_bloc_once_is_warned_of_lost_letters(tmp_path):
+    rows = [f"Huy?n {number},x,files,90\nHuy?n {number},,fees,80\n" for number in range(20)]
+    (tmp_path / "long.csv").write_text("unit,bloc,measure,value\n" + "".join(rows))
+    outcome = cr.batch(two_rates(), tmp_path / "long.csv", tmp_path / "scores.parquet")
+    assert "W632" in {warning.code for warning in outcome.warnings}

@@ -49,7 +49,7 @@ def settle_units(
     All spellings of a name are one unit, unless two blocs have it at one stage. A registered unit has no namesakes.
     """
     labels, label_of = _distinct_rows(rows.select(UNIT, BLOC))
-    doubtful = _doubtful_labels(labels, label_of, key_of, are_registered=are_registered)
+    doubtful = _doubtful_labels(labels, label_of, key_of, stage_of, are_registered=are_registered)
     is_doubtful = np.zeros(len(labels), bool)
     is_doubtful[doubtful["label"].to_numpy()] = True
     positions = np.flatnonzero(is_doubtful[label_of])
@@ -75,7 +75,7 @@ def settle_units(
 
 
 def _doubtful_labels(
-    labels: pl.DataFrame, label_of: Ints, key_of: Ints, *, are_registered: bool
+    labels: pl.DataFrame, label_of: Ints, key_of: Ints, stage_of: Ints, *, are_registered: bool
 ) -> pl.DataFrame:
     """Return the `label`, `name` and `bloc`, as numbers, of the *labels* that may be no whole unit."""
     written = labels.select(as_text(UNIT)).to_series()
@@ -89,7 +89,10 @@ def _doubtful_labels(
     # Where codes restart in each bloc, each label has a bloc of its own, and all give the commonest key.
     # Such namesakes are clear without a look at their other rows.
     has_commonest_key = np.zeros(len(labels), bool)
-    has_commonest_key[label_of[key_of == np.bincount(key_of).argmax()]] = True
+    is_commonest = key_of == np.bincount(key_of).argmax()
+    # Unit by unit, one key may stand in several files or lists of tasks, which make no namesakes.
+    is_commonest &= stage_of == stage_of[is_commonest.argmax()]
+    has_commonest_key[label_of[is_commonest]] = True
     has_own_bloc = (blocs != NO_BLOC_NUMBER) & ~is_repeated_hash(shared.drop("label").hash_rows())
     is_clear = has_commonest_key[is_shared] & has_own_bloc
     return shared.filter(pl.col("name").is_in(shared["name"].filter(~is_clear).implode()))
