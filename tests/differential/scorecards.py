@@ -83,17 +83,19 @@ class Scorecard:
 
     def exemption(self, node):
         """Return the `not_applicable` of a part from which the unit is exempt, else None."""
-        if self.report.stated(node):
-            return None
-        if self.report.is_exempt(node):
-            return node["not_applicable"]
-        emptying = self.emptying(node)
-        return "rescale" if emptying and "drop" not in emptying else None
+        return node["not_applicable"] if self.report.is_exempt(node) and not self.report.stated(node) else None
 
     def emptying(self, node):
         """Return the exemptions of a content's criteria if they leave none of them, else an empty set."""
+        if self.report.stated(node) or self.exemption(node):
+            return set()
         exemptions = {self.exemption(criterion) for criterion in node.get("criteria", [])}
         return exemptions if exemptions.issubset(LEFT_OUT) else set()
+
+    def is_made_up_for(self, node):
+        """Whether *node* is a content whose criteria are all rescaled. It still keeps its limits."""
+        emptying = self.emptying(node)
+        return bool(emptying) and "drop" not in emptying
 
     def given(self, node):
         """Return the points of a part that is stated or exempt, or None if it is scored."""
@@ -111,7 +113,8 @@ class Scorecard:
                 numbers = self.noted(node["id"], score(node), stage)
             else:
                 numbers = self.noted(node["id"], earned(given), "")
-            if self.exemption(node) not in LEFT_OUT:
+            leaves_the_mean = self.is_made_up_for(node) and self.sheet.get("combine", "sum") != "sum"
+            if self.exemption(node) not in LEFT_OUT and not leaves_the_mean:
                 parts.append((numbers, weight(node)))
         return parts
 
@@ -125,8 +128,6 @@ class Scorecard:
 
     def content(self, content):
         parts = self.scored_parts(content["criteria"], self.criterion, "criterion")
-        if self.emptying(content) - {"drop"}:
-            return earned(ZERO)  # its floor lapses
         standards = self.standards(content["criteria"])
         return self.rescaled(content, parts, standards["kept"], standards["rescale"])
 
@@ -135,8 +136,9 @@ class Scorecard:
         kept = made_up = ZERO
         for content in self.sheet["contents"]:
             is_scored_sum = self.given(content) is None and content.get("combine", "sum") == "sum"
-            if self.given(content) is None and not is_scored_sum and self.emptying(content):
-                continue  # a mean or the best of nothing is dropped whole
+            if not is_scored_sum and self.emptying(content):  # a mean or the best of nothing leaves whole
+                made_up += Fraction(content["points"]) * self.is_made_up_for(content)
+                continue
             standards = self.standards(content["criteria"] if is_scored_sum else [content])
             made_up += standards["rescale_sheet"]
             if "kept" in standards:

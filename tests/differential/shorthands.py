@@ -125,22 +125,25 @@ def filled(slot, registration):
     return slot | filling | {"with": slot["registered"].get("with", {}) | filling.get("with", {})}
 
 
-def divisor_of(figure, measures):
-    """Return the divisor of a figure that is one rate, else None."""
+def work_behind(figure, measures):
+    """Return the source that is 0 when a unit had nothing to do, or None if the figure is not made of ratios."""
     if figure in TASK_RATES:
         return "work.assigned"
     if isinstance(figure, str):
-        figure = measures.get(figure, {}).get("from", {})
-    listed = figure.get("least") or figure.get("greatest")
-    if listed and all(operand == listed[0] for operand in listed):  # the greatest of a rate and itself is that rate
-        return divisor_of(listed[0], measures)
-    return figure["ratio"]["to"] if "ratio" in figure else None
+        measure = measures.get(figure, {})
+        return work_behind(measure["from"], measures) if "from" in measure and "rule" not in measure else None
+    if "ratio" in figure:
+        return figure["ratio"]["to"]
+    if "bloc" in figure or not all(work_behind(operand, measures) for operand in operands(figure, measures)):
+        return None
+    reported = [source for source in nested([figure], measures) if not operands(source, measures)]
+    return {"greatest": ["work.assigned" if name in TASK_RATES else name for name in reported]}
 
 
 def indicator_of(criterion, measures):
-    """Return a criterion's indicator. That of a rate also has its divisor under `work`."""
+    """Return a criterion's indicator. That of a rate also has the `work` behind it."""
     if "indicator" in criterion:
-        work = divisor_of(criterion["indicator"]["figure"], measures)
+        work = work_behind(criterion["indicator"]["figure"], measures)
         return criterion["indicator"] | ({"work": work} if work else {})
     part, whole = renamed(list(READY[criterion["use"]]), criterion.get("from", {}))
     rate = {"ratio": {"of": part, "to": whole, "if_zero": "100"}, "low": "0", "high": "100", "capped": "true"}
