@@ -387,6 +387,13 @@ def test_tasks_stay_with_their_person_and_bloc(frame_from, column, blocs):
     }
 
 
+@pytest.mark.parametrize(("of_marks", "of_tasks"), [(1.0, 1), (1, 1.0)])
+def test_a_bloc_is_the_same_as_an_integer_and_as_a_float(frame_from, of_marks, of_tasks):
+    marks = frame_from("unit bloc measure value", [("an", of_marks, "share", 50)])
+    tasks = frame_from(f"unit bloc {TASK_COLUMNS}", [("an", of_tasks, "t1", 1, 2, 2, 0, 0)])
+    assert results(marks, WITH_TASKS, tasks=tasks) == {("an", of_marks, 30 / 2 + 70, 1)}
+
+
 def test_tasks_under_another_bloc_make_no_second_person(frame_from):
     marks = frame_from("unit bloc measure value", [("an", "Cụm A", "share", 50), ("binh", "Cụm E", "share", 50)])
     tasks = frame_from(f"unit bloc {TASK_COLUMNS}", [(unit, "CỤM E", "t1", 1, 2, 2, 0, 0) for unit in ("An", "binh")])
