@@ -38,3 +38,9 @@ def test_a_rejection_that_outlasts_a_predecessors_correction_is_named():
     assert totals(cr.score(bloc)) == {"a": 0}
     (warning,) = warnings_of(bloc, "W658")
     assert "`invalid:rate`" in warning
+
+
+def test_a_predecessors_rejection_is_named_where_only_a_tie_breaker_reads_the_figure():
+    terms = merging("sum", {"id": "1.1", "title": "Họp", "points": 100, "rule": "core.full"})
+    terms["ranking"]["tie_breakers"] = [{"highest": "rate"}]
+    assert warnings_of(cr.load(terms, **parts(FIGURES | {"p": {"rate": 50} | REJECTED}, UNITS)), "W510")

@@ -108,3 +108,9 @@ def test_an_absorbed_unit_that_finished_without_its_figure_is_named():
     links = links_to({"mergers": True}, **FIGURE)
     bloc = cr.load(**titled(values, a={"merged_from": ["m"]}), links=links, sources={"s": cr.load(**source)})
     assert "W487" in warned(bloc)
+
+
+@pytest.mark.parametrize("when_missing", ["zero", "not_classified"])
+def test_a_period_that_nobody_has_reported_has_not_finished(when_missing):
+    source = reporting({"a": {"x@h1": 30}, "b": {"x@h1": 10}}, periods=HALF_YEARS, when_missing=when_missing)
+    assert totals(linking(source, default=7, take="figure", of="x@h2")) == {"a": None, "b": None}

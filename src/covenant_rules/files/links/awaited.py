@@ -18,7 +18,9 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.semantics import undone
 
 
-def without_gaps_of_unclassified(column: ResultColumn, standings: Standings) -> ResultColumn:
+def without_gaps_of_unclassified(
+    column: ResultColumn, standings: Standings, period: str | None
+) -> ResultColumn:
     """Return *column* without the open results of units that are not classified."""
     if undone("finished-source-is-not-awaited"):
         return column
@@ -28,7 +30,7 @@ def without_gaps_of_unclassified(column: ResultColumn, standings: Standings) -> 
         if result.card.is_classified or unit not in values or values[unit].exact is not None:
             continue
         evidence = evidence_of(standings.bloc, standings.stage).of(unit)
-        if evidence.participation.worked and not _has_begun(standings.bloc):
+        if evidence.participation.worked and not _has_begun(standings.bloc, period):
             continue
         # The result may be open only because the unit itself waits for a link, as a deputy does for the staff.
         if all(figure.value.exact is not None for figure in evidence.linked.values()):
@@ -43,7 +45,11 @@ def is_awaited(
     if not evidence.counts_in_aggregates(id_at_period(measure, period)):
         return False  # the unit is exempt or absent, or the figure was rejected for good
     # Like a figure of the bloc, `over` waits for everybody. Else a failure to report could raise a leader's mean.
-    if is_combined or not _has_begun(evidence.bloc) or undone("finished-source-is-not-awaited"):
+    if (
+        is_combined
+        or not _has_begun(evidence.bloc, period)
+        or undone("finished-source-is-not-awaited")
+    ):
         return True
     if evidence.participation.lines_using(measure, period) is None:
         return True  # no line says what its absence counts
@@ -61,9 +67,17 @@ def is_awaited(
     )
 
 
-def _has_begun(source: Bloc) -> bool:
-    """Say whether a source has any input. Before that, `when_missing: zero` does not mean that it has finished."""
-    return bool(source.reports or source.links.extracts)
+def _has_begun(source: Bloc, period: str | None) -> bool:
+    """Say whether a source has figures or points, for *period* if that is one of its own.
+
+    Before that, `when_missing: zero` does not mean that it has finished.
+    """
+    suffix = id_at_period("", period) if period in source.covenant.period_ids else ""
+    return any(
+        name.endswith(suffix)
+        for report in source.reports
+        for name in (*report.values, *report.stated, *report.invalid)
+    )
 
 
 def _is_pending(measure: str, period: str | None, evidence: UnitEvidence) -> bool:
