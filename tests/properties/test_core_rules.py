@@ -74,7 +74,7 @@ MEASURES = {
     "name", sorted({rule.removeprefix("core.") for rule in core().rules} | RULES.keys() | {"exceed_relative@2"})
 )
 def test_a_core_rule_follows_its_formula_at_every_edge(name):
-    assert name.partition("@")[0] in RULES, "write the rule's formula in tests/differential/independent.py"
+    assert name.partition("@")[0] in RULES, "write the rule's formula in tests/differential/rule_formulas.py"
     rule = core()[f"core.{name}"]
     inputs = ["a", "b"] if rule.takes_every_evidence else [parameter.name for parameter in rule.evidence]
     measures = {key: MEASURES[rule.quantity_of(key).unit] for key in inputs}
