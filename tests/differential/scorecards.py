@@ -128,6 +128,8 @@ class Scorecard:
 
     def content(self, content):
         parts = self.scored_parts(content["criteria"], self.criterion, "criterion")
+        if content.get("combine", "sum") != "sum" and self.emptying(content) == {"rescale_sheet"}:
+            return earned(ZERO)  # its floor lapses
         standards = self.standards(content["criteria"])
         return self.rescaled(content, parts, standards["kept"], standards["rescale"])
 

@@ -163,6 +163,8 @@ class Year:
             )
             total = self.scale(total, sum(c.points for c in content.criteria) - dropped, removed)
         total = self.rounded(limited(total, content.limits), Stage.CONTENT)
+        if content.combine is not Combine.SUM and self.is_emptied(content, RESCALING):
+            total = NONE  # its floor lapses
         return self.settle(content, total, in_force=True)
 
     def scale(self, earned, standard, removed):

@@ -51,6 +51,12 @@ def test_an_emptied_content_keeps_its_floor_as_signed_years_have_it(treatment, t
     assert totals(score(terms, {"a": EXEMPT, "b": {"rate": 0, "other": 80}})) == {"a": total, "b": 30 + 80}
 
 
+def test_a_mean_that_is_made_up_for_loses_its_floor():
+    terms = two_contents("mean", "sum", "rescale_sheet")
+    terms["contents"][0]["limits"] = {"floor": 30}
+    assert totals(score(terms, {"a": EXEMPT, "b": {"rate": 0, "other": 80}})) == {"a": 80 * 2, "b": 30 + 80}
+
+
 def test_a_content_is_emptied_for_one_period_alone():
     figures = {"not_applicable:1.1@t1": "yes", "other@t1": 80, "rate@t2": 20, "other@t2": 60}
     terms = two_contents("sum", "mean", "rescale", periods=TWO_MONTHS)
