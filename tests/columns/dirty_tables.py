@@ -33,6 +33,7 @@ NAMES = [
 AS_IF_LARGE = {
     "columns.batch.MAX_EXAMINED_ROWS": 0,
     "columns.batch.MANY_ROWS": 0,
+    "columns.batch.FEWEST_ROWS": 0,
     "columns.tables.MAX_EXAMINED_ROWS": 0,
     "columns.titles.MANY_ROWS": 0,
     "columns.like_folder.FEWEST_ROWS": 0,

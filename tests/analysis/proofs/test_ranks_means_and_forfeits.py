@@ -143,12 +143,12 @@ def test_a_mark_takes_a_unit_below_what_complete_reports_get(definition, cells, 
     assert "the total is at least 1, in reports without exemptions" in proof.text("en")
 
 
-def test_a_rejected_unit_stands_second_even_alone():
+def test_a_rejected_figure_earns_the_points_of_no_rank():
     line = banded({"bloc": "rank_highest_first", "of": "n"}, {"1": 10, "> 1": 3})
     definition = covenant([criterion(10, line, when_invalid="zero")], {"n": COUNT})
     bloc = cr.load(definition, registrations=signed(1), reports=rows(("u0", "n", 5), ("u0", "invalid:n", "yes")))
 
-    assert cr.score(bloc)["u0"].total == cr.prove(bloc).totals.low == 3
+    assert cr.score(bloc)["u0"].total == cr.prove(bloc).totals.low == 0
 
 
 def test_what_holds_for_one_post_is_not_proved_of_an_unsigned_covenant():
