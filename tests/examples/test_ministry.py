@@ -13,7 +13,6 @@ import polars as pl
 import pytest
 import yaml
 from polars import col
-from tests.docs.pages import blocks
 
 import covenant_rules as cr
 
@@ -24,6 +23,7 @@ if not DECREE.exists():
     pytest.skip("the example reads the covenant from a clone", allow_module_level=True)
 
 from benchmarks.drawn_provinces import BODIES, CLASSES, MARKS, TABLES, write_province  # noqa: E402
+from tests.docs.pages import blocks  # noqa: E402
 
 pytestmark = pytest.mark.slow
 
