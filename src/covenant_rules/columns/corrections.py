@@ -58,11 +58,10 @@ def laid_over(earlier: StageCells, corrections: StageCells, rows: pl.DataFrame) 
 
 
 def kept_decisions(
-    earlier: StageCells, corrections: StageCells, rows: pl.DataFrame
+    earlier: StageCells, corrections: StageCells, in_force: StageCells, rows: pl.DataFrame
 ) -> dict[int, list[str]]:
-    """Return for each corrected unit the special rows that stay in force, as a warning lists them."""
+    """Return for each corrected unit the special rows that stay *in_force*, as a warning lists them."""
     is_corrected = np.any([cells.positions < len(rows) for cells in _reported(corrections)], axis=0)
-    in_force = laid_over(earlier, corrections, rows)
     decisions = [cells for cells in earlier.values() if cells.meaning.kind in DECISIONS]
     decisions.sort(key=lambda cells: DECISIONS.index(cells.meaning.kind))
     kept = defaultdict(list)
@@ -113,7 +112,8 @@ def _changes(
     """Yield each unit that gives *name* differently at the two stages, with both texts."""
     if name not in corrections:
         return
-    old, new = earlier[name].positions, corrections[name].positions
+    old = earlier[name].positions
+    new = corrections[name].positions
     units = np.flatnonzero((old < len(rows)) & (new < len(rows)))
     cells = rows[earlier[name].column]
     pairs = pl.DataFrame({"unit": units, "old": cells[old[units]], "new": cells[new[units]]})
