@@ -16,13 +16,16 @@ SEEDS = range(8000)
 
 def choose(name, keys, seeds):
     schema = Schema(name, keys.NOT_DECIDING)
-    missing, seen, chosen = unexcused(schema.pairs(), keys.EXCUSED), {}, []
+    missing = unexcused(schema.pairs(), keys.EXCUSED)
+    seen = {}
+    chosen = []
     for seed in seeds:
         still_missing, now_seen = after_draw(schema, keys.draw(seed), missing, seen)
         # A key that cannot be left out needs another value from an earlier draw.
         has_first_value = any(pair in now_seen and pair not in seen for pair in still_missing)
         if still_missing != missing or has_first_value:
-            missing, seen = still_missing, now_seen
+            missing = still_missing
+            seen = now_seen
             chosen.append(seed)
         if not missing:
             break

@@ -98,7 +98,8 @@ def counted_pairs(schema, draws, wanted):
 
     A draw is a document of plain dicts and lists, with a function that gives the results of such a document.
     """
-    missing, seen = wanted, {}
+    missing = wanted
+    seen = {}
     for draw in draws:
         missing, seen = after_draw(schema, draw, missing, seen)
         if not missing:

@@ -167,7 +167,10 @@ class Lines:
         if is_share:
             line["points"] = points
         if effect != "veto":
-            line |= dice.some(0.2, at_most=dice.number(0, max(points, 1), 0.25 if "round_to" in line else 0.05))
+            step = 0.05
+            if "round_to" in line:  # its cap must be a multiple of that
+                step = 0.25
+            line |= dice.some(0.2, at_most=dice.number(0, max(points, 1), step))
         return line
 
     def combined(self, how, effect, points, groups):
