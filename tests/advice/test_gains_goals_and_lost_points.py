@@ -348,6 +348,13 @@ def test_advice_promises_the_rank_that_its_figures_bring(goal, tie_breakers, oth
         assert way.rank == followed["a"].rank
 
 
+def test_advice_for_a_total_that_nobody_shares_does_not_score_the_bloc_again(monkeypatch):
+    standings = two_rates({"a": ("north", 50, 30), "b": ("north", 60, 60), "c": ("north", 55, 45)}, [{"points": "x"}])
+    monkeypatch.delattr("covenant_rules.analysis.goals.score")
+
+    assert [way.rank for way in seek_goal(standings, "a", Goal(total=F(11))).ways] == [2, 2]
+
+
 def test_where_no_measure_suffices_a_few_together_do(tmp_path):
     """a has 1 + 1 = 2: cases can bring 4, the rate 4, so 9 needs both: all of one, and 3 of the other."""
     bloc = two_units(tmp_path, a=(2, 20), b=(10, 100))
