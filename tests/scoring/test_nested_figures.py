@@ -125,7 +125,11 @@ def test_a_frame_refuses_only_the_row_between_two_bands(name):
 
 
 def test_agreed_points_need_no_band():
-    assert totals(score(GAP_IN["1.1"], {"a": IN_GAP | {"agreed:1.1": 50}})) == {"a": 50}
+    standings = score(GAP_IN["1.1"], {"a": IN_GAP | {"agreed:1.1": 50}})
+
+    assert totals(standings) == {"a": 50}
+    assert [entry.points.exact for entry in standings["a"].ledger.entries] == [50]
+    assert "50" in standings["a"].ledger.text("en")
 
 
 def test_a_figure_between_two_bands_stops_only_its_own_stage():

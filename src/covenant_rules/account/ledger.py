@@ -235,7 +235,7 @@ def _steps(covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -
 
 
 def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
-    """Return what a unit is not scored on in single periods, so that the ledger shows nothing for it there.
+    """Return what a unit is not scored on, period by period, so that the ledger shows nothing for it there.
 
     A line that is scored from figures in the first half-year but not in the second is named as `1.1/late@h2`.
     A whole criterion is named as `node:1.1@h2`.
@@ -250,6 +250,10 @@ def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
         id_at_period(line, period) for period in scored for line in ever_scored - scored[period]
     }
     for criterion in evidence.covenant.criteria:
+        # Stated points replace its lines, which may have no value at all, as for a figure between two bands.
+        if criterion.id in evidence.participation.stated:
+            for period in scored:
+                silent.update(id_at_period(line.id, period) for line in criterion.lines)
         # In these periods, the criterion's content is exempt or has stated points.
         for period in evidence.participation.overridden_by_content.get(criterion.id, ()):
             silent.add(id_at_period(f"node:{criterion.id}", period))
