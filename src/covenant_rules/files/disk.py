@@ -38,6 +38,12 @@ def temporary_folder(beside: Path) -> Iterator[Path]:
         shutil.rmtree(folder, ignore_errors=True)
 
 
+def check_not_open(path: Path) -> None:
+    """Raise an `OSError` if *path* is a file that cannot be replaced, since a program has it open."""
+    if path.is_file():
+        path.rename(path)  # changes nothing, but Windows refuses it while the file is open
+
+
 def mode_of(path: Path) -> int | None:
     """Return the mode that a file in the place of *path* should keep; None where there is none."""
     if os.name != "posix" or not os.path.lexists(path):

@@ -199,6 +199,12 @@ class Ballot:
                 yield ("votes", who), votes, voters
 
 
+def had_quorum(ballot: Ballot, count: Count) -> bool:
+    """Say whether enough members took part in a ballot."""
+    # The votes of all members are any majority, so they can fail only for lack of a quorum.
+    return ballot.passed(count, votes=ballot.members)
+
+
 class Ties(StrEnum):
     """Who is chosen in a tie for the last place of a quota."""
 
