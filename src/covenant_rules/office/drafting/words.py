@@ -70,8 +70,9 @@ PATTERNS = FrozenDict(
         # A veto: “(not classified)”.
         "unranked": Pattern(r"không (?:được )?(?:xếp loại|xếp hạng|xét thi đua)", "(không xếp loại)"),
         # “Not scored” as a phrase of its own, and not as in `nộp chậm thì không tính điểm` (if late, no points).
+        # A colon stands for that `thì`, unless it follows `ghi chú` or `lưu ý` (note).
         "unscored": Pattern(
-            r"(?:^|[\n(\[,;.:–-] ?)không (?:tính|chấm) điểm(?: thi đua)? ?(?:$|[\n)\],;.])",
+            r"(?:^|[\n(\[,;.–-] ?|(?:ghi chú|lưu ý): ?)không (?:tính|chấm) điểm(?: thi đua)? ?(?:$|[\n)\],;.])",
             "chỉ để theo dõi, không tính điểm",
         ),
         # Some units are left out: “not assessed for communes”.
