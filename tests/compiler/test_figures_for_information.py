@@ -204,7 +204,10 @@ def imported_review(cells):
     return cr.import_table(table.encode()).definition()["contents"][0]["criteria"][-1]["review"]
 
 
-@pytest.mark.parametrize("cells", ["lượt;;Không tính điểm", "lượt;0;Không chấm điểm.", "lượt;Không tính điểm;"])
+@pytest.mark.parametrize(
+    "cells",
+    ["lượt;;Không tính điểm", "lượt;0;Không chấm điểm.", "lượt;Không tính điểm;", "lượt;;Lưu ý: không tính điểm"],
+)
 def test_import_proposes_the_sentence_for_a_row_marked_not_scored(cells):
     review = imported_review(cells)
 
@@ -212,7 +215,15 @@ def test_import_proposes_the_sentence_for_a_row_marked_not_scored(cells):
     assert review["open"] == imported_review("lượt;;")["open"]
 
 
-@pytest.mark.parametrize("cells", [";;Không tính điểm", "lượt;;Nộp chậm thì không tính điểm", "lượt;5;Không tính điểm"])
+@pytest.mark.parametrize(
+    "cells",
+    [
+        ";;Không tính điểm",
+        "lượt;;Nộp chậm thì không tính điểm",
+        "lượt;;Nộp chậm: không tính điểm",
+        "lượt;5;Không tính điểm",
+    ],
+)
 def test_it_is_not_proposed_without_a_unit_under_a_condition_or_beside_points(cells):
     assert "proposed" not in imported_review(cells)
 
@@ -223,7 +234,8 @@ def test_the_typed_sentence_is_not_quoted_as_a_rule(sentence):
     criterion = cr.load(covenant).covenant.nodes["3"]
 
     assert Quotations("vi").of(criterion) == []
-    assert Quotations("vi").of(evolve(criterion, wording="Không tính điểm")) == ["Quy định: Không tính điểm"]
+    covenant["contents"][0]["criteria"][-1]["wording"] = "Không tính điểm"
+    assert Quotations("vi").of(cr.load(covenant).covenant.nodes["3"]) == ["Quy định: Không tính điểm"]
 
 
 @pytest.mark.slow

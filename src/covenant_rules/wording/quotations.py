@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 from attrs import define, field
 
 from covenant_rules.compiled.covenant import Criterion
@@ -12,8 +10,6 @@ from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.text.language import Language, say
 
 MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
-# All of a wording such as `Hỏi “Số cờ (lá)”, cộng lại: không tính điểm` (ask for the flags, summed: not scored).
-_TYPED_QUESTION = r'(?i)(?:hỏi|ask)\s*[“"].*[”"][^:.]*:\s*(?:không tính điểm|not scored)\W*'
 
 
 def documents_text(documents: str | None, language: Language) -> str:
@@ -23,12 +19,6 @@ def documents_text(documents: str | None, language: Language) -> str:
         return ""
     separator = "\n" if "\n" in documents else " "  # a list begins on its own line
     return f"{say('labels.documents', language)}:{separator}{documents}"
-
-
-def _has_typed_command(criterion: Criterion) -> bool:
-    """Say whether the wording is the sentence that made a figure for information, and so no rule of the office."""
-    wording = criterion.wording or ""
-    return is_for_information(criterion) and re.fullmatch(_TYPED_QUESTION, wording) is not None
 
 
 @define
@@ -41,7 +31,9 @@ class Quotations:
     def of(self, criterion: Criterion) -> list[str]:
         """Return the office's words for *criterion*, or a reference to them, and any caution about them."""
         texts = []
-        if criterion.wording and not _has_typed_command(criterion):
+        # The sentence that asks for a figure for information states no rule.
+        only_asks = criterion.is_read_whole and is_for_information(criterion)
+        if criterion.wording and not only_asks:
             texts.append(self._quotation(criterion, criterion.wording))
         if criterion.caution is not None:
             texts.append(criterion.caution.in_(self.language))

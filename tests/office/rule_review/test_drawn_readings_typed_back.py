@@ -65,6 +65,16 @@ def test_the_sentence_of_a_target_typed_back_gives_the_same_rule(covenant, langu
     assert "W905" not in codes(retyped)
 
 
+@settings(max_examples=30, deadline=None)
+@given(drawn.targets() | drawn.covenants(), LANGUAGES)
+def test_a_typed_reading_is_not_quoted_beside_its_rule(covenant, language):
+    loaded(covenant)
+    retyped = cr.apply_wording(covenant, "1", reading(covenant, language))
+    criterion = cr.load(retyped, registry=CORE).covenant.nodes["1"]
+
+    assert criterion.is_read_whole or criterion.caution
+
+
 @settings(max_examples=20, deadline=None)
 @given(drawn.covenants(), drawn.covenants(), LANGUAGES, st.data())
 def test_a_reading_gives_its_rule_in_any_other_criterion(wanted, other, language, data):

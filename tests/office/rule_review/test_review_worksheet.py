@@ -212,6 +212,36 @@ def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
     assert "\nCách tính áp dụng:\n" in signed[LATE[0]]
 
 
+PER_CASE = "Hỏi “Số báo cáo chậm”: mỗi trường hợp trừ 2 điểm, tối đa 6 điểm."
+TARGET = "Ask “Rừng (ha)”, more is better, summed: meeting the target earns full points, and a miss earns 0 points."
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize(
+    ("rule", "wording", "is_quoted"),
+    [
+        (PER_CASE, PER_CASE, False),
+        (TARGET, TARGET, False),
+        (PER_CASE, "Hỏi “Số báo cáo chậm”: mỗi báo cáo quý nộp chậm trừ 2 điểm, tối đa 6 điểm.", True),
+        (PER_CASE, f"{PER_CASE} Tính theo dấu bưu điện.", True),
+        (PER_CASE.replace("2", "3"), PER_CASE, True),
+        (TARGET.replace("more is", "less is"), TARGET, True),
+        ("Người chấm ghi điểm.", PER_CASE, True),
+    ],
+    ids=["cases", "target", "own words", "remark", "other amount", "other direction", "entered points"],
+)
+def test_typed_sentences_are_quoted_only_if_they_say_more_than_the_rule(rule, wording, is_quoted):
+    covenant = cr.apply_wording(imported("10", "").definition(), "1", rule)
+    only_criterion(covenant)["wording"] = wording
+    bloc = cr.load(covenant, registry=CORE, registrations=UNITS)
+    paper = docx.Document(io.BytesIO(cr.papers(cr.score(bloc))["giao-uoc.docx"]))
+    signed = [row.cells[-1].text for table in paper.tables for row in table.rows]
+    asked = [row.how for page in cr.questions(bloc, "a") for row in page.rows]
+
+    for texts in (signed, asked):
+        assert any(wording in text for text in texts) == is_quoted
+
+
 def test_ten_ordinary_criteria_fit_one_landscape_page(tmp_path):
     book = Workbook.imported(tmp_path, [LATE, BANDS] * 4 + [RANGES, GUESS])
     worksheet = openpyxl.load_workbook(book.path).worksheets[-1]

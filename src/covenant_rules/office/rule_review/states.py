@@ -200,11 +200,12 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
     """Check each criterion's rule against its words while a covenant is loaded, and add warnings to *problems*.
 
     Return *covenant* with a caution on each criterion that is still to be confirmed, or whose words differ from its
-    rule. A criterion that the import read completely is marked as such.
+    rule. A criterion whose lines say all that its wording does is marked as such.
     """
     replacements = {}  # by id; of the three kinds below, the last that applies stays
     open_rows: dict[str, PathKey] = {}
     places = problems.places
+    measures = _written_at(document, ("measures",)) if ("measures",) in places.values else {}
     for criterion in covenant.criteria:
         path = places.nodes[criterion.id]
         has_review = (*path, "review") in places.values
@@ -212,7 +213,7 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             continue
         written = _written_at(document, path)
         verdict = verdict_on(criterion, written, covenant)
-        if _is_read_whole(criterion, written):
+        if _is_read_whole(criterion, written) or _has_typed_reading(written, measures):
             replacements[criterion.id] = evolve(criterion, is_read_whole=True)
         if verdict.state is State.OPEN and has_review:
             open_rows[criterion.id] = (*path, "review")
@@ -264,11 +265,21 @@ def _is_read_whole(criterion: Criterion, written: Mapping[str, Any]) -> bool:
     )
 
 
+def _has_typed_reading(written: dict[str, Any], measures: Mapping[str, Any]) -> bool:
+    """Say whether the wording is just the sentences that were typed to make the rule."""
+    review = written.get("review") or {}
+    if not written.get("wording") or review.get("read") == fingerprint(written):
+        return False  # an import's words are the office's own
+    from covenant_rules.office.rule_review.typed_readings import only_repeats_rule  # noqa: PLC0415  (the grammar is slow to import)
+
+    return only_repeats_rule(written, measures)
+
+
 def _written_at(document: Document, path: PathKey) -> dict[str, Any]:
     value: Any = document.value
     for key in path:
         value = value[key]
-    return dict(python_values(value))
+    return dict(python_values(value) or {})
 
 
 def _with_criteria(covenant: Covenant, replacements: Mapping[str, Criterion]) -> Covenant:

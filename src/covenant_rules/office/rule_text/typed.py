@@ -48,6 +48,7 @@ from covenant_rules.text.names import UnitKey, key_text
 __all__ = [
     "SCORING_KEYS",
     "apply_wording",
+    "has_only_fixed_sentences",
     "is_only_guessed",
     "is_untitled_ready",
     "measures_used_by",
@@ -306,6 +307,19 @@ def is_only_guessed(criterion: Document, text: str) -> bool:
     """Say whether the grammar reads *text*, but leaves a comparison or a word of choice unused."""
     try:
         return bool(unused_word_notes(_read_with_grammar(criterion, text, set(), []), text))
+    except NotUnderstoodError:
+        return False
+
+
+def has_only_fixed_sentences(criterion: Document, text: str, measures: Mapping[str, Any]) -> bool:
+    """Say whether all of *text* is a reading, without any of an office's own words."""
+
+    def refuse(words: str) -> Writer:
+        raise NotUnderstoodError(Origin(), "clause", words)
+
+    try:
+        writer = _new_writer(criterion, {*measures})
+        return len(text) <= MAX_TEXT and read_back(writer, text, criterion, measures, refuse)
     except NotUnderstoodError:
         return False
 
