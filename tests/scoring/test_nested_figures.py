@@ -132,6 +132,15 @@ def test_agreed_points_need_no_band():
     assert "50" in standings["a"].ledger.text("en")
 
 
+def test_points_agreed_for_a_period_need_no_band_in_that_period_alone():
+    terms = GAP_IN["1.1"] | {"periods": [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]}
+    figures = {"whole@h1": 100, "fine@h1": 89.5, "whole@h2": 100, "fine@h2": 97.5}
+
+    assert totals(score(terms, {"a": figures | {"agreed:1.1@h1": 50}})) == {"a": 75}
+    with pytest.raises(cr.CovenantError, match=r"E330.*`a`"):
+        score(terms, {"a": figures | {"agreed:1.1@h2": 50}})
+
+
 def test_a_figure_between_two_bands_stops_only_its_own_stage():
     rows = [{"unit": "a", "stage": "self"} | IN_GAP, {"unit": "a", "stage": "final"} | IN_BAND]
     bloc = cr.load(GAP_IN["1.1"], reports=rows)
