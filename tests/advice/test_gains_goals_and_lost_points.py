@@ -355,6 +355,16 @@ def test_advice_for_a_total_that_nobody_shares_does_not_score_the_bloc_again(mon
     assert [way.rank for way in seek_goal(standings, "a", Goal(total=F(11))).ways] == [2, 2]
 
 
+def test_advice_keeps_its_rank_after_passing_an_open_tie():
+    criteria = [cr.Criterion(name, name, 10, rule="core.percentage", from_={"value": name}) for name in "xyz"]
+    measures = {name: cr.Measure(name, "percent", low=0, high=100) for name in ("x", "y", "z", "votes")}
+    ranking = {"method": "dense", "precision": "exact", "ties": "shared", "tie_breakers": [{"highest": "votes"}]}
+    rows = [{"unit": "a", "x": 50, "y": 50, "z": 100}, {"unit": "b", "x": 100, "y": 50, "z": 100}]
+    standings = cr.score(cr.load(cr.covenant_of("C", criteria, measures=measures, ranking=ranking), reports=rows))
+
+    assert seek_goal(standings, "a", Goal(total=F(28))).combined.rank == 1
+
+
 def test_where_no_measure_suffices_a_few_together_do(tmp_path):
     """a has 1 + 1 = 2: cases can bring 4, the rate 4, so 9 needs both: all of one, and 3 of the other."""
     bloc = two_units(tmp_path, a=(2, 20), b=(10, 100))
