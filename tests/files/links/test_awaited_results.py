@@ -114,3 +114,27 @@ def test_an_absorbed_unit_that_finished_without_its_figure_is_named():
 def test_a_period_that_nobody_has_reported_has_not_finished(when_missing):
     source = reporting({"a": {"x@h1": 30}, "b": {"x@h1": 10}}, periods=HALF_YEARS, when_missing=when_missing)
     assert totals(linking(source, default=7, take="figure", of="x@h2")) == {"a": None, "b": None}
+
+
+@pytest.mark.parametrize(
+    ("link", "last_quarter"),
+    [({"period": "q2"}, 2), ({"period": "Quý 2"}, 2), ({"period": "h1"}, 2), ({"period": "h2"}, 4), ({"of": "1.1"}, 4)],
+    ids=str,
+)
+@pytest.mark.parametrize("reported", [1, 2, 3, 4])
+def test_a_link_waits_until_each_of_its_periods_has_a_report(link, last_quarter, reported):
+    days = [("01-01", "03-31"), ("04-01", "06-30"), ("07-01", "09-30"), ("10-01", "12-31")]
+    quarters = [
+        {
+            "id": f"q{number}",
+            "title": f"Quý {number}",
+            "weight": 1,
+            "valid": {"from": f"2025-{first}", "to": f"2025-{last}"},
+        }
+        for number, (first, last) in enumerate(days, 1)
+    ]
+    figures = {f"x@q{number}": 10 for number in range(1, reported + 1)}
+    source = reporting({"a": {}, "b": figures}, periods=quarters, when_missing="not_classified")
+
+    expected = {"a": 7, "b": 10} if reported >= last_quarter else {"a": None, "b": None}
+    assert totals(linking(source, default=7, take="points", **link)) == expected

@@ -5,6 +5,8 @@ A link waits for the former. For the latter it finds no result, as it does for a
 
 from __future__ import annotations
 
+from collections.abc import Container
+
 from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc
@@ -15,13 +17,14 @@ from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.gaps import live_lines
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 
 def without_gaps_of_unclassified(
-    column: ResultColumn, standings: Standings, period: str | None
+    column: ResultColumn, standings: Standings, periods: Container[str | None]
 ) -> ResultColumn:
-    """Return *column* without the open results of units that are not classified."""
+    """Return *column* without the open results of units that are not classified; it is of these *periods*."""
     if undone("finished-source-is-not-awaited"):
         return column
     values = dict(column.values)
@@ -30,7 +33,8 @@ def without_gaps_of_unclassified(
         if result.card.is_classified or unit not in values or values[unit].exact is not None:
             continue
         evidence = evidence_of(standings.bloc, standings.stage).of(unit)
-        if evidence.participation.worked and not _has_begun(standings.bloc, period):
+        due = (period for period in evidence.participation.worked if period in periods)
+        if not all(_has_begun(standings.bloc, period) for period in due):
             continue
         # The result may be open only because the unit itself waits for a link, as a deputy does for the staff.
         if all(figure.value.exact is not None for figure in evidence.linked.values()):
@@ -67,6 +71,7 @@ def is_awaited(
     )
 
 
+@once_per_value
 def _has_begun(source: Bloc, period: str | None) -> bool:
     """Say whether a source has figures or points, for *period* if that is one of its own.
 
