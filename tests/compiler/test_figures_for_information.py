@@ -199,14 +199,20 @@ def test_import_offers_the_sentence_and_does_not_apply_it():
         cr.apply_wording(covenant, "2", SENTENCE)
 
 
-def imported_review(cells):
-    table = f"STT;Tiêu chí;ĐVT;Điểm;Cách chấm\n1;Nhiệm vụ;;100;\n2;Khách du lịch;{cells}"
+def imported_review(cells, title="Khách du lịch"):
+    table = f"STT;Tiêu chí;ĐVT;Điểm;Cách chấm\n1;Nhiệm vụ;;100;\n2;{title};{cells}"
     return cr.import_table(table.encode()).definition()["contents"][0]["criteria"][-1]["review"]
 
 
 @pytest.mark.parametrize(
     "cells",
-    ["lượt;;Không tính điểm", "lượt;0;Không chấm điểm.", "lượt;Không tính điểm;", "lượt;;Lưu ý: không tính điểm"],
+    [
+        "lượt;;Không tính điểm",
+        "lượt;0;Không chấm điểm.",
+        "lượt;Không tính điểm;",
+        "lượt;;Lưu ý: không tính điểm",
+        "lượt;-;Không tính điểm",
+    ],
 )
 def test_import_proposes_the_sentence_for_a_row_marked_not_scored(cells):
     review = imported_review(cells)
@@ -221,11 +227,17 @@ def test_import_proposes_the_sentence_for_a_row_marked_not_scored(cells):
         ";;Không tính điểm",
         "lượt;;Nộp chậm thì không tính điểm",
         "lượt;;Nộp chậm: không tính điểm",
+        "lượt;;Nếu nộp chậm, không tính điểm",
+        "lượt;-1 đến -3;Tự phát hiện, không tính điểm",
         "lượt;5;Không tính điểm",
     ],
 )
 def test_it_is_not_proposed_without_a_unit_under_a_condition_or_beside_points(cells):
     assert "proposed" not in imported_review(cells)
+
+
+def test_adding_up_an_average_is_not_proposed():
+    assert "proposed" not in imported_review("tuổi;;Không tính điểm", "Tuổi thọ trung bình")
 
 
 @pytest.mark.parametrize("sentence", [SENTENCE, 'Ask "Khách du lịch (lượt)", averaged: not scored.'])

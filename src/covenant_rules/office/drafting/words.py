@@ -75,6 +75,10 @@ PATTERNS = FrozenDict(
             r"(?:^|[\n(\[,;.–-] ?|(?:ghi chú|lưu ý): ?)không (?:tính|chấm) điểm(?: thi đua)? ?(?:$|[\n)\],;.])",
             "chỉ để theo dõi, không tính điểm",
         ),
+        # “If”, “when” or “in case”, at the start of a sentence.
+        "condition": Pattern(r"(?:^|[\n(;.] ?)(?:nếu|khi|trường hợp)\b", "nếu nộp chậm"),
+        # “Average”, of a mean life span, but also of a pupil's grade.
+        "average": Pattern(r"trung bình|bình quân", "tuổi thọ trung bình"),
         # Some units are left out: “not assessed for communes”.
         "not_for_all": Pattern(
             r"\b(?:không|chỉ) (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)? (?:đối với|với|cho) "
