@@ -116,3 +116,30 @@ def test_a_row_marked_not_scored_is_signed_without_a_command(database, typed):
     assert "Hỏi “" not in signed
     assert not Snapshot.of(bloc.round).rules.bloc.warnings
     assert "Dòng 3" not in head.get("setup").text
+
+
+TRAINING = "Đào tạo nghề;;50;"
+JOBS = "Giải quyết việc làm;;50;"
+WOMEN = "Trong đó nữ;người;;Không tính điểm"
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "kept"),
+    [
+        ([TRAINING, WOMEN, JOBS, WOMEN], [TRAINING, WOMEN, JOBS, WOMEN, "Ghi chép;;5;"], ["4"]),
+        ([TRAINING, WOMEN, JOBS, WOMEN], ["Ghi chép;;5;", TRAINING, WOMEN, JOBS, WOMEN], ["5"]),
+        ([TRAINING, WOMEN, JOBS, WOMEN], [JOBS, WOMEN, TRAINING, WOMEN], []),
+        ([TRAINING, JOBS, WOMEN], [TRAINING, WOMEN, JOBS, WOMEN], []),
+    ],
+    ids=["in place", "renumbered", "swapped", "inserted"],
+)
+def test_an_upload_does_not_hand_it_to_a_namesake(database, before, after, kept):
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table_with_units(*before))
+    head.change("setup/units", {"names": "Xã A"})
+    head.change(f"setup/criteria/{len(before)}", {"wording": "Hỏi “Trong đó nữ (người)”, cộng lại: không tính điểm"})
+
+    head.change("setup/upload", {"covenant": table_with_units(*after)})
+
+    unscored = [criterion for criterion in Snapshot.of(bloc.round).rules.bloc.covenant.criteria if not criterion.points]
+    assert [criterion.id for criterion in unscored if any(line.measures for line in criterion.lines)] == kept
