@@ -39,3 +39,13 @@ def test_later_rows_refer_to_the_first(ids, reference):
 @pytest.mark.parametrize("part", ["2", "II"])
 def test_a_part_that_is_shown_alone_keeps_the_paragraph(part):
     assert PARAGRAPH in cr.score(bloc_of(["1", "2", "3"]))["a"].ledger.text("vi", part)
+
+
+@pytest.mark.parametrize(("excuse", "is_named"), [("trừ 0 điểm", True), ("trừ 1 điểm", False)])
+def test_a_penalty_names_its_free_levels_if_it_has_several(excuse, is_named):
+    levels = f"“Đúng hạn” trừ 0 điểm; “Có lý do” {excuse}; “Chậm” trừ 2 điểm"
+    draft = cr.import_table("TT;Nội dung;Điểm\n1;Báo cáo;10".encode()).definition()
+    words = cr.rule_in_words(cr.load(cr.apply_wording(draft, "1", f"Hỏi “Hạn nộp”: chọn một mức: {levels}.")), "1")
+
+    assert "Có lý do" in words
+    assert ("Đúng hạn" in words) == is_named
