@@ -138,3 +138,9 @@ def test_a_link_waits_until_each_of_its_periods_has_a_report(link, last_quarter,
 
     expected = {"a": 7, "b": 10} if reported >= last_quarter else {"a": None, "b": None}
     assert totals(linking(source, default=7, take="points", **link)) == expected
+
+
+@pytest.mark.parametrize("link", [{"of": "x", "period": "H1"}, {"of": "x@H1"}], ids=str)
+def test_a_period_in_other_capitals_is_no_absence(link):
+    source = reporting({"a": {"x@h1": 30}, "b": {"x@h1": 10}}, periods=HALF_YEARS)
+    assert totals(linking(source, default=7, take="figure", **link)) == {"a": 30, "b": 10}
