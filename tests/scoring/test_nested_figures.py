@@ -141,6 +141,14 @@ def test_points_agreed_for_a_period_need_no_band_in_that_period_alone():
         score(terms, {"a": figures | {"agreed:1.1@h2": 50}})
 
 
+def test_an_account_keeps_what_figures_earn_beside_points_agreed_for_each_period():
+    terms = GAP_IN["1.1"] | {"periods": [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]}
+    figures = dict.fromkeys(["whole@h1", "fine@h1", "whole@h2", "fine@h2"], 100)
+    unit = score(terms, {"a": figures | {"agreed:1.1@h1": 50, "agreed:1.1@h2": 60}})["a"]
+
+    assert [entry.points.exact for entry in unit.ledger.entries] == [100, -45]
+
+
 def test_a_figure_between_two_bands_stops_only_its_own_stage():
     rows = [{"unit": "a", "stage": "self"} | IN_GAP, {"unit": "a", "stage": "final"} | IN_BAND]
     bloc = cr.load(GAP_IN["1.1"], reports=rows)

@@ -24,7 +24,6 @@ from covenant_rules.model.terms import DEFAULT_EDITION
 from covenant_rules.rules.ready import Ready
 from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
-from covenant_rules.scoring.participation import has_row_for
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.subtotals import criteria_of, subtotals
 from covenant_rules.scoring.whole import OVERALL, Step, build_whole_formula
@@ -252,8 +251,8 @@ def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
     }
     for criterion in evidence.covenant.criteria:
         # Stated points replace its lines, which may have no value at all, as for a figure between two bands.
-        for period in scored:
-            if has_row_for(evidence.participation.stated, criterion.id, period):
+        if criterion.id in evidence.participation.stated:
+            for period in scored:
                 silent.update(id_at_period(line.id, period) for line in criterion.lines)
         # In these periods, the criterion's content is exempt or has stated points.
         for period in evidence.participation.overridden_by_content.get(criterion.id, ()):
