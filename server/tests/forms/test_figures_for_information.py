@@ -143,3 +143,20 @@ def test_an_upload_does_not_hand_it_to_a_namesake(database, before, after, kept)
 
     unscored = [criterion for criterion in Snapshot.of(bloc.round).rules.bloc.covenant.criteria if not criterion.points]
     assert [criterion.id for criterion in unscored if any(line.measures for line in criterion.lines)] == kept
+
+
+def test_namesakes_are_told_apart_where_two_parts_have_the_same_rows(database):
+    def two_parts(*rows):
+        numbered = [f"{number};{row}" for number, row in enumerate(rows, 1)]
+        lines = ["TT;Nội dung;ĐVT;Điểm;Cách chấm", "I;Nông thôn;;100;", *numbered, "II;Đô thị;;100;", *numbered]
+        return upload("bang.csv", "\n".join(lines))
+
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=two_parts(TRAINING, WOMEN, JOBS, WOMEN))
+    head.change("setup/units", {"names": "Xã A"})
+    head.change("setup/criteria/I.2", {"wording": "Hỏi “Trong đó nữ (người)”, cộng lại: không tính điểm"})
+    assert len(measures(bloc)) == 5
+
+    head.change("setup/upload", {"covenant": two_parts(JOBS, WOMEN, TRAINING, WOMEN)})
+
+    assert len(measures(bloc)) == 4
