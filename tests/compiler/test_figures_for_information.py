@@ -228,6 +228,7 @@ def test_import_proposes_the_sentence_for_a_row_marked_not_scored(cells):
         "lượt;;Nộp chậm thì không tính điểm",
         "lượt;;Nộp chậm: không tính điểm",
         "lượt;;Nếu nộp chậm, không tính điểm",
+        "lượt;;- Nếu chậm, không tính điểm",
         "lượt;-1 đến -3;Tự phát hiện, không tính điểm",
         "lượt;5;Không tính điểm",
     ],

@@ -76,7 +76,7 @@ PATTERNS = FrozenDict(
             "chỉ để theo dõi, không tính điểm",
         ),
         # “If”, “when” or “in case”, at the start of a sentence.
-        "condition": Pattern(r"(?:^|[\n(;.] ?)(?:nếu|khi|trường hợp)\b", "nếu nộp chậm"),
+        "condition": Pattern(r"(?:^|[\n(;.–-] ?)(?:nếu|khi|trường hợp)\b", "nếu nộp chậm"),
         # “Average”, of a mean life span, but also of a pupil's grade.
         "average": Pattern(r"trung bình|bình quân", "tuổi thọ trung bình"),
         # Some units are left out: “not assessed for communes”.
