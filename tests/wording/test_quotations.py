@@ -48,4 +48,4 @@ def test_a_penalty_names_its_free_levels_if_it_has_several(excuse, is_named):
     words = cr.rule_in_words(cr.load(cr.apply_wording(draft, "1", f"Hỏi “Hạn nộp”: chọn một mức: {levels}.")), "1")
 
     assert "Có lý do" in words
-    assert ("Đúng hạn" in words) == is_named
+    assert ("Đúng hạn: không trừ điểm" in words) == is_named
