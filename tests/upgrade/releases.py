@@ -30,6 +30,7 @@ RELEASES = {
     "4cbe925c": 15,
     "62f60299": 16,
     "406e1a5a": 17,
+    "2b927030": 18,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
