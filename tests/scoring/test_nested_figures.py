@@ -155,3 +155,39 @@ def test_a_figure_between_two_bands_stops_only_its_own_stage():
     assert totals(cr.score(bloc)) == {"a": 100}
     with pytest.raises(cr.CovenantError, match=r"E330.*`a`"):
         cr.score(bloc, stage="self")
+
+
+HALVES = {"periods": [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]}
+BELOW_GAP = {"whole": 95, "fine": 70}
+IN_GAP_ALL_YEAR = {f"{name}@{half}": value for name, value in IN_GAP.items() for half in ("h1", "h2")}
+GAP_IN_BLOCS_MEAN = covenant(criterion(source={"bloc": "mean", "of": "band"}), measures=GAP_IN["band"]["measures"])
+
+
+@pytest.mark.parametrize(
+    ("terms", "figures", "total"),
+    [
+        (GAP_IN["1.1"], BELOW_GAP, 0),
+        (GAP_IN["band"], BELOW_GAP, 0),
+        (GAP_IN_BLOCS_MEAN, BELOW_GAP, 0),
+        (GAP_IN["1.1"], IN_GAP | {"agreed:1.1": 50}, 50),
+        (GAP_IN["1.1"] | HALVES, IN_GAP_ALL_YEAR | {"agreed:1.1@h1": 50, "fine@h2": 70}, 25),
+        (GAP_IN["1.1"] | HALVES, IN_GAP_ALL_YEAR | {"agreed:1.1@h1": 50, "agreed:1.1@h2": 60}, 55),
+    ],
+    ids=["a line", "a measure", "the bloc's mean", "agreed", "agreed for one period", "agreed for each period"],
+)
+def test_a_gap_that_the_score_avoids_takes_no_account_or_page_away(terms, figures, total):
+    standings = score(terms, {"a": figures})
+
+    assert sum(entry.points.exact for entry in standings["a"].ledger.entries) == total
+    assert standings["a"].ledger.text("en")
+    assert cr.render(standings, "html")
+
+
+def test_advice_passes_over_the_gap_of_another_criterion():
+    """The target of 89.5 would do for 1.2, but a report of it is refused for 1.1."""
+    falling = BANDS | {"with": {"table": {">= 90": 99, "<= 89": 100}}}
+    reached = {"rule": "core.banded", "with": {"table": {">= 89.5": 100, "< 89.5": 0}}, "from": {"value": "fine"}}
+    terms = covenant(criterion() | falling, criterion("1.2") | reached, measures=MIXED_DECIMALS, combine="mean")
+    account = score(terms, {"a": BELOW_GAP})["a"].ledger.text("en")
+
+    assert "rose to 90 %" in account
