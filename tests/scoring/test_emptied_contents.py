@@ -44,8 +44,8 @@ def test_a_dropped_content_takes_no_part_in_making_up_for_another(inner):
     assert totals(score(terms, {"a": EXEMPT | {"not_applicable:3": "yes"}})) == {"a": 80 * 2}
 
 
-@pytest.mark.parametrize(("treatment", "total"), [("rescale", (30 + 80) * 2), ("drop", 30 + 80)])
-def test_an_emptied_content_keeps_its_floor_as_signed_years_have_it(treatment, total):
+@pytest.mark.parametrize(("treatment", "total"), [("rescale", 80 * 2), ("drop", 30 + 80)])
+def test_an_emptied_content_keeps_its_floor_unless_it_is_made_up_for(treatment, total):
     terms = two_contents("sum", "sum", treatment)
     terms["contents"][0]["limits"] = {"floor": 30}
     assert totals(score(terms, {"a": EXEMPT, "b": {"rate": 0, "other": 80}})) == {"a": total, "b": 30 + 80}
@@ -77,3 +77,33 @@ def test_the_account_takes_the_mean_without_the_emptied_content():
 def test_no_exemption_from_the_content_itself_is_granted():
     with pytest.raises(cr.CovenantError, match="E518"):
         score(two_contents("mean", "sum", "rescale_sheet"), {"a": {"not_applicable:1": "yes", "other": 80}})
+
+
+def with_bonus_row(outer, **limits):
+    terms = two_contents("sum", outer, "rescale")
+    bonus = {"bonus": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
+    terms["contents"][0]["criteria"].append(criterion("1.2", points=0, lines=[bonus]))
+    terms["contents"][0]["limits"] = limits
+    return terms
+
+
+@pytest.mark.parametrize(("outer", "total"), [("sum", 80 * 2 + 4), ("mean", 80 + 4 / 2), ("best_of", 80)])
+def test_a_row_of_bonuses_still_counts_within_its_cap_and_stops_no_rescaling(outer, total):
+    terms = with_bonus_row(outer, bonus=4, floor=30)
+    assert totals(score(terms, {"a": EXEMPT | {"cases": 6}})) == {"a": total}
+
+
+def test_the_account_adds_the_share_of_that_bonus_to_the_mean():
+    terms = with_bonus_row("mean")
+    terms["contents"].append(content(3))
+    standings = score(terms, {"a": EXEMPT | {"cases": 6, "agreed:3": 60}})
+    assert "(80 + 60) / 2 + 6 / 3 = 72" in standings["a"].ledger.text("en")
+
+
+def test_a_floor_is_at_most_the_standard_that_rescaling_leaves():
+    terms = covenant(criterion(points=75, not_applicable="rescale_sheet"), criterion("1.2", points=25))
+    terms["contents"][0]["limits"] = {"floor": 40}
+    terms["contents"].append(content(2))
+    standings = score(terms, {"a": EXEMPT | {"rate": 0}, "b": {"rate": 0, "other": 80}})
+    assert totals(standings) == {"a": (25 + 80) * 200 / 125, "b": 40 + 80}
+    assert "at most the standard that rescaling leaves" in standings["a"].ledger.text("en")
