@@ -7,6 +7,7 @@ from typing import Annotated
 import pytest
 from attrs import evolve
 from tests.records.years import SHEET, TRIAL, UNITS, in_format_1
+from tests.scoring import years
 from tests.support.folders import write as write_bloc
 
 import covenant_rules as cr
@@ -15,6 +16,7 @@ from covenant_rules.cli import run
 from covenant_rules.records import signing
 from covenant_rules.records.record import Record, read, serialize_record
 from covenant_rules.records.sectors import restore_sectors, store_sectors
+from covenant_rules.rules.indicators import CHOICES
 
 BLOC_OF_2017 = Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration"
 BARE = cr.Registry.of()
@@ -245,3 +247,22 @@ def test_a_stored_record_of_format_2_still_opens():
     data = Path(__file__).with_name("format-2.json").read_bytes()
 
     assert cr.verify(data, registry=cr.Registry(())).standings["xa-b"].total == 32 - 1.5 + 1 + 30 + 30
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("below", CHOICES["below"])
+def test_each_ready_criterion_is_recorded_under_each_choice_for_a_miss(below):
+    """Each stands alone, since a neighbour could bring its sector's rule into the record."""
+    registry = cr.Registry.discover()
+    recorded = 0
+    for ready in registry.ready_criteria:
+        for price in ({}, {"lose": 1}):
+            used = {"id": "1.1", "points": 100, "use": ready.id, "with": {"target": 80, "below": below, **price}}
+            try:
+                bloc = cr.load(years.covenant(used), **years.parts({"a": {}}) | {"registry": registry})
+            except cr.SpecError:  # it takes other settings
+                continue
+            cr.verify(cr.record(bloc), registry=BARE)
+            recorded += 1
+            break
+    assert recorded > 50
