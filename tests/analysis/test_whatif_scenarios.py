@@ -9,6 +9,7 @@ from textwrap import dedent
 
 import pyarrow as pa
 import pytest
+from tests.scoring import years
 
 import covenant_rules as cr
 from covenant_rules.analysis.whatif import Assumption, Draws, steps, what_if
@@ -327,3 +328,23 @@ def test_an_award_above_its_standard_is_refused(tmp_path):
     assert codes(lambda: what_if(bloc, [Assumption("band", "a2/1", [-5], at=95), setting("a2/2", "each", [-1])])) == [
         "E833"
     ]
+
+
+@pytest.mark.parametrize(
+    ("written", "expected"),
+    [
+        ({"target": 80}, {0: 60, 20: 75, 50: 60, 100: 30}),
+        ({"target": 0}, {0: 60, 20: 75, 50: 60, 100: 30}),
+        ({"target": 80, "best_result": 75}, {0: 80, 50: 60}),
+        ({"target": 80, "best_rate": 300}, {50: 55}),
+        ({"target": 80, "best_rate": {"from": {"bloc": "sum", "of": "rate"}}}, {40: F("91.67")}),
+    ],
+    ids=str,
+)
+def test_an_assumed_target_holds_for_the_leader_too(written, expected):
+    """Under a target of 20, 60 earns half the points for meeting it, and 40 / 80 of the other half."""
+    rule = {"rule": "core.against_leader", "with": written, "from": {"actual": "rate"}}
+    bloc = cr.load(years.covenant(years.criterion() | rule), **years.parts({"a": {"rate": 100}, "b": {"rate": 60}}))
+    scenarios = what_if(bloc, [setting("1.1", "target", list(expected))])
+
+    assert {value: scenarios.total("b", number).exact for number, value in enumerate(expected)} == expected

@@ -16,7 +16,7 @@ from covenant_rules.compiler.covenant.figures import measure_source
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import Node, Op, symbols
+from covenant_rules.formula.tree import Node, Op, Symbol, symbols
 from covenant_rules.rules.indicators import LEADER_RULE, LEADER_SETTINGS
 from covenant_rules.text.language import Text, word
 
@@ -89,6 +89,11 @@ def _title_of(figure: Source, scope: LineScope) -> Text:
 def is_left_to_the_bloc(rule_id: str, setting: str) -> bool:
     """Say whether a covenant may leave out a setting, since the bloc gives it."""
     return rule_id == LEADER_RULE and setting in LEADER_SETTINGS
+
+
+def is_leaders_rate(node: Node) -> bool:
+    """Say whether *node* is the `best_rate` that `leader_setting` makes, and none that a file states."""
+    return isinstance(node, Symbol) and UNNAMED in node.name and node.quantity.high == HIGHEST_RATE
 
 
 def leader_setting(
