@@ -577,3 +577,25 @@ def test_raising_an_award_does_not_raise_the_class_of_the_same_id():
 
     assert given(conclusions, "tot") == ["u1", "u2"]
     assert list(conclusions.classes.values()) == ["tot", "kem", "kem"]
+
+
+def with_heir(name: str) -> str:
+    """Return a policy in which the best class stays empty, and leaves its place to the award *name*."""
+    one_place = "at_most: 1, order: rank, ties: none"
+    classes = f"""
+vetoed: none
+classes:
+  - {{id: best, title: Best, points: ">= 100", otherwise: next, quota: {{{one_place}, unused: {name}}}}}
+  - {{id: good, title: Good, points: "70 ..< 100", otherwise: next, quota: {{{one_place}, unused: lost}}}}
+  - {{id: rest, title: Rest, points: "< 70"}}
+"""
+    return awards(award(f"{one_place}, unused: lost", name=name), more=classes)
+
+
+def test_a_class_with_the_id_of_an_award_does_not_inherit_its_places():
+    same, distinct = (concluded(ranked(3), with_heir(name)) for name in ("good", "co"))
+
+    assert same.classes == {"u1": "good", "u2": "rest", "u3": "rest"}
+    assert given(same, "good") == ["u1", "u2"]
+    for unit in ranked(3):
+        assert same.why(unit, paper="account") == distinct.why(unit, paper="account")
