@@ -144,3 +144,38 @@ def test_a_link_waits_until_each_of_its_periods_has_a_report(link, last_quarter,
 def test_a_period_in_other_capitals_is_no_absence(link):
     source = reporting({"a": {"x@h1": 30}, "b": {"x@h1": 10}}, periods=HALF_YEARS)
     assert totals(linking(source, default=7, take="figure", **link)) == {"a": 30, "b": 10}
+
+
+@pytest.mark.parametrize("link", [{"of": "x@h1"}, {"of": "x", "period": "H1"}, {"of": "x@H1"}], ids=str)
+def test_a_link_to_one_period_waits_for_no_other(link):
+    source = reporting({"a": {}, "b": {"x@h1": 10}}, periods=HALF_YEARS, when_missing="not_classified")
+    assert totals(linking(source, default=7, take="figure", over="mean", **link)) == {"a": 7, "b": 10}
+
+
+ON_LEAVE = {"a": {"not_applicable:@h1": "yes", "not_applicable:@h2": "yes"}, "b": {"x@h1": 0, "x@h2": 0}}
+
+
+@pytest.mark.parametrize(
+    ("link", "expected"),
+    [
+        ({"default": 7}, 7),
+        ({"default": 7, "take": "percent"}, 7),
+        ({"default": 1, "is": ">= 50"}, 1),
+        ({"default": 7, "over": "sum"}, 0),
+        ({}, 0),
+    ],
+    ids=str,
+)
+def test_the_zero_of_a_unit_that_was_not_assessed_gives_way_to_a_default(link, expected):
+    source = reporting(ON_LEAVE, periods=HALF_YEARS)
+    assert totals(linking(source, **PART | link)) == {"a": expected, "b": 0}
+
+
+@pytest.mark.parametrize("order", ["xy", "yx"])
+def test_a_default_does_not_reach_another_link_to_the_same_part(order):
+    figures = {"x": {"from": "s", "default": 8, **PART}, "y": {"from": "s", **PART}}
+    links = {"sources": {"s": {}}, "figures": {name: figures[name] for name in order}}
+    measures = {name: {"title": name, **PERCENT} for name in order}
+    values = reporting({"a": {}}, {"from": {"value": {"mean": ["x", "y"]}}}, measures=measures) | {"reports": None}
+    source = cr.load(**reporting(ON_LEAVE, periods=HALF_YEARS))
+    assert totals(cr.load(**values, links=links, sources={"s": source})) == {"a": 4}
