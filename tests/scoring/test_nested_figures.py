@@ -191,3 +191,24 @@ def test_advice_passes_over_the_gap_of_another_criterion():
     account = score(terms, {"a": BELOW_GAP})["a"].ledger.text("en")
 
     assert "rose to 90 %" in account
+
+
+@pytest.mark.parametrize(
+    ("sources", "special", "total"),
+    [(["whole"], {}, 100), (["band"], {"agreed:1.1": 50}, 50), (["band", "band"], {"agreed:1.1": 50}, None)],
+    ids=["unused", "agreed", "used by another criterion"],
+)
+def test_a_frame_needs_a_band_only_for_a_measure_that_is_scored(sources, special, total):
+    criteria = [criterion(f"1.{number}", source) for number, source in enumerate(sources, 1)]
+    terms = covenant(*criteria, measures=GAP_IN["band"]["measures"], combine="mean")
+    frame = pl.DataFrame([{"unit": "a"} | IN_BAND, {"unit": "b", "note": "Hội nghị"} | IN_GAP | special])
+    assert cr.score(cr.load(terms).covenant, frame).table["total"].to_list() == [100, total]
+
+
+def test_agreed_points_under_a_cap_need_no_band_of_a_measure_in_a_frame():
+    award = {"award": "core.percentage", "from": {"value": "band"}}
+    bonus = {"bonus": "core.per_case", "with": {"each": 1}, "from": {"count": "ideas"}}
+    terms = covenant(criterion(lines=[award, bonus]), measures=GAP_IN["band"]["measures"] | {"ideas": COUNT})
+    terms["contents"][0]["limits"] = {"bonus": 2}
+    frame = pl.DataFrame([{"unit": "a", "ideas": 0, "agreed:1.1": 50, "note": "Hội nghị"} | IN_GAP])
+    assert cr.score(cr.load(terms).covenant, frame).table["total"].to_list() == [50]
