@@ -67,6 +67,15 @@ class OpenRanges:
         self.calculation = calculation
         self.remembered: dict[tuple[object, ...], _OpenRange] = {}
 
+    def of_results(self, known: Mapping[str, Interval]) -> list[Interval]:
+        """Return the value or range of each formula of the calculation, from the *known* variables."""
+        numbers = list(self.calculation.start)
+        for place, name in self.calculation.symbols:
+            if name in known and (exact := known[name].exact) is not None:
+                numbers[place] = exact.as_integer_ratio()
+        self.calculation.run(numbers, has_gaps=True)
+        return self.ranges_at(self.calculation.results, numbers, known)
+
     def ranges_at(
         self,
         places: Sequence[int],

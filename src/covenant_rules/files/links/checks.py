@@ -9,12 +9,11 @@ from attrs import evolve
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.files.links.extraction import DECISIONS
-from covenant_rules.files.links.history import conditions_of
 from covenant_rules.files.links.structuring import EACH_PERIOD, links_of, named_sources, own_links
 from covenant_rules.files.reports.computed_values import check_computed_values
 from covenant_rules.model.conditions import Marked
 from covenant_rules.model.links import Link, Links, Over, Take
-from covenant_rules.model.policy import Policy
+from covenant_rules.model.policy import Policy, conditions_of
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.text.language import word
 from covenant_rules.text.stages import FINAL

@@ -23,9 +23,9 @@ from covenant_rules.files.links.succession import (
     ids_with_agreeing_titles,
     pair_by_id_and_title,
 )
-from covenant_rules.model.conditions import Condition, Held, walk_condition
+from covenant_rules.model.conditions import Held
 from covenant_rules.model.links import Links
-from covenant_rules.model.policy import Policy
+from covenant_rules.model.policy import Policy, conditions_of
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import undone
 
@@ -171,14 +171,6 @@ class History:
                     own=own_id,
                     formers=", ".join(absorbed_holders),
                 )
-
-
-def conditions_of(policy: Policy) -> Iterator[Condition]:
-    """Yield every condition of *policy*, with those inside others."""
-    for rules in (policy.decisions, policy.vetoes, policy.conditions, policy.unclassified):
-        for rule in rules:
-            for condition in rule.when:
-                yield from walk_condition(condition)
 
 
 def _heirs(counterparts: Mapping[str, tuple[str, ...]], people: Pairing) -> dict[str, list[str]]:

@@ -15,11 +15,10 @@ from covenant_rules.awards.titled import TitledWording, veto_line_titles
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.links.group_names import group_names
-from covenant_rules.files.links.history import conditions_of
 from covenant_rules.files.office import Body
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import Measured
-from covenant_rules.model.policy import Below, Policy
+from covenant_rules.model.policy import Below, Policy, conditions_of
 from covenant_rules.model.terms import rounds_total
 from covenant_rules.office.docx.general_terms import day_text, general_terms, total_name
 from covenant_rules.office.docx.linked_terms import linked_terms
