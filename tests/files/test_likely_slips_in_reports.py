@@ -79,6 +79,13 @@ def test_every_route_gives_the_same_warning(sheet, table, expected, tmp_path):
     assert told(cr.score(cr.load(sheet), frame).warnings) == told(of_file)
 
 
+@pytest.mark.parametrize(("name", "expected"), [("An Binh", ["W527"]), ("An Bình", []), ("Tân Phú", [])])
+def test_a_correction_under_another_spelling_is_named(name, expected):
+    table = f"unit,stage,on_time\nAn Bình,self,95\nHòa Lợi,self,90\n{name},appraised,80"
+
+    assert codes(load(RATES | {"corrects": {"appraised": "self"}}, table).warnings) == expected
+
+
 def test_a_unit_without_a_row_is_named_only_where_all_reports_are_seen():
     units = {"covenant": "own", "units": [{"unit": name, "title": name} for name in "ab"]}
     table = b"unit,late\na,3"
