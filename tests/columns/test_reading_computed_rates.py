@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 import covenant_rules as cr
 from covenant_rules.columns import cells, tables
 from covenant_rules.columns.names import ColumnMeaning, Kind
-from covenant_rules.files.tabular.cells import plain_text
+from covenant_rules.files.tabular.cells import plain_cell
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.computed_numbers import meant_fraction
 from covenant_rules.formula.quantity import Quantity
@@ -81,7 +81,7 @@ def test_computed_figures_are_read_like_single_cells(form, floats, quantity):
     assert as_column(values, quantity) == wanted
     parse = plain_number_parser(quantity)
     for value, figure in zip(values, wanted, strict=True):
-        assert parse(plain_text(value) or "") in (None, figure)
+        assert parse(plain_cell(value) or "") in (None, figure)
 
 
 @given(NEAR_QUOTIENTS | st.sampled_from(BEYOND_TYPED))
@@ -106,7 +106,7 @@ def test_no_computed_rate_is_left_to_the_reader_of_single_cells(monkeypatch, for
     monkeypatch.setattr(cells, "_parse_cell", None)
 
     assert as_column(values, UNDECLARED) == wanted
-    assert list(map(plain_number_parser(UNDECLARED), map(plain_text, values))) == wanted
+    assert list(map(plain_number_parser(UNDECLARED), map(plain_cell, values))) == wanted
 
 
 def test_computed_rates_show_the_decimal_mark_of_their_table_in_few_shapes(monkeypatch):

@@ -3,14 +3,16 @@
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
+from itertools import product
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from covenant_rules.files.tabular.cells import plain_text
+from covenant_rules.files.tabular.cells import plain_cell
+from covenant_rules.files.tabular.grid import CellNumber
 from covenant_rules.files.tabular.special_answers import row_holds
-from covenant_rules.files.tabular.values import parse_value, plain_number_parser
+from covenant_rules.files.tabular.values import parse_value, plain_number_parser, reading_warning
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
 
@@ -88,12 +90,46 @@ def test_the_quick_parser_agrees_with_the_whole_one(text, quantity):
 def test_the_quick_parser_agrees_on_what_a_database_gives(quantity):
     decimals = [Decimal(text) for text in ("0", "1", "1.0", "95.50", "1.500", "1E+2", "-0", "NaN")]
     for value in [True, False, "True", "False", *decimals]:
-        assert plain_number_parser(quantity)(plain_text(value)) in (None, read(value, quantity))
+        assert plain_number_parser(quantity)(plain_cell(value)) in (None, read(value, quantity))
+
+
+LEVELS = Quantity("level", names=("1.1", "1.10", "1", "Loại 1"))
+HALVES = Quantity("points", 0, 10, decimals=1, step=Fraction(1, 2))
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize("title", ["Thu", "Thu (triệu đồng)"])
+@pytest.mark.parametrize(
+    "quantity",
+    [COUNT, PERCENT, MONEY, AMOUNT, FINE, DATE, LEVELS, HALVES, Quantity("yes_no"), Quantity("percent", decimals=None)],
+)
+def test_a_spreadsheets_number_that_is_read_quickly_is_read_alike_and_needs_no_warning(quantity, title):
+    parse = plain_number_parser(quantity)
+    digits = ("0", "1", "1.1", "2.5", "1.125", "66.66", "66.6666666666667", "100.5", "1500", "46086", "-3")
+    formats = product((False, True), (None, 0, 1, 2), ("", "tỷ", "₫", "người"), ("", "Loại"))
+    for shown, (percent, places, unit, label) in product(digits, formats):
+        cell = CellNumber(shown, percent, places, unit, label)
+        if (number := parse(plain_cell(cell))) is not None:
+            assert number == read(cell, quantity, title=title), repr(cell)
+            assert reading_warning(cell, quantity, title) is None, repr(cell)
+
+
+@pytest.mark.parametrize(
+    ("cell", "quantity", "expected"),
+    [
+        (CellNumber("950", places=0), COUNT, 950),
+        (CellNumber("95.5", percent=True, places=1), PERCENT, Fraction(191, 2)),
+        (CellNumber("0"), Quantity("yes_no"), 0),
+        (CellNumber("1.1", places=2), LEVELS, 1),
+    ],
+)
+def test_the_usual_numbers_of_a_spreadsheet_are_plain(cell, quantity, expected):
+    assert plain_number_parser(quantity)(plain_cell(cell)) == expected
 
 
 def test_decimals_and_booleans_of_a_database_are_plain():
-    assert plain_number_parser(PERCENT)(plain_text(Decimal("95.50"))) == Fraction(191, 2)
-    assert plain_number_parser(Quantity("yes_no"))(plain_text(value=False)) == 0
+    assert plain_number_parser(PERCENT)(plain_cell(Decimal("95.50"))) == Fraction(191, 2)
+    assert plain_number_parser(Quantity("yes_no"))(plain_cell(value=False)) == 0
 
 
 @pytest.mark.parametrize(

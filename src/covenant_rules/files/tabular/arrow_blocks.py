@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from typing import Any
 
-from covenant_rules.files.tabular.cells import plain_text
+from covenant_rules.files.tabular.cells import plain_cell
 from covenant_rules.files.tabular.csv_blocks import Block, IrregularError
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.formula.quantity import DIGITS_PER_GROUP
@@ -75,9 +75,9 @@ def _text(value: object) -> str:
     """
     if value is None or isinstance(value, str):
         return value or ""
-    text = f"{value:f}" if isinstance(value, Decimal) else plain_text(value)
+    text = f"{value:f}" if isinstance(value, Decimal) else plain_cell(value)
     # A date or a huge number, say, has no such text, so the table is left to the ordinary reader.
-    if text is None:
+    if not isinstance(text, str):
         raise IrregularError
     whole, _, decimals = text.partition(".")
     if not isinstance(value, Decimal) and len(decimals) != DIGITS_PER_GROUP:
