@@ -9,6 +9,7 @@ import pytest
 from attrs import evolve
 from tests.columns.communes import COVENANT, load
 from tests.columns.frames import expected, got, same
+from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, percentage
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
@@ -150,3 +151,26 @@ def test_a_feature_of_the_strategy_leaves_columns_only_where_the_manual_says(fea
         assert slow_rows["folded"] <= len(incomplete), seed
         in_columns += 1
     assert in_columns
+
+
+def late_reports():
+    declining = {"award": "core.declining", "with": {"each": 2}, "from": {"count": "late"}}
+    return cr.load(
+        covenant([criterion(10, declining), criterion(10, percentage("rate"))], {"late": COUNT, "rate": SHARE})
+    )
+
+
+def test_a_column_that_is_wrong_in_every_row_is_tried_only_in_its_first_rows(slow_rows):
+    scores = cr.score(late_reports(), pl.DataFrame([row | {"late": "2%"} for row in rates()]))
+
+    assert [(cell.unit, cell.value) for cell in scores.bad] == [(unit["unit"], "2%") for unit in UNITS]
+    assert slow_rows["by unit"] <= 200
+
+
+def test_a_unit_behind_many_wrong_rows_is_still_saved():
+    rows = [row | {"late": "2%", "bloc": f"Cụm {number % 3}"} for number, row in enumerate(rates())]
+    rows += [{"unit": "last", "bloc": "Cụm 1", "late": "1"}, {"unit": "last", "rate": "50"}]
+
+    scores = cr.score(late_reports(), pl.DataFrame(rows))
+
+    assert scores.table.filter(unit="last")["total"].to_list() == [10 - 2 + 5]
