@@ -248,6 +248,12 @@ def test_too_many_rules_are_refused_at_the_table():
     assert caught.value.diagnostics[0].span.file == "a.csv"
 
 
+def test_too_many_cells_are_named_as_cells(monkeypatch):
+    monkeypatch.setattr("covenant_rules.office.drafting.draft.MAX_CELLS", 20)
+    with pytest.raises(cr.CovenantError, match=r"(?s)E116.*more than 20 cells.*copy only the scoring table"):
+        draft(as_csv(table(HEAD + PLAIN)))
+
+
 def test_a_wrong_sum_is_named_once_and_in_decimals():
     result = draft(as_csv(table(HEAD + "1|Kinh tế|1,5 / 1.1|Thu thuế|1,25 / 1.2|Giải ngân|1 / 2|Y tế|1 / |Tổng|2,5")))
     (question,) = (question for row in result.rows for question in row.questions)

@@ -73,12 +73,12 @@ def test_automatic_numbers_are_counted():
     assert [row[0] for row in grid.values.values()] == ["I.1", "a)", "b)", "-", "I.2", "II.", "II.1", "IX.", "X."]
 
 
-def test_a_cell_wider_than_word_allows_is_damage():
-    with pytest.raises(ReportError, match="E901"):
+def test_a_cell_wider_than_word_allows_names_the_limit():
+    with pytest.raises(ReportError, match=r"(?s)E901.*more than 1000 columns.*copy only the scoring table"):
         read_document(document(table(cell("a", '<gridSpan val="999999999999"/>'))), "a.docx")
 
 
 @pytest.mark.slow
 def test_endless_markup_is_refused_before_it_is_unpacked():
-    with pytest.raises(ReportError, match="E903"):
+    with pytest.raises(ReportError, match=r"E903.*the file is too large"):
         read_document(document(" " * 60_000_000), "a.docx")
