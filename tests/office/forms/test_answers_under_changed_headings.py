@@ -8,6 +8,7 @@ from tests.office.forms.carrying import carried, fill
 from tests.support.office import COVENANT
 
 import covenant_rules as cr
+from covenant_rules import model as m
 
 pytestmark = pytest.mark.slow
 
@@ -87,3 +88,47 @@ def test_the_answer_of_a_deleted_criterion_is_named_as_left_behind(tmp_path, cap
     assert report.values == {"a": 1}
     assert f"{CIVIL} / Quá hạn: Số vụ” = 4" in told
     assert "is now" not in told
+
+
+def write_imported(folder, rows):
+    """Write the year of a scoring table, and return its measures in their order."""
+    table = "\n".join(["TT;Nội dung;Điểm chuẩn", *rows]).encode()
+    bloc = cr.load(cr.import_table(table).definition(), registrations=[m.Registration("a", "Xã An Bình")])
+    for name in ("covenant.yaml", "registrations.yaml"):
+        (folder / name).write_text(bloc.texts[name], "utf-8")
+    return [name for line in bloc.covenant.lines for name in line.measures]
+
+
+def test_answers_stay_under_a_heading_that_takes_a_criterions_number(tmp_path, capsys):
+    farming = [";Kinh tế;40", ".1;Cây lúa;20", ".1.1;Diện tích;20", ".2;Thủy sản;20", ".2.1;Diện tích;20"]
+    others = [";Xã hội;40", ".1;Báo cáo;20", ".2;Dự họp;20"]
+
+    def write_parts(*parts):
+        return write_imported(tmp_path, [f"{number}{row}" for number, part in enumerate(parts, 1) for row in part])
+
+    fill(tmp_path, dict(zip(write_parts(farming, others), (11, 13, 18, 19), strict=True)))
+    measures = write_parts(others, farming)
+    report, told = carried(tmp_path, capsys)
+    assert [report.values.get(name) for name in measures] == [18, 19, 11, 13]
+    assert "W94" not in told
+
+
+@pytest.mark.parametrize(
+    ("titles", "is_named"),
+    [
+        (["Dạy nghề", "Nữ", "Việc làm", "Nữ", "Dự họp"], True),
+        (["Dạy nghề", "Nữ", "Xuất khẩu lao động", "Nữ", "Dự họp"], True),
+        (["Việc làm", "Nữ", "Dạy nghề", "Nữ", "Báo cáo", "Dự họp"], False),
+    ],
+    ids=["exchanged", "moved up", "in order"],
+)
+def test_an_answer_is_named_if_its_row_may_have_changed_places_with_a_namesake(tmp_path, capsys, titles, is_named):
+    def write_rows(titles):
+        return write_imported(tmp_path, [f"{number};{title};20" for number, title in enumerate(titles, 1)])
+
+    _, women, training, _, _ = write_rows(["Việc làm", "Nữ", "Dạy nghề", "Nữ", "Dự họp"])
+    fill(tmp_path, {women: 6, training: 17})
+    write_rows(titles)
+    report, told = carried(tmp_path, capsys)
+    assert report.values[women] == 6
+    assert told.count("may belong") == told.count("= 6 may belong to another row") == is_named

@@ -7,6 +7,7 @@ With the other forms the head edits the rules of a year. For those, start at `dr
 - A criterion: `criteria.py`, with `usual_rules.py`, `rule_numbers.py` and `standard_points.py`.
 - Targets: `assigned_target.py` for one, `shared_rule.py` for many at once, `slot_rule.py` for the rule's fields.
 - Files: `uploads.py`, then `open_rows.py`. `kept_criteria.py` and `kept_contents.py` keep what a table cannot state.
+  `reordered_rows.py` names the rows whose figures an upload may exchange.
 - Units: `units.py`, `pasted_names.py`, `mergers.py` and `staff.py`.
 - Decisions: `ranking.py`, `classes.py`, `awards.py`, `award_conditions.py`, `personal_awards.py` and `elections.py`.
 - Other years and blocs: `new_link.py`, `links.py` and `member_blocs.py`.

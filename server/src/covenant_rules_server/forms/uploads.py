@@ -19,6 +19,7 @@ from covenant_rules_server.forms.drafts import DraftForm, outline
 from covenant_rules_server.forms.kept_contents import keep_content_settings
 from covenant_rules_server.forms.kept_criteria import Kept, keep_criteria
 from covenant_rules_server.forms.open_rows import NEW_WORDS
+from covenant_rules_server.forms.reordered_rows import namesake_notices
 from covenant_rules_server.forms.target_groups import rescale_bonuses, reworded_targets
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.kept_targets import with_targets_kept
@@ -137,8 +138,12 @@ class UploadForm(TableFields, DraftForm):
         covenant = self.draft.rules.definition("covenant")
         parts, open_rows = self.read_parts({key: covenant[key] for key in KEPT_KEYS if key in covenant})
         is_scoring_table = isinstance(parts.get("covenant"), dict)  # YAML and workbooks give texts
-        if is_scoring_table:
-            return self._with_table(parts, open_rows)
+        edited = self._with_table(parts, open_rows) if is_scoring_table else self._with_files(parts, open_rows)
+        self.notices += namesake_notices(edited)
+        return edited
+
+    def _with_files(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
+        """Return the draft with the *parts* that came as YAML files or in a workbook."""
         edited = self.with_parts(**parts)
         self.warnings += self.cell_warnings(edited.rules)
         if "registrations" in parts:  # the file replaces the units, but must not wipe targets that it does not state

@@ -286,6 +286,27 @@ def pair_reworded_rows(old: Outline, new: Outline, paired: Mapping[str, str]) ->
     return _with_special_rows(pairs, old)
 
 
+def reordered_namesakes(old: Outline, new: Outline, pairs: Mapping[str, str]) -> set[str]:
+    """Return the old nodes that share a title under a heading whose rows have changed their order.
+
+    Only their keys pair them. If "Jobs" and "Training" change places, each with a row "Of whom women" after it,
+    those two rows get each other's answers.
+    """
+    keys_by_heading = defaultdict(list)
+    for key, parents in old.parents.items():
+        if key in pairs:
+            keys_by_heading[tuple(parents)].append(key)
+    new_position = {key: position for position, key in enumerate(new.texts)}
+    namesakes: set[str] = set()
+    for keys in keys_by_heading.values():
+        positions = [new_position[pairs[key]] for key in keys]
+        if positions != sorted(positions):
+            titles = {key: name_key(old.title(key)) for key in keys}
+            counts = Counter(titles.values())
+            namesakes.update(key for key, title in titles.items() if counts[title] > 1)
+    return namesakes
+
+
 def _is_reworded(key: str, old: Outline, new: Outline) -> bool:
     """Say whether the row *key* means the same on both forms, though its title or its criterion's has changed."""
     before = old.titles(key)  # of its criterion, if it has one, and its own
