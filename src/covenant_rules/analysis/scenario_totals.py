@@ -31,6 +31,8 @@ from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
 from covenant_rules.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules.scoring.cards import score_units
+from covenant_rules.scoring.division import division_of, divisions_among
+from covenant_rules.scoring.entered_points import divided_nodes
 from covenant_rules.scoring.evaluation import Formulas, values_of
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard, Status
@@ -235,11 +237,21 @@ class ScenarioTotals:
         targets = self._targets.get(evidence.registration.unit, {})
         stated = frozenset(evidence.report.stated)
         varying_inputs = frozenset(self._varying_inputs(evidence.registration))
-        roots_key = (id(evidence.covenant), stated, tuple(targets.items()))
+        # Entered points are divided anew in each scenario: by a formula, or else by that scenario's evidence.
+        settled = []
+        shared = evidence.shared_covenant
+        for division in divisions_among(shared, stated, divided_nodes(shared)):
+            if division.settled(evidence.known_for(division)):
+                settled.append(division.key)
+            elif any(_rests_on(symbol.name, varying_inputs) for symbol in division.symbols):
+                varying_inputs |= {division.key}
+        roots_key = (id(evidence.covenant), stated, tuple(targets.items()), *settled)
         split_key = (*roots_key, varying_inputs)
         if split_key not in self._splits:
             if roots_key not in self._roots:
-                self._roots[roots_key] = self._build_roots(evidence.covenant, stated, targets)
+                self._roots[roots_key] = self._build_roots(
+                    evidence.covenant, stated, targets, settled
+                )
             roots = self._roots[roots_key]
             names = (symbol.name for symbol in tree.symbols(*roots))
             changing = frozenset(name for name in names if _rests_on(name, varying_inputs))
@@ -247,26 +259,35 @@ class ScenarioTotals:
         return self._splits[split_key]
 
     def _build_roots(
-        self, covenant: Covenant, stated: frozenset[str], targets: Mapping[Key, int]
+        self,
+        covenant: Covenant,
+        stated: frozenset[str],
+        targets: Mapping[Key, int],
+        settled: Sequence[str],
     ) -> tuple[Node, ...]:
         """Return the formulas of the unrounded total, the printed one, the one that ranks compare, and tie-breakers.
 
         Assumed numbers are symbols in them. *targets* has, for each assumed target of a unit, its assumption's index.
+        *settled* has the keys of the entered points under which no figure is missing.
         """
         assumed = dict(self._symbols)  # those of the covenant; the unit's targets are added
         for (line, setting), index in targets.items():
             # The key only says which number is meant, so it needs no values.
             target = Assumption(Assumed.TARGET, line, values=(), name=setting)
             assumed[target] = symbol_of(index, self._assumptions[index])
-        formula = build_whole_formula(
-            symbolic(covenant, assumed), stated, factors(covenant, self._symbols)
-        )
+        with_symbols = symbolic(covenant, assumed)
+        formula = build_whole_formula(with_symbols, stated, factors(covenant, self._symbols))
         # Ranks compare the printed total or the unrounded one, perhaps rounded to decimals of their own.
         ranking = covenant.ranking
         compared = formula.total if ranking.rounded else formula.overall.points
         if ranking.decimals is not None:
             compared = tree.rounded(compared, ranking.decimals, covenant.rounding.mode)
-        return (formula.overall.points, formula.total, compared, *formula.ties)
+        roots = (formula.overall.points, formula.total, compared, *formula.ties)
+        for key in settled:  # a content comes before the criteria that its formulas rest on
+            division = division_of(with_symbols, stated, key)
+            amounts = division.formulas(division.entered)
+            roots = tuple(tree.substitute(root, amounts) for root in roots)
+        return roots
 
     def _varying_inputs(self, registration: Registration) -> Iterator[str]:
         """Yield what may differ between scenarios for one unit, as parts of the names of symbols.
