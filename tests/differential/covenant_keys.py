@@ -39,7 +39,7 @@ def results(covenant, registrations, reports):
     units = score(covenant, registrations, reports)
     if any(unit.errors for unit in units):
         return "refused"
-    return [(unit.total, unit.rank, unit.pending, unit.vetoed) if unit.is_classified else None for unit in units]
+    return [(unit.total, unit.rank, unit.pending, bool(unit.vetoes)) if unit.is_classified else None for unit in units]
 
 
 def first_year(seed):

@@ -11,14 +11,13 @@ from __future__ import annotations
 import sys
 from collections import defaultdict
 
-from tests.differential.caps import FAR, both_combined
 from tests.differential.figures import Figures
 from tests.differential.reported import Report, final_values
-from tests.differential.rule_formulas import RULES, number, rounded, within
+from tests.differential.rule_formulas import RULES, rounded, within
 from tests.differential.shorthands import written_out
 from tests.differential.standings import Unit, assign_ranks
 
-__all__ = ["FAR", "RULES", "both_combined", "number", "rounded", "score", "within"]
+__all__ = ["RULES", "rounded", "score", "within"]
 
 
 def score(covenant, registrations, reports):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from copy import copy
 from fractions import Fraction
 
 from tests.differential.caps import FAR, both_combined, combined, earned, limited
@@ -17,15 +18,28 @@ def weight(part):
 
 
 class Scorecard:
-    """`got` has the points, bonus and penalty of each part by its id, where "" is the whole covenant."""
+    """`got` has the points, bonus and penalty of each part by its id, where "" is the whole covenant.
+
+    Under `line`, it also has the points of each line that counts.
+    """
 
     def __init__(self, figures):
         self.figures, self.report, self.sheet = figures, figures.report, figures.report.sheet
-        self.pending = self.unclassified = self.vetoed = False
-        self.got, self.errors = {}, set()
+        self.pending = self.unclassified = self.has_hidden_gaps = False
+        self.got, self.errors, self.vetoes = {}, set(), set()
         self.noted("", self.whole(), "")
 
     def line(self, line, standard, is_met):
+        """Note the points of a line or group, and return them."""
+        points = self.line_points(line, standard, is_met)
+        if "veto" in line:
+            if points > 0:
+                self.vetoes.add(line["id"])
+        elif not members(line):
+            self.got["line", line["id"]] = points
+        return points
+
+    def line_points(self, line, standard, is_met):
         """Return the points of a line or group: its rule, its cap, its rounding. *is_met* tests an `only_if`."""
         if not self.report.in_force(line) or self.report.special("waiver:" + line["id"]):
             return ZERO
@@ -78,7 +92,6 @@ class Scorecard:
             same = [line for line in node["lines"] if effect(line) == kind and self.report.in_force(line)]
             parts = [(earned(self.line(line, standard, is_met)), weight(line)) for line in same]
             sums[kind] = combined(node.get("combine", "sum") if kind == "award" else "sum", parts)[0]
-        self.vetoed |= sums["veto"] > 0
         return limited(earned(sums["award"], sums["bonus"], sums["penalty"]), node)
 
     def exemption(self, node):
@@ -105,6 +118,14 @@ class Scorecard:
             return self.full(node) if exemption == "full" else ZERO
         return None
 
+    def by_figures(self, node):
+        """Score a part whose points are stated. Its vetoes still strike, but the total waits for none of its figures."""
+        behind = copy(self)
+        behind.got, behind.errors, behind.pending = {}, set(), False
+        numbers = behind.content(node) if "criteria" in node else behind.criterion(node)
+        self.has_hidden_gaps |= behind.pending or behind.has_hidden_gaps
+        return numbers
+
     def scored_parts(self, nodes, score, stage):
         """Return the numbers and weight of each content or criterion that is not left out."""
         parts = []
@@ -112,6 +133,8 @@ class Scorecard:
             if (given := self.given(node)) is None:
                 numbers = self.noted(node["id"], score(node), stage)
             else:
+                if self.report.stated(node):
+                    self.by_figures(node)
                 numbers = self.noted(node["id"], earned(given), "")
             leaves_the_mean = self.is_made_up_for(node) and self.sheet.get("combine", "sum") != "sum"
             if self.exemption(node) not in LEFT_OUT and not leaves_the_mean:

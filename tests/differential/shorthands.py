@@ -167,7 +167,7 @@ def indicator_lines(criterion, measures):
         **only(indicator, ["work"]),
     }
     rule = "core.against_leader" if against == "leader" else RULE_FOR_A_MISS[settings.get("below", "nothing")]
-    award = shared | {"id": criterion["id"], "award": rule, "points": points}
+    award = shared | {"award": rule, "points": points}
     if "each" not in settings:
         return [award]
 
@@ -181,7 +181,6 @@ def indicator_lines(criterion, measures):
         "steps_of": settings.get("steps_of", "part"),
     }
     bonus = shared | {
-        "id": criterion["id"] + "/bonus",
         "bonus": "core.exceed_relative" if is_relative else "core.exceed_points",
         "with": shared["with"] | steps,
         "only_if": "full",

@@ -7,7 +7,7 @@ from fractions import Fraction
 from operator import mul
 
 from tests.differential.caps import combined, earned
-from tests.differential.rule_formulas import rounded
+from tests.differential.rule_formulas import Level, rounded
 from tests.differential.scorecards import Flawless, Scorecard, weight
 from tests.differential.shorthands import criteria_of
 
@@ -34,7 +34,7 @@ class Unit:
         self.cards = [Scorecard(figures) for figures in periods if figures.report.is_assessed]
         self.pending = any(card.pending for card in self.cards)
         self.errors = {code for card in self.cards for code in card.errors}
-        self.vetoed = any(card.vetoed for card in self.cards)
+        self.vetoes = {name for card in self.cards for name in card.vetoes}
         self.is_classified = bool(self.cards) and not any(card.unclassified for card in self.cards)
         self.got = over_periods(self.cards)
         self.total, how = self.got["points", ""], self.sheet["rounding"]
@@ -69,6 +69,7 @@ class Unit:
 
     def figure_of_the_year(self, name):
         figures = [card.figures.limited(name, self.tie_gaps) for card in self.cards]
+        figures = [figure.place if isinstance(figure, Level) else figure for figure in figures]
         weights = [weight(card.report.period) for card in self.cards]
         return sum(map(mul, figures, weights)) / sum(weights)
 

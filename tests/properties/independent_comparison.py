@@ -37,16 +37,20 @@ def _card_differences(unit, card):
     pairs = {}
     for (kind, name), value in unit.got.items():
         is_in_every_period = all((kind, name) in period.got for period in unit.cards)
-        if is_in_every_period:
+        if not is_in_every_period:
+            continue
+        if kind == "line":
+            pairs[f"line {name}"] = value, card.lines[name]
+        else:
             pairs[f"{kind} {name}"] = value, getattr(card.score(name) if name else card, kind)
     pairs["total"] = unit.total, card.total
     for name, (ours, theirs) in pairs.items():
         if not (theirs.contains(ours) if unit.pending else ours == theirs.low == theirs.high):
             yield f"{name}: {ours} but {theirs}"
-    if unit.pending or card.stated:  # the scorer does not look for vetoes under stated points
+    if unit.pending or any(period.has_hidden_gaps for period in unit.cards):
         return
-    if unit.vetoed != bool(card.vetoes):
-        yield f"veto: {unit.vetoed} but {card.vetoes}"
+    if unit.vetoes != set(card.vetoes):
+        yield f"vetoes: {sorted(unit.vetoes)} but {card.vetoes}"
     if card.status == cr.Status.PENDING:
         yield "status: nothing is awaited, but it is pending"
 
