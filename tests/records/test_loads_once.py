@@ -4,7 +4,7 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.records import replay
+from covenant_rules.records import texts
 
 YEAR = "specs/nghe-an/du-thao/2025"
 
@@ -12,7 +12,7 @@ YEAR = "specs/nghe-an/du-thao/2025"
 def test_a_loaded_folder_is_recorded_as_a_copy_of_it_is(monkeypatch):
     bloc = cr.load(YEAR)
     reloaded = cr.record(evolve(bloc))
-    monkeypatch.setattr(replay, "load_texts", None)
+    monkeypatch.setattr(texts, "load_texts", None)
 
     assert cr.record(bloc) == reloaded
 

@@ -2,9 +2,6 @@
 
 A record holds the text of every part that was read, so it is replayed offline by the ordinary loader,
 with the formulas, measures and profiles that it holds. Nothing is written on the way.
-
-A bloc's *texts* are the files that it was loaded from, by name. A program may have changed the bloc since, or kept it
-from an earlier release.
 """
 
 from __future__ import annotations
@@ -16,16 +13,11 @@ from typing import TypeAlias
 
 from attrs import evolve, frozen
 
-from covenant_rules.compat.corrections import corrections_since
-from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc, is_as_loaded
 from covenant_rules.files.loader import GivenSource
-from covenant_rules.files.year_files import COVENANT, REPORTS
-from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.records import signing
 from covenant_rules.records.chain import read_record
 from covenant_rules.records.installed import package_of, versions_of
-from covenant_rules.records.likeness import is_alike
 from covenant_rules.records.record import (
     Json,
     Record,
@@ -36,21 +28,20 @@ from covenant_rules.records.record import (
     require_readable,
     serialize_record,
 )
-from covenant_rules.records.reproduction import load_texts, reproduce
+from covenant_rules.records.reproduction import reproduce
 from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
-from covenant_rules.records.sources import store_extracts
+from covenant_rules.records.texts import faithful_texts
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic
-from covenant_rules.text.semantics import SEMANTICS, undoing
+from covenant_rules.text.semantics import SEMANTICS
 from covenant_rules.version import engine
 
 SECTOR_NOT_GIVEN = "E739"
-NO_FAITHFUL_TEXTS = "E717"
 Kept: TypeAlias = bytes | memoryview | Mapping[str, Json]  # a record, or what JSON gives of it
 
 
@@ -131,7 +122,7 @@ def make_record(
         texts: dict[str, Json] = dict(bloc.texts)
         reloaded = bloc
     else:
-        texts, reloaded = _faithful_texts(bloc, registry, stage)
+        texts, reloaded = faithful_texts(bloc, registry, stage)
     # The results come from what the texts load to, since that is all a later verification will have.
     needed = needed_registry(reloaded, registry)
     standings = score(reloaded, stage=stage)
@@ -155,76 +146,6 @@ def make_record(
     return decision
 
 
-def _faithful_texts(
-    bloc: Bloc, registry: Registry, stage: str | None
-) -> tuple[dict[str, Json], Bloc]:
-    """Return texts that load to *bloc*, and the bloc that they load to.
-
-    The first of three cases that fits is taken. The texts serve as they are. Or the reports came from another source
-    or a program, and are written as a long CSV. Or an earlier release loaded the bloc, and its results are unchanged.
-
-    Raises:
-        RecordError: no text says what the bloc holds.
-    """
-    texts: dict[str, Json] = dict(bloc.texts)
-    if bloc.links.extracts:  # what it took from other years
-        texts["sources"] = store_extracts(bloc.links.extracts)
-    # The covenant has no text that could be recorded.
-    if COVENANT not in texts:
-        raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
-    needed = needed_registry(bloc, registry)  # only the rules and criteria that the bloc uses
-    # First case: the texts still load to this bloc.
-    if REPORTS in texts or not bloc.reports:
-        reloaded = _load_alike(bloc, texts, needed)
-        if reloaded is not None:
-            return texts, reloaded
-
-    # Second case: they do once the bloc's present reports are written out.
-    texts[REPORTS] = reports_csv(bloc)
-    reloaded = _load_alike(bloc, texts, needed)
-    if reloaded is not None:
-        return texts, reloaded
-
-    # Third case: an earlier release loaded them otherwise. They are loaded with the whole registry, since today they
-    # may name rules that the bloc does not apply.
-    reloaded = load_texts(texts, registry)
-    registries = (needed, _needed_with_todays_titles(bloc, reloaded, registry))
-    if any(_is_of_an_earlier_release(bloc, texts, sectors) for sectors in registries):
-        kept_results = results_of(score(bloc, stage=stage))
-        if kept_results == results_of(score(reloaded, stage=stage)):
-            return texts, reloaded
-    raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
-
-
-def _needed_with_todays_titles(kept: Bloc, reloaded: Bloc, registry: Registry) -> Registry:
-    """Return the sectors that *kept* needs, but with the ready criteria of today's loading in place of its own.
-
-    A plugin may have retitled a slot of a profile since. The profile then finds its indicator only among today's.
-    """
-    covenant = evolve(kept.covenant, ready=reloaded.covenant.ready)
-    return needed_registry(evolve(kept, covenant=covenant), registry)
-
-
-def _load_alike(bloc: Bloc, texts: dict[str, Json], registry: Registry) -> Bloc | None:
-    """Return what *texts* load to, if that is like *bloc*."""
-    try:
-        reloaded = load_texts(texts, registry)
-    except SpecError:
-        return None
-    return reloaded if is_alike(bloc, reloaded) else None
-
-
-def _is_of_an_earlier_release(kept: Bloc, texts: dict[str, Json], registry: Registry) -> bool:
-    """Say whether *kept*, such as a pickle, is what *texts* loaded to before some corrections."""
-    for semantics in reversed(range(1, SEMANTICS)):
-        later = [correction.name for correction in corrections_since(semantics)]
-        with undoing(later):
-            former = with_former_profiles(registry, applied_rules(kept))
-            if _load_alike(kept, texts, former) is not None:
-                return True
-    return False
-
-
 @frozen
 class Verification(AddedFields):
     """The result of `verify`: a record that was recomputed with the same results.
@@ -236,6 +157,7 @@ class Verification(AddedFields):
         recorded_with, recomputed_with: the versions of the engine and of the plugins, then and now.
         corrections: the names of later corrections by which the same files give another result today. Then
             *standings* and its `to_dict()` are as they were decided, while `conclude` follows today's rules.
+            Those that change what was taken from one of the given sources are named too.
         warnings: what each of these corrections changed, and what could not be compared with an installed plugin.
     """
 

@@ -15,23 +15,21 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
 from covenant_rules.compat.former_profiles import with_former_profiles
-from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import GivenSource, inspect_files
-from covenant_rules.files.year_files import AWARDS, COVENANT, LINKS, REGISTRATIONS, REPORTS, Files
+from covenant_rules.files.loader import GivenSource
 from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
 from covenant_rules.records.misread_rules import as_released
-from covenant_rules.records.record import INPUTS, Difference, Json, Record, cut, first_difference
+from covenant_rules.records.record import Difference, Json, Record, cut, first_difference
 from covenant_rules.records.results import comparable, results_of
 from covenant_rules.records.sectors import MALFORMED, applied_rules, restore_sectors
-from covenant_rules.records.sources import compare_sources, restore_extracts
+from covenant_rules.records.source_comparison import CORRECTED, compare_sources, errors_among
+from covenant_rules.records.texts import load_texts
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.scoring._shortcuts.plain_units import REPLAY_WITH_SHORTCUT
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import SEMANTICS, undoing
 
@@ -40,7 +38,6 @@ OTHER_RULES = "E714"
 RESULT_DIFFERS = "E715"
 MALFORMED_SECTORS = "E730"
 WRONG_FINGERPRINT = "E731"
-CORRECTED = "W730"
 LATER_SEMANTICS = "W734"
 DIFFERS_TODAY = "W735"
 REFUSED_TODAY = "W736"
@@ -70,7 +67,19 @@ class Reproduction:
     @property
     def errors(self) -> list[Diagnostic]:
         """The diagnostics by which the record does not verify."""
-        return [problem for problem in self.diagnostics if problem.severity is Severity.ERROR]
+        return errors_among(self.diagnostics)
+
+    def with_notes_on_sources(self, notes: Iterable[Diagnostic]) -> Reproduction:
+        """Return it with what came of comparing its sources. A correction of several years is named once."""
+        diagnostics = list(self.diagnostics)
+        corrections = list(self.corrections)
+        for note in notes:
+            if note.code != CORRECTED:
+                diagnostics.append(note)
+            elif note.values["name"].en not in corrections:
+                diagnostics.append(note)
+                corrections.append(note.values["name"].en)
+        return evolve(self, diagnostics=tuple(diagnostics), corrections=tuple(corrections))
 
 
 @frozen(repr=False)
@@ -102,25 +111,6 @@ class _Attempt:
         return self.standings is not None and self.difference is None
 
 
-def load_texts(texts: Mapping[str, Json], registry: Registry, prefix: str = "") -> Bloc:
-    """Load the texts of a record by the ordinary loader; diagnostics put *prefix* before their names.
-
-    Raises:
-        SpecError: with every error of the texts.
-    """
-    parts = {name: Given(prefix + name, texts[name].encode()) for name in INPUTS if name in texts}
-    files = Files(
-        covenant=parts[COVENANT],
-        registrations=parts.get(REGISTRATIONS),
-        reports=parts.get(REPORTS),
-        awards=parts.get(AWARDS),
-        links=parts.get(LINKS),
-        sources=restore_extracts(texts["sources"]) if "sources" in texts else {},
-    )
-    # The advice on how the covenant is drafted changes no result, so it is skipped.
-    return inspect_files(files, registry, wants_advice=False).require_bloc()
-
-
 def reproduce(
     record: Record, installed: Registry, file: str, sources: Mapping[str, GivenSource] | None = None
 ) -> Reproduction:
@@ -134,7 +124,7 @@ def reproduce(
         return reproduction
     semantics = claimed_semantics(record)[0]
     differences = compare_sources(reproduction.standings.bloc, sources or {}, installed, semantics)
-    reproduction = evolve(reproduction, diagnostics=(*reproduction.diagnostics, *differences))
+    reproduction = reproduction.with_notes_on_sources(differences)
     if not misread:
         return reproduction
     replay = _Replay(record, rules_of_today, {}, file, *versions_of(record, rules_of_today))

@@ -1,0 +1,146 @@
+"""Whether a year is the source that a record drew on: as it is scored today, or as the record's release did."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from attrs import evolve
+
+from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.links import Extract
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
+from covenant_rules.compiler.structuring import structure
+from covenant_rules.files.links.checks import UNKNOWN_SOURCE
+from covenant_rules.files.links.structuring import register_links_hooks
+from covenant_rules.files.loader import GivenSource, source_finder
+from covenant_rules.files.year_files import LINKS, Files
+from covenant_rules.model.links import Links
+from covenant_rules.records.record import cut
+from covenant_rules.records.texts import faithful_texts, load_texts
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    Severity,
+    diagnostic,
+    unknown_name_diagnostic,
+)
+from covenant_rules.text.semantics import undoing
+
+OTHER_SOURCE = "E474"
+OTHER_RESULTS = "E475"
+NOT_COMPARED = "W453"
+CORRECTED = "W730"
+
+
+def compare_sources(
+    bloc: Bloc, sources: Mapping[str, GivenSource], registry: Registry, semantics: int
+) -> Iterator[Diagnostic]:
+    """Yield the differences between a recomputed year's extracts and *sources*, and a warning for each not given."""
+    recorded = bloc.links.extracts
+    for name in sorted(sources.keys() - recorded.keys()):
+        yield unknown_name_diagnostic(UNKNOWN_SOURCE, None, source=name, sources=recorded)
+    for name, expected in recorded.items():
+        if name in sources:
+            yield from compare_source(bloc, name, sources[name], registry, semantics)
+        else:
+            yield diagnostic(NOT_COMPARED, source=name, hash=cut(expected.hash))
+
+
+def compare_source(
+    bloc: Bloc, name: str, source: GivenSource, registry: Registry, semantics: int
+) -> list[Diagnostic]:
+    """Return the errors by which *source* is not the one that *bloc* drew on under *name*.
+
+    A source is the same, too, if it gives the recorded results under the *semantics* of the record. Then there
+    is no error, but a warning for each correction that has changed them.
+    """
+    errors = list(_differences(bloc, name, source, registry))
+    corrections = corrections_since(semantics)
+    if not (errors and corrections):
+        return errors
+
+    def errors_before(undone: list[Correction]) -> list[Diagnostic]:
+        names = [correction.name for correction in undone]
+        earlier = _as_before(names, source, registry)
+        with undoing(names):
+            return list(_differences(bloc, name, earlier, registry))
+
+    return errors_before(corrections) or [
+        diagnostic(CORRECTED, name=correction.name, description=correction.description)
+        for correction in decisive_corrections(corrections, lambda some: not errors_before(some))
+    ]
+
+
+def errors_among(notes: Iterable[Diagnostic]) -> list[Diagnostic]:
+    """Return *notes* without the warnings."""
+    return [note for note in notes if note.severity is Severity.ERROR]
+
+
+def _as_before(corrections: list[str], source: GivenSource, registry: Registry) -> GivenSource:
+    """Return a bloc or standings made anew without *corrections*, which loading and scoring have built in.
+
+    A path or a record stays as it is. So does whatever a program has changed, so that the change is still found.
+    """
+    bloc = source.bloc if isinstance(source, Standings) else source
+    if not isinstance(bloc, Bloc):
+        return source
+    stage = source.stage if isinstance(source, Standings) else None
+    # A source with a `key` is a signed record, whose results no correction changes.
+    written = bloc.links.shape.sources if bloc.links.shape else {}
+    unsigned = [name for name in written if name in bloc.sources and not written[name].key]
+    linked = {name: _as_before(corrections, bloc.sources[name], registry) for name in unsigned}
+    try:
+        if isinstance(source, Standings) and source != score(bloc, stage=stage):
+            return source
+        texts, _ = faithful_texts(bloc, registry, stage)
+        with undoing(corrections):
+            earlier = load_texts(texts, registry, sources=linked)
+            return score(earlier, stage=stage) if isinstance(source, Standings) else earlier
+    except CovenantError:
+        return source
+
+
+def _differences(
+    bloc: Bloc, name: str, source: GivenSource, registry: Registry
+) -> Iterator[Diagnostic]:
+    """Yield an error if *source* is not the year from which *bloc* took results under *name*.
+
+    The record keeps an extract of those results. So the same extract is taken from *source* once more, by the links
+    that the record holds, and the two are compared.
+    """
+    document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS, limit=MAX_UNIT_VALUES)
+    problems = Problems(document.places, [])
+    links = structure(document, Links, problems, register_links_hooks)
+    assert links is not None  # the year was loaded from it
+    # No folder is searched: the finder knows only this source, and reads it at the recorded stage.
+    finder = source_finder(Files(covenant=None, sources={name: source}), registry)
+    expected = bloc.links.extracts[name]
+    finder = evolve(finder, recorded_stage=expected.stage)
+    actual, _ = finder.extract(links, name, problems, with_vetoes=True)
+    if actual is not None:
+        # The year may have been loaded without its awards, so who is barred from them is not compared.
+        if bloc.awards is None:
+            actual = evolve(actual, barred=expected.barred)
+        # The first linked records lack these two lists of units.
+        if not (expected.idle or expected.unranked):
+            actual = evolve(actual, idle=(), unranked={})
+        if actual.hash != expected.hash:  # the source has other inputs
+            yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
+        elif _results(actual) != _results(expected):
+            yield diagnostic(OTHER_RESULTS, source=name)
+    yield from errors_among(problems.diagnostics)
+
+
+def _results(extract: Extract) -> object:
+    """Return what is compared of an extract: its results without our wording, which a later release may change."""
+    values = {key: column.values for key, column in extract.columns.items()}
+    units = (extract.units, extract.idle, set(extract.unranked))
+    history = {evolve(award, origin="") for award in extract.history}
+    barred = {unit: bar.value for unit, bar in extract.barred.items()}
+    titles = (extract.title, extract.awards, extract.people)
+    return (titles, extract.edition, extract.year, units, values, history, barred)

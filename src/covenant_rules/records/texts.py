@@ -1,0 +1,127 @@
+"""The texts that say what a bloc holds, and the bloc that they load to.
+
+A bloc's *texts* are the files that it was loaded from, by name. A program may have changed the bloc since, or kept it
+from an earlier release.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from attrs import evolve
+
+from covenant_rules.compat.corrections import corrections_since
+from covenant_rules.compat.former_profiles import with_former_profiles
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiler.documents.in_memory import Given
+from covenant_rules.files.loader import GivenSource, inspect_files
+from covenant_rules.files.year_files import AWARDS, COVENANT, LINKS, REGISTRATIONS, REPORTS, Files
+from covenant_rules.output.data.reports_csv import reports_csv
+from covenant_rules.records.likeness import is_alike
+from covenant_rules.records.record import INPUTS, Json, RecordError
+from covenant_rules.records.results import results_of
+from covenant_rules.records.sectors import applied_rules, needed_registry
+from covenant_rules.records.sources import restore_extracts, store_extracts
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.score import score
+from covenant_rules.text.diagnostics import SpecError, diagnostic
+from covenant_rules.text.semantics import SEMANTICS, undoing
+
+NO_FAITHFUL_TEXTS = "E717"
+
+
+def load_texts(
+    texts: Mapping[str, Json],
+    registry: Registry,
+    prefix: str = "",
+    sources: Mapping[str, GivenSource] | None = None,
+) -> Bloc:
+    """Load the texts of a record by the ordinary loader; diagnostics put *prefix* before their names.
+
+    From *sources* it takes results anew, and from any other linked year those that the texts hold.
+
+    Raises:
+        SpecError: with every error of the texts.
+    """
+    parts = {name: Given(prefix + name, texts[name].encode()) for name in INPUTS if name in texts}
+    extracts = restore_extracts(texts["sources"]) if "sources" in texts else {}
+    files = Files(
+        covenant=parts[COVENANT],
+        registrations=parts.get(REGISTRATIONS),
+        reports=parts.get(REPORTS),
+        awards=parts.get(AWARDS),
+        links=parts.get(LINKS),
+        sources={**extracts, **(sources or {})},
+    )
+    # The advice on how the covenant is drafted changes no result, so it is skipped.
+    return inspect_files(files, registry, wants_advice=False).require_bloc()
+
+
+def faithful_texts(
+    bloc: Bloc, registry: Registry, stage: str | None
+) -> tuple[dict[str, Json], Bloc]:
+    """Return texts that load to *bloc*, and the bloc that they load to.
+
+    The first of three cases that fits is taken. The texts serve as they are. Or the reports came from another source
+    or a program, and are written as a long CSV. Or an earlier release loaded the bloc, and its results are unchanged.
+
+    Raises:
+        RecordError: no text says what the bloc holds.
+    """
+    texts: dict[str, Json] = dict(bloc.texts)
+    if bloc.links.extracts:  # what it took from other years
+        texts["sources"] = store_extracts(bloc.links.extracts)
+    # The covenant has no text that could be recorded.
+    if COVENANT not in texts:
+        raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
+    needed = needed_registry(bloc, registry)  # only the rules and criteria that the bloc uses
+    # First case: the texts still load to this bloc.
+    if REPORTS in texts or not bloc.reports:
+        reloaded = _load_alike(bloc, texts, needed)
+        if reloaded is not None:
+            return texts, reloaded
+
+    # Second case: they do once the bloc's present reports are written out.
+    texts[REPORTS] = reports_csv(bloc)
+    reloaded = _load_alike(bloc, texts, needed)
+    if reloaded is not None:
+        return texts, reloaded
+
+    # Third case: an earlier release loaded them otherwise. They are loaded with the whole registry, since today they
+    # may name rules that the bloc does not apply.
+    reloaded = load_texts(texts, registry)
+    registries = (needed, _needed_with_todays_titles(bloc, reloaded, registry))
+    if any(_is_of_an_earlier_release(bloc, texts, sectors) for sectors in registries):
+        kept_results = results_of(score(bloc, stage=stage))
+        if kept_results == results_of(score(reloaded, stage=stage)):
+            return texts, reloaded
+    raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
+
+
+def _needed_with_todays_titles(kept: Bloc, reloaded: Bloc, registry: Registry) -> Registry:
+    """Return the sectors that *kept* needs, but with the ready criteria of today's loading in place of its own.
+
+    A plugin may have retitled a slot of a profile since. The profile then finds its indicator only among today's.
+    """
+    covenant = evolve(kept.covenant, ready=reloaded.covenant.ready)
+    return needed_registry(evolve(kept, covenant=covenant), registry)
+
+
+def _load_alike(bloc: Bloc, texts: dict[str, Json], registry: Registry) -> Bloc | None:
+    """Return what *texts* load to, if that is like *bloc*."""
+    try:
+        reloaded = load_texts(texts, registry)
+    except SpecError:
+        return None
+    return reloaded if is_alike(bloc, reloaded) else None
+
+
+def _is_of_an_earlier_release(kept: Bloc, texts: dict[str, Json], registry: Registry) -> bool:
+    """Say whether *kept*, such as a pickle, is what *texts* loaded to before some corrections."""
+    for semantics in reversed(range(1, SEMANTICS)):
+        later = [correction.name for correction in corrections_since(semantics)]
+        with undoing(later):
+            former = with_former_profiles(registry, applied_rules(kept))
+            if _load_alike(kept, texts, former) is not None:
+                return True
+    return False
