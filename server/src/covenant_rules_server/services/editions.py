@@ -40,6 +40,7 @@ from covenant_rules_server.state.keys import RETIRED, period_of
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.rules import Rules, rules_in
 from covenant_rules_server.state.snapshots import Snapshot, last_id
+from covenant_rules_server.state.sources import check_awards
 from covenant_rules_server.state.target_values import left_behind, with_targets_moved
 from covenant_rules_server.state.targets import asks_for_targets
 
@@ -136,6 +137,7 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
     *renames* are the head's answers on which new unit or row each old one has become. The targets that units have
     registered first follow these answers, so the review holds an adjusted draft.
     """
+    check_awards(draft.rules)
     in_force = Snapshot.of(year.final_round()).rules
     # If "Revenue" moved from 1.2 to 1.3 but the draft still has the units' targets under 1.2, they move too.
     if renames.keys:
@@ -161,6 +163,8 @@ def _entered_facts_to_keep(year: Year, old: Rules, new: Rules, renames: Renames)
     def new_id(unit: str) -> str | None:
         return None if unit in removed_units else renames.unit(unit)
 
+    if old.award_errors:  # its facts may name units by title, and only loaded awards turn those into ids
+        old = evolve(old, bloc=evolve(old.bloc, awards=new.bloc.awards))
     old_written = rename_units(old.facts(), new_id)
     new_written = rename_units(new.facts(), str)  # this renames nothing, but gives both the same spelling
     kept = {}

@@ -68,7 +68,7 @@ def _check_ready(now: Snapshot, seen: Version) -> None:
     """Refuse to publish targets, a round in which some unit is not settled, or one that has changed since *seen*."""
     if now.round.kind == Round.Kind.TARGETS:
         raise RefusedError(_("Chỉ tiêu có hiệu lực ngay khi được phê duyệt, không cần công bố."))
-    check_sources(now.rules)
+    check_sources(now.rules_with_facts)
     progress = progress_of_all(now)
     if not progress or not all(unit.is_settled for unit in progress.values()):
         raise RefusedError(_("Chưa công bố được: mọi đơn vị phải được phê duyệt, và không còn gì phải xem lại."))

@@ -11,6 +11,7 @@ import covenant_rules as cr
 from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
+from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Member, Publication, Round, Sheet, Year
 from covenant_rules_server.state.permissions import Access
@@ -130,10 +131,10 @@ def _outdated(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
 
 
 def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
-    """Return a notice for each source that does not verify. The reason may hold points, so only the head gets it."""
+    """Return a notice for refused awards and each failed source. A reason may hold points, so only the head gets it."""
     notice = _("Hồ sơ kết quả “{}” không kiểm chứng được. Kết quả từ đó chưa được tính, nên năm này chưa công bố được.")
     remedy = _("Hãy công bố lại năm ấy rồi chọn bản mới ở “Kết quả lấy từ nơi khác”, hoặc thôi lấy kết quả ấy.")
-    lines = []
+    lines = award_failures(rules, for_head=for_head)
     for record in rules.failed.values():
         line = notice.format(spoken(record.label))
         if for_head:
@@ -142,9 +143,25 @@ def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
     return lines
 
 
+def award_failures(rules: Rules, *, for_head: bool = False) -> list[str]:
+    """Return the notice that the stored awards are refused, if they are; the head gets the errors too."""
+    if not rules.award_errors:
+        return []
+    notice = _("Phiên bản này không nhận quy định khen thưởng đã lưu, nên năm này chưa xét thưởng và công bố được.")
+    remedy = _("Trưởng khối sửa phần ấy ở “Thiết lập”, mục “Toàn văn (YAML)”.")
+    errors = explain(rules.award_errors, located=True).splitlines() if for_head else []
+    return [f"{notice} {remedy}", *errors]
+
+
+def check_awards(rules: Rules) -> None:
+    """Refuse an act that would take refused awards for none, and so lose them or their ballots."""
+    if rules.award_errors:
+        raise RefusedError(*award_failures(rules))
+
+
 def check_sources(rules: Rules) -> None:
-    """Refuse to give out results while a source does not verify."""
-    if rules.failed:
+    """Refuse to give out results while a source does not verify, or the awards are refused."""
+    if rules.failed or rules.award_errors:
         raise RefusedError("\n".join(failures(rules)))
 
 

@@ -16,6 +16,7 @@ from covenant_rules_server.state.facts import TABLES, idle_sections
 from covenant_rules_server.state.overlaps import BALLOTS
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import check_awards
 from covenant_rules_server.state.warnings import of_outcome
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_office, posted, seen_version
@@ -24,6 +25,7 @@ from covenant_rules_server.views.guards import Request, actor, for_office, poste
 @for_office
 def votes(request: Request) -> HttpResponse:
     """Show or save the counted ballots. If saving is refused, the page keeps what was typed."""
+    check_awards(Snapshot.of(request.round).rules_with_facts)
     sent = None
     if request.method == "POST":
         seen = seen_version(request)
@@ -43,6 +45,7 @@ def votes(request: Request) -> HttpResponse:
 @for_office
 def facts(request: Request) -> HttpResponse:
     """Show one section of the facts, and add or remove a row."""
+    check_awards(Snapshot.of(request.round).rules_with_facts)
     name = request.GET.get("section", "violations")
     if name not in TABLES:
         raise Http404

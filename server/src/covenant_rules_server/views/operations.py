@@ -68,7 +68,7 @@ def _failures_of_all_years() -> Iterator[str]:
     linked = Sheet.objects.exclude(links="").values("year")
     for year in Year.objects.filter(pk__in=linked):
         with suppress(cr.CovenantError):  # the backups must open even where a year does not
-            for failure in failures(Snapshot.of(year.final_round()).rules, for_head=True):
+            for failure in failures(Snapshot.of(year.final_round()).rules_with_facts, for_head=True):
                 yield f"{year.title} · {year.edition}: {failure}"
 
 

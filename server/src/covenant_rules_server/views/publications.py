@@ -47,7 +47,7 @@ FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
 def preview(request: Request) -> HttpResponse:
     """Show the page that would be published now."""
     snapshot = Snapshot.of(request.round)
-    check_sources(snapshot.rules)
+    check_sources(snapshot.rules_with_facts)
     return HttpResponse(cr.render(results.standings(snapshot), "html"))
 
 

@@ -20,13 +20,14 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.assigned_target import proposed_target
-from covenant_rules_server.forms.drafts import OUTDATED, DraftForm, RenamesForm, outline
+from covenant_rules_server.forms.drafts import OUTDATED, DraftForm, RenamesForm, TextsForm, outline
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.open_rows import is_row_of, open_rows
 from covenant_rules_server.forms.shared_rule import SharedRuleForm
 from covenant_rules_server.forms.staff import counts_staff
 from covenant_rules_server.forms.target_groups import reworded_targets
+from covenant_rules_server.forms.uploads import UploadForm
 from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
@@ -40,7 +41,7 @@ from covenant_rules_server.state.renames import doubts
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import failures, linkable_publications, newer_publications
+from covenant_rules_server.state.sources import award_failures, failures, linkable_publications, newer_publications
 from covenant_rules_server.views.errors import error_response, shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
@@ -57,10 +58,11 @@ def setup(request: Request) -> HttpResponse:
     nodes = [node for node, _siblings in outline(draft.rules.definition("covenant")["contents"])]
     # Whether a result that the year takes from elsewhere has been published again.
     has_newer = draft.rules.sources and newer_publications(year, draft.rules, linkable_publications(request.user, year))
+    rules_with_facts = draft.rules if draft.proposal else Snapshot.of(request.round).rules_with_facts
     context = {
         "draft": draft,
         "bloc": bloc,
-        "failures": failures(draft.rules, for_head=True),
+        "failures": failures(rules_with_facts, for_head=True),
         "has_newer": has_newer,
         "total": sum(content.points for content in bloc.covenant.contents),
         # Each with the ids of its criteria, for the links to their pages.
@@ -79,7 +81,11 @@ def setup(request: Request) -> HttpResponse:
 def edit(request: Request, form_class: Callable[..., DraftForm], **arguments: object) -> HttpResponse:
     """Show or save one of the forms that edit the draft. *arguments* go to the form, such as a criterion's `name`."""
     year = request.round.year
-    form = form_class(posted(request), request.FILES or None, editions.draft_of(year), **arguments)
+    draft = editions.draft_of(year)
+    if draft.rules.award_errors and form_class not in (TextsForm, UploadForm):  # only these can replace the awards
+        messages.error(request, "\n".join(award_failures(draft.rules, for_head=True)))
+        return redirect("edit_texts", request.round.pk)
+    form = form_class(posted(request), request.FILES or None, draft, **arguments)
     # The draft was edited since the page was opened. Its fields may belong to other rows now, so it is not shown again.
     if form.has_error(NON_FIELD_ERRORS, OUTDATED):
         return error_response(request, HTTPStatus.OK, str(form.non_field_errors()[0]), back=request.get_full_path())

@@ -1,0 +1,141 @@
+"""Awards that an earlier release stored and that are refused now lock nobody out, and fixing them loses nothing."""
+
+from contextlib import contextmanager
+
+import pytest
+from covenant_rules.text.semantics import undoing
+
+from covenant_rules_server.models import Publication, Sheet, Votes
+from covenant_rules_server.state.caching import clear_caches
+
+from ..addresses import address, routes
+from ..meeting import facts_of
+from ..people import UNITS, Bloc, edit
+from ..slot_years import set_rule, year_with_slots
+
+pytestmark = pytest.mark.slow
+
+NOTICE = "không nhận quy định khen thưởng"
+CIRCLE = "percent: 25, of: award co, rounding: down, at_least: 2"
+FIXED = "at_most: 2"
+CLASSES = f"""
+classes:
+  - {{id: tot, title: Tốt, points: ">= 50", otherwise: next, quota: {{{CIRCLE}, order: rank, ties: none, unused: lost}}}}
+  - {{id: kha, title: Khá, points: "< 50"}}
+"""
+
+
+@contextmanager
+def earlier_release():
+    with undoing(["quota-waits-for-its-places", "every-exception-counts"]):
+        yield
+    clear_caches()
+
+
+def stored_year(folder):
+    """Return an approved year. Xã A has the flag only by the 7 of 9 votes that were entered over the written 4."""
+    edit(folder / "awards.yaml", "\nawards:", f"{CLASSES}awards:")
+    edit(folder / "awards.yaml", "{rank: 1}", "{rank: 1}, {class: [tot, kha]}")
+    edit(folder / "awards.yaml", "xa-a: 4", "Xã A: 4")
+    with earlier_release():
+        bloc = Bloc.from_folder(folder)
+        head = bloc.enter("@head")
+        head.submit("votes", {"xa-a:suy-ton": "7"})
+        head.approve(*UNITS)
+    return bloc, head
+
+
+def fix(head, old=CIRCLE, new=FIXED):
+    _, fields = head.get("setup/texts").form()
+    head.change("setup/texts", {"awards": fields["awards"].replace(old, new)})
+
+
+def assert_nothing_is_lost(bloc, head):
+    assert [bloc.total(unit) for unit in UNITS] == [95, 90, 45]
+    assert bloc.statuses() == ["approved"] * 3
+    assert facts_of(bloc)["ballots"]["suy-ton"]["votes"] == {"xa-a": "7"}
+    assert NOTICE not in head.get().text
+    assert "Xã A 95,00 Tốt Cờ thi đua" in head.publish().text
+
+
+def assert_no_result_is_given(bloc, head):
+    paths = [route.partition(">/")[2] for _, route in routes() if route.startswith("/rounds/")]
+    pages = {path: head.get(address(path, unit="xa-a", name="co", number=0)) for path in paths}
+    refused = {path for path, page in pages.items() if page.status == 409}
+    assert refused == {"preview", "export", "papers", "votes", "facts"}
+    assert all(NOTICE in pages[path].text for path in ("", "setup", *refused))
+    head.publish()
+    head.post("next-year")
+    assert not Publication.objects.exists()
+    assert not bloc.year.successors.exists()
+
+
+def test_the_head_fixes_them_in_the_browser(database, folder):
+    bloc, head = stored_year(folder)
+
+    assert_no_result_is_given(bloc, head)
+    assert head.get("setup/classes").url.endswith("setup/texts")
+    assert "vòng tròn" in head.get("setup").text
+    assert "vòng tròn" not in bloc.enter("xa-a").get().text
+    fix(head)
+    assert_nothing_is_lost(bloc, head)
+
+
+def test_the_server_starts_with_the_fixed_folder(database, folder):
+    _, head = stored_year(folder)
+    edit(folder / "awards.yaml", CIRCLE, FIXED)
+
+    assert_nothing_is_lost(Bloc.from_folder(folder), head)
+
+
+def test_a_waiting_proposal_is_applied_only_once_it_is_fixed(database, folder):
+    bloc, head = stored_year(folder)
+    with earlier_release():
+        _, fields = head.get("setup/texts").form()
+        review = head.submit("setup/texts", {"registrations": fields["registrations"] + "# đã soát"})
+
+    assert NOTICE in head.submit(review).text
+    assert Sheet.objects.count() == 1
+    fix(head)
+    assert Sheet.objects.last().registrations.endswith("# đã soát")
+    assert_nothing_is_lost(bloc, head)
+
+
+def test_a_superior_whose_points_follow_a_class_stays_approved(database, folder):
+    links = "sources: {duoi: {path: ., match: {xa-a: xa-b}}}\nfigures: {plan: {from: duoi, take: class, of: kha}}"
+    (folder / "links.yaml").write_text(links, "utf-8")
+    (folder / "reports.csv").write_text("unit,rate,trees,plan\nxa-a,90,1500,\nxa-b,0,1,yes\nxa-c,0,1,no", "utf-8")
+    bloc, head = stored_year(folder)
+
+    assert NOTICE in head.get().text
+    fix(head)
+    assert bloc.total("xa-a") == 90 / 2 + 40 + 10
+    assert bloc.statuses() == ["approved"] * 3
+
+
+def test_awards_may_be_refused_only_beside_the_entered_facts(database, folder):
+    bloc, head = stored_year(folder)
+    fix(head, new=f"{FIXED}, exception: {{percent: 100}}")
+    granted = {"exceptions": [{"quota": "tot", "percent": "100", "authority": "UBND", "because": "QĐ 1"}]}
+    Votes.objects.update(facts=Votes.objects.last().facts | granted)
+    clear_caches()
+
+    assert_no_result_is_given(bloc, head)
+    fix(head, FIXED, f"{FIXED}, of: ranked, rounding: down")
+    assert_nothing_is_lost(bloc, head)
+
+
+def test_units_hand_in_targets_which_are_approved_after_the_fix(database):
+    head, clerk, _ = year_with_slots()
+    set_rule(head)
+    flag = "awards: [{id: co, title: Cờ, when: [{class: [tot, kha]}], quota: {at_most: none}}]"
+    with earlier_release():
+        head.change("setup/texts", {"awards": f"covenant: thu\ncompare: rounded{CLASSES}{flag}"})
+
+    typed = {"slot:2.1:use": "police.fewer_offences", "slot:2.1:target": "5"}
+    assert "Đã nộp phiếu" in clerk.fill("a", typed, then="hand-in").text
+    head.approve("a")
+    assert "fewer_offences" not in Sheet.objects.last().registrations
+    fix(head)
+    head.approve("a")
+    assert "fewer_offences" in Sheet.objects.last().registrations
