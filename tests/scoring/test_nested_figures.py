@@ -195,8 +195,13 @@ def test_advice_passes_over_the_gap_of_another_criterion():
 
 @pytest.mark.parametrize(
     ("sources", "special", "total"),
-    [(["whole"], {}, 100), (["band"], {"agreed:1.1": 50}, 50), (["band", "band"], {"agreed:1.1": 50}, None)],
-    ids=["unused", "agreed", "used by another criterion"],
+    [
+        (["whole"], {}, 100),
+        (["band"], {"agreed:1.1": 50}, 50),
+        (["band"], {"agreed:1": 50}, 50),
+        (["band", "band"], {"agreed:1.1": 50}, None),
+    ],
+    ids=["unused", "agreed", "agreed content", "used by another criterion"],
 )
 def test_a_frame_needs_a_band_only_for_a_measure_that_is_scored(sources, special, total):
     criteria = [criterion(f"1.{number}", source) for number, source in enumerate(sources, 1)]
