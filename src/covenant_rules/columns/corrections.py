@@ -12,7 +12,7 @@ from typing import NamedTuple
 import numpy as np
 import polars as pl
 
-from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import Finding
 from covenant_rules.columns.names import OF_THE_YEAR, ColumnMeaning, Kind, NotPlainError
 from covenant_rules.columns.sources import ROW
@@ -60,25 +60,53 @@ def laid_over(earlier: StageCells, corrections: StageCells, rows: pl.DataFrame) 
 def kept_decisions(
     earlier: StageCells, corrections: StageCells, in_force: StageCells, rows: pl.DataFrame
 ) -> dict[int, list[str]]:
-    """Return for each corrected unit the special rows that stay *in_force*, as a warning lists them."""
-    is_corrected = np.any([cells.positions < len(rows) for cells in _reported(corrections)], axis=0)
+    """Return for each corrected unit the special rows that stay *in_force*, as a warning lists them.
+
+    | earlier `waiver:1/1` | the unit's correction | listed                           |
+    |----------------------|-----------------------|----------------------------------|
+    | UBND                 | only a figure         | `waiver:1/1`                     |
+    | UBND                 | the waiver is “Hủy”   | `waiver:1/1` (“UBND” → “Hủy”)    |
+    | UBND                 | the waiver is “no”    | nothing, since it is withdrawn   |
+    | UBND                 | none                  | nothing, since nothing changed   |
+    """
+    nowhere = len(rows)
+    is_corrected = np.any([cells.positions < nowhere for cells in _reported(corrections)], axis=0)
     decisions = [cells for cells in earlier.values() if cells.meaning.kind in DECISIONS]
     decisions.sort(key=lambda cells: DECISIONS.index(cells.meaning.kind))
     kept = defaultdict(list)
-    for meaning, column, positions in decisions:
-        is_kept = (positions < len(rows)) & (positions == in_force[meaning.name].positions)
-        units = np.flatnonzero(is_kept & is_corrected)
-        cells = rows[column].gather(positions[units])
-        holds = {cell: _holds(meaning.kind, cell) for cell in cells.unique()}
-        for unit, cell in zip(units.tolist(), cells, strict=True):
-            if holds.get(cell):
-                kept[unit].append(f"`{meaning.heading}`")
-    # Who types `Hủy` (cancel) means to withdraw a waiver, but it stays, with that word as its authority.
-    for name in (cells.meaning.name for cells in decisions if cells.meaning.kind is Kind.WAIVER):
-        for unit, old, new in _changes(name, earlier, corrections, rows):
-            if _holds(Kind.WAIVER, old) and _holds(Kind.WAIVER, new):
-                kept[unit].append(f"`{name}` (“{old}” → “{new}”)")
+    for decision in decisions:
+        for unit in _units_that_inherit(decision, in_force, is_corrected, rows):
+            kept[unit].append(f"`{decision.meaning.heading}`")
+    for unit, change in _reworded_waivers(earlier, corrections, rows):
+        kept[unit].append(change)
     return kept
+
+
+def _units_that_inherit(
+    decision: Placed, in_force: StageCells, is_corrected: Mask, rows: pl.DataFrame
+) -> list[int]:
+    """Return the corrected units whose earlier cell of a *decision* is still in force, and says yes or gives points."""
+    meaning, column, positions = decision
+    has_cell = positions < len(rows)
+    is_in_force = positions == in_force[meaning.name].positions
+    units = np.flatnonzero(has_cell & is_in_force & is_corrected)
+    cells = rows[column].gather(positions[units])
+    holds = {cell: _holds(meaning.kind, cell) for cell in cells.unique()}
+    return [unit for unit, cell in zip(units.tolist(), cells, strict=True) if holds.get(cell)]
+
+
+def _reworded_waivers(
+    earlier: StageCells, corrections: StageCells, rows: pl.DataFrame
+) -> Iterator[tuple[int, str]]:
+    """Yield each unit whose waiver got other words and still holds, with that change as a warning lists it.
+
+    Who types `Hủy` (cancel) means to withdraw a waiver, but it stays, with that word as its authority.
+    """
+    waivers = [cells.meaning for cells in earlier.values() if cells.meaning.kind is Kind.WAIVER]
+    for waiver in waivers:
+        for unit, old, new in _changes(waiver.name, earlier, corrections, rows):
+            if _holds(Kind.WAIVER, old) and _holds(Kind.WAIVER, new):
+                yield unit, f"`{waiver.name}` (“{old}” → “{new}”)"
 
 
 def warn_of_kept(

@@ -47,31 +47,36 @@ def settle_units(
     """Return the owners of *rows*, which have the columns `unit` and `bloc`.
 
     All spellings of a name are one unit, unless two blocs have it at one stage. A registered unit has no namesakes.
+
+    >>> table = [
+    ...     ("An", "East", 0),  # a name, a bloc and a key
+    ...     ("AN", "East", 1),  # another spelling
+    ...     ("An", "West", 0),  # a namesake
+    ...     ("An", "", 1),  # only the namesake lacks this key
+    ...     ("An", "", 2),  # both lack this one, so the row is unowned
+    ... ]
+    >>> rows = pl.DataFrame(table, [UNIT, BLOC, "key"], orient="row")
+    >>> one_stage = np.zeros(len(rows), int)
+    >>> owners = settle_units(rows, rows["key"].to_numpy(), one_stage, are_registered=False)
+    >>> owners.unit_of.tolist(), owners.unowned.tolist()
+    ([0, 0, 2, 2, 3], [4])
     """
+    # Most labels are a whole unit. Only the rows of the others are looked at.
     labels, label_of = _distinct_rows(rows.select(UNIT, BLOC))
     doubtful = _doubtful_labels(labels, label_of, key_of, stage_of, are_registered=are_registered)
-    is_doubtful = np.zeros(len(labels), bool)
-    is_doubtful[doubtful["label"].to_numpy()] = True
-    positions = np.flatnonzero(is_doubtful[label_of])
-    facts = {"label": label_of[positions], "key": key_of[positions], "stage": stage_of[positions]}
-    shared = pl.DataFrame({"position": positions, **facts})
-    shared = shared.join(doubtful, on="label", maintain_order="left")
+    shared = _rows_of_labels(doubtful, len(labels), label_of, key_of, stage_of)
 
+    # The rows that name a bloc show which units there are. These then claim the rows that name none.
     with_bloc = _with_units(shared.drop_nulls(BLOC), are_registered=are_registered)
     without_bloc = shared.filter(pl.col(BLOC).is_null())
     claims = _claims(without_bloc, with_bloc)
     is_sole_claim = pl.col("position").is_unique()
-    sole_claims = claims.filter(is_sole_claim).drop("position")
-    without_bloc = without_bloc.join(sole_claims, ["name", "key"], "left", maintain_order="left")
-    has_namesakes = pl.col("name").is_in(with_bloc["name"].implode())
-    unowned = without_bloc.filter(pl.col(UNIT).is_null() & has_namesakes)["position"]
-    unit_apart = pl.col("label").first().over("name")
-    without_bloc = without_bloc.with_columns(pl.col(UNIT).fill_null(unit_apart))
+    without_bloc, unowned = _grant_claims(claims.filter(is_sole_claim), without_bloc, with_bloc)
 
     shared = pl.concat([with_bloc, without_bloc]).sort("position")
     unit_of = label_of.copy()
-    unit_of[positions] = shared[UNIT].to_numpy()
-    return Owners(unit_of, shared, unowned.to_numpy(), claims.filter(~is_sole_claim))
+    unit_of[shared["position"].to_numpy()] = shared[UNIT].to_numpy()
+    return Owners(unit_of, shared, unowned, claims.filter(~is_sole_claim))
 
 
 def _doubtful_labels(
@@ -96,6 +101,18 @@ def _doubtful_labels(
     has_own_bloc = (blocs != NO_BLOC_NUMBER) & ~is_repeated_hash(shared.drop("label").hash_rows())
     is_clear = has_commonest_key[is_shared] & has_own_bloc
     return shared.filter(pl.col("name").is_in(shared["name"].filter(~is_clear).implode()))
+
+
+def _rows_of_labels(
+    doubtful: pl.DataFrame, label_count: int, label_of: Ints, key_of: Ints, stage_of: Ints
+) -> pl.DataFrame:
+    """Return the rows that have a *doubtful* label, with all columns of `Owners.shared` but `unit`."""
+    is_doubtful = np.zeros(label_count, bool)
+    is_doubtful[doubtful["label"].to_numpy()] = True
+    positions = np.flatnonzero(is_doubtful[label_of])
+    numbers = {"label": label_of[positions], "key": key_of[positions], "stage": stage_of[positions]}
+    rows = pl.DataFrame({"position": positions, **numbers})
+    return rows.join(doubtful, on="label", maintain_order="left")
 
 
 def _name_numbers(names: pl.Series, *, are_registered: bool) -> Ints:
@@ -134,6 +151,22 @@ def _claims(without_bloc: pl.DataFrame, with_bloc: pl.DataFrame) -> pl.DataFrame
     of_namesakes = wanted.join(units.filter(~is_alone), on="name")
     lacking = of_namesakes.join(with_bloc, on=[UNIT, "key"], how="anti")
     return pl.concat([wanted.join(units.filter(is_alone), on="name"), lacking])
+
+
+def _grant_claims(
+    sole_claims: pl.DataFrame, without_bloc: pl.DataFrame, with_bloc: pl.DataFrame
+) -> tuple[pl.DataFrame, Ints]:
+    """Return the rows *without_bloc* with their `unit`, and the positions of the unowned ones.
+
+    A row goes to its sole claimant. The other rows of a name form a unit apart, which is an ordinary one if no row
+    gives that name a bloc.
+    """
+    claimants = sole_claims.drop("position")
+    rows = without_bloc.join(claimants, on=["name", "key"], how="left", maintain_order="left")
+    has_namesakes = pl.col("name").is_in(with_bloc["name"].implode())
+    unowned = rows.filter(pl.col(UNIT).is_null() & has_namesakes)["position"]
+    unit_apart = pl.col("label").first().over("name")
+    return rows.with_columns(pl.col(UNIT).fill_null(unit_apart)), unowned.to_numpy()
 
 
 def split_unit_warnings(

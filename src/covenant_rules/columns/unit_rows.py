@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 import numpy as np
 import polars as pl
@@ -16,6 +16,8 @@ from covenant_rules.files.reports.consistency import TWO_BLOCS
 from covenant_rules.files.reports.drafts import BLANK_UNIT
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.text.diagnostics import diagnostic
+
+NOT_LISTED = -1  # the index of a unit that has no row at a stage that counts
 
 
 @frozen(eq=False)
@@ -53,44 +55,52 @@ def units_of(
     are_registered: bool,
     like_folder: bool,
 ) -> Units:
-    """Return the units of *rows*. The stages that count are those with numbers below *stage_count*."""
+    """Return the units of *rows*. The stages that count are those with numbers below *stage_count*.
+
+    >>> table = [
+    ...     ("An", "", 1),  # a name, a bloc and a stage
+    ...     ("Bình", "West", 0),
+    ...     ("An", "East", 0),
+    ...     ("Cát", "West", 2),  # this stage does not count
+    ... ]
+    >>> rows = pl.DataFrame(table, [UNIT, BLOC, "stage"], orient="row").with_row_index(ROW)
+    >>> key_of = stage_of = rows["stage"].to_numpy()
+    >>> units = units_of(rows, key_of, stage_of, 2, are_registered=False, like_folder=False)
+    >>> units.table.rows()
+    [(1, 'Bình', 'West'), (2, 'An', 'East')]
+    >>> units.unit_of.tolist(), units.absent.to_list()
+    ([1, 0, 1, -1], ['Cát'])
+    """
     owners = settle_units(rows, key_of, stage_of, are_registered=are_registered)
     is_counted = stage_of < stage_count
     owner_of = owners.unit_of.copy()
+
+    # Refuse the rows that fit no unit.
     blanks = {BLOC: owners.unowned}
     if like_folder:  # which gives one refused unit for all rows without a name
-        nameless = blanks[UNIT] = np.flatnonzero((rows[UNIT] == "").to_numpy() & is_counted)
+        nameless = np.flatnonzero((rows[UNIT] == "").to_numpy() & is_counted)
         owner_of[nameless] = owner_of[nameless[:1]]
-    refusals = list(_rows_under_another_bloc(rows, owners))
+        blanks[UNIT] = nameless
+    refusals = [*_rows_under_another_bloc(rows, owners), *_rows_with_blanks(rows, blanks)]
     has_owner = is_counted.copy()
-    for column, positions in blanks.items():
+    for positions in blanks.values():
         has_owner[positions] = False
-        error = diagnostic(BLANK_UNIT, column=column)
-        for position in positions.tolist():
-            cell = BadCell(rows[ROW][position] + 1, column, rows[column][position], error)
-            refusals.append((position, cell))
 
+    # List the units in the order of their first rows.
     first_rows = _first_rows(owner_of, stage_of, stage_count)
-    listed = owner_of[first_rows]
-    index_of_owner = np.full(int(owner_of.max(initial=0)) + 1, -1, np.int32)  # -1 is not listed
-    index_of_owner[listed] = np.arange(len(listed))
+    index_of_owner = _indexes_in_table(owner_of, first_rows)
     unit_of = index_of_owner[owner_of]
-    claims = owners.claims.filter(is_counted[owners.claims["position"].to_numpy()])
-    claimants = index_of_owner[claims[UNIT].to_numpy()]
     splits = split_unit_warnings(owners, rows[UNIT], key_of, is_counted)
-    absent = rows[UNIT].filter(unit_of < 0).cast(pl.String)
-    absent = absent.filter(pl.Series(owner_of[unit_of < 0]).is_first_distinct() & (absent != ""))
-    with_bloc = owners.shared.drop_nulls(BLOC)
     return Units(
         _named(rows, owners, first_rows),
         unit_of,
         has_owner,
         refusals=[(position, cell) for position, cell in refusals if is_counted[position]],
-        claimants=claimants[claimants >= 0],
+        claimants=_claimants(owners, index_of_owner, is_counted),
         warnings=[(rows[ROW][position], UNIT, warning) for position, warning in splits],
-        absent=absent,
+        absent=_absent_names(rows[UNIT], owner_of, is_absent=unit_of == NOT_LISTED),
         has_filled_blocs=owners.shared[BLOC].null_count() > len(owners.unowned),
-        has_respelt_names=with_bloc["label"].n_unique() > with_bloc.n_unique([UNIT, BLOC]),
+        has_respelt_names=_has_respelt_names(owners),
     )
 
 
@@ -101,6 +111,34 @@ def _first_rows(owner_of: Ints, stage_of: Ints, stage_count: int) -> Ints:
     firsts = np.full(int(owner_of.max(initial=0)) + 1, never, np.uint32)
     np.minimum.at(firsts, owner_of[by_stage], np.arange(never, dtype=np.uint32))
     return by_stage.take(np.sort(firsts[firsts < never]))
+
+
+def _indexes_in_table(owner_of: Ints, first_rows: Ints) -> Ints:
+    """Return, by the number of each owner, its index among the units of *first_rows*, or `NOT_LISTED`."""
+    indexes = np.full(int(owner_of.max(initial=0)) + 1, NOT_LISTED, np.int32)
+    indexes[owner_of[first_rows]] = np.arange(len(first_rows))
+    return indexes
+
+
+def _claimants(owners: Owners, index_of_owner: Ints, is_counted: Mask) -> Ints:
+    """Return the indexes of the listed namesakes that may own an unowned row of a stage that counts."""
+    claims = owners.claims.filter(is_counted[owners.claims["position"].to_numpy()])
+    indexes = index_of_owner[claims[UNIT].to_numpy()]
+    listed: Ints = indexes[indexes != NOT_LISTED]
+    return listed
+
+
+def _absent_names(names: pl.Series, owner_of: Ints, *, is_absent: Mask) -> pl.Series:
+    """Return the name in the first row of each absent unit, unless it is blank."""
+    absent = names.filter(is_absent).cast(pl.String)
+    is_first_row = pl.Series(owner_of[is_absent]).is_first_distinct()
+    return absent.filter(is_first_row & (absent != ""))
+
+
+def _has_respelt_names(owners: Owners) -> bool:
+    with_bloc = owners.shared.drop_nulls(BLOC)
+    spelling_count = with_bloc["label"].n_unique()
+    return spelling_count > with_bloc.n_unique([UNIT, BLOC])
 
 
 def _named(rows: pl.DataFrame, owners: Owners, first_rows: Ints) -> pl.DataFrame:
@@ -125,3 +163,13 @@ def _rows_under_another_bloc(rows: pl.DataFrame, owners: Owners) -> Iterator[tup
         row, unit, bloc = rows.select(ROW, UNIT, BLOC).row(position)
         error = diagnostic(TWO_BLOCS, unit=unit, first=rows[BLOC][first], second=bloc)
         yield position, BadCell(row + 1, UNIT, unit, error)
+
+
+def _rows_with_blanks(
+    rows: pl.DataFrame, blanks: Mapping[str, Ints]
+) -> Iterator[tuple[int, BadCell]]:
+    """Refuse the rows that lack a needed name or bloc. *blanks* has their positions, by the blank column."""
+    for column, positions in blanks.items():
+        error = diagnostic(BLANK_UNIT, column=column)
+        for position in positions.tolist():
+            yield position, BadCell(rows[ROW][position] + 1, column, rows[column][position], error)
