@@ -16,6 +16,7 @@ class Row(NamedTuple):
     title: str
     value: int
     kind: str = "count"  # or "target", "rate" or "percent"
+    measure: str = "People"
 
 
 def numbered_bloc(name, rows, *, layout="contents", start=1, periods=False, edition=2026, units=None, ids="{}-1"):
@@ -31,7 +32,7 @@ def numbered_bloc(name, rows, *, layout="contents", start=1, periods=False, edit
 
     def criterion_of(number, row):
         unit = "percent" if row.kind == "percent" else "count"
-        figure = declare(ids.format(number), "People", (row.value, row.value + 1), unit)
+        figure = declare(ids.format(number), row.measure, (row.value, row.value + 1), unit)
         if row.kind == "rate":
             whole = declare(f"{number}-2", "Residents", (WHOLE, WHOLE))
             figure = {"ratio": {"of": figure, "to": whole, "if_zero": 0}, "low": 0, "high": 100}

@@ -201,7 +201,7 @@ def test_a_table_without_headings_fits_one_heading_but_not_two():
     north = numbered_bloc("north", [BLOOD])
     south = numbered_bloc("south", [MILITIA, BLOOD])
 
-    assert labelled_sums(north, flat) == [("", "82")]
+    assert labelled_sums(north, flat) == [("Blood", "82")]
     assert labelled_sums(north, south, flat) == [
         ("North, South – Blood", "42"),
         ("South – Militia", "201"),
@@ -293,6 +293,79 @@ def test_an_id_with_a_digit_in_its_word_is_no_row_number(measure, sums):
     blocs = numbered_bloc("north", [BLOOD], ids=measure), numbered_bloc("south", [MILITIA], ids=measure)
 
     assert [total for _, total in labelled_sums(*blocs)] == sums
+
+
+FUNDS = Row("Housing", "Funds", 10, measure="Funds (VND)")
+
+
+def lines_on_funds(*blocs):
+    return [line.removeprefix("- ") for line in summary(*blocs).splitlines() if "funds" in line.lower()]
+
+
+@pytest.mark.parametrize("kind", ["count", "target"])
+@pytest.mark.parametrize(
+    ("title", "sums"),
+    [
+        ("Funds (VND)", ["42"]),
+        ("FUNDS( vnd ).", ["42"]),
+        ("Funds [VND]", ["42"]),
+        ("Funds (ĐVT: VND)", ["42"]),
+        ("Funds (repairs: VND)", ["21", "21"]),
+        ("Funds (VND) (20 điểm)", ["42"]),
+        ("Funds (repairs)", ["21", "21"]),
+        ("Funds (repairs) (VND)", ["21", "21"]),
+    ],
+)
+def test_only_its_own_unit_after_a_title_does_not_split_a_sum(kind, title, sums):
+    row = FUNDS._replace(kind=kind)
+    text = summary(numbered_bloc("north", [row]), numbered_bloc("south", [row._replace(title=title)]))
+
+    assert re.findall(r"units came to (\d+)", text) == sums
+
+
+def test_a_per_cent_sign_after_a_title_does_not_split_its_range():
+    north = numbered_bloc("north", [Row("Housing", "Funds", 10, "percent")])
+    south = numbered_bloc("south", [Row("Housing", "Funds (%)", 30, "percent")])
+
+    (line,) = lines_on_funds(north, south)
+    assert re.search(r"from 10\s% to 31", line)
+
+
+@pytest.mark.parametrize(("layout", "title"), [("flat", "Funds"), ("contents", "Funds (VND)")])
+def test_a_blocs_own_namesake_neither_splits_a_sum_nor_lengthens_its_label(layout, title):
+    own = FUNDS._replace(heading="Roads", title="Funds (VND)", value=100)
+    north = numbered_bloc("north", [FUNDS._replace(title=title)], layout=layout)
+
+    of_all, of_south = lines_on_funds(north, numbered_bloc("south", [FUNDS, own]))
+
+    assert re.match(r"Housing: Funds.* came to 42", of_all)
+    assert re.match(r"South – Roads.* came to 201", of_south)
+
+
+@pytest.mark.parametrize("layouts", list(permutations(["contents", "headings", "flat"], 2)))
+def test_a_total_stands_under_its_heading_in_any_layout(layouts):
+    blocs = [numbered_bloc(layout, [BLOOD], layout=layout) for layout in layouts]
+
+    assert labelled_sums(*blocs) == [("Blood", "42")]
+
+
+def test_a_total_of_different_contents_takes_the_title_of_neither():
+    blocs = numbered_bloc("north", [BLOOD], ids="people"), numbered_bloc("south", [MILITIA], ids="people")
+
+    assert labelled_sums(*blocs) == [("", "222")]
+
+
+@pytest.mark.slow
+def test_one_blocs_many_targets_follow_the_figures_of_all_in_short_paragraphs():
+    own = [Row("Care", f"Ward {n}", 100, "target", f"Ward {n}") for n in range(120)]
+
+    text = summary(numbered_bloc("north", [*own, FUNDS]), numbered_bloc("south", [FUNDS]))
+
+    first, *others = (line for line in text.splitlines() if "came to" in line)
+    assert re.search("Housing: Funds.* came to 42", first)
+    assert all("North: " in line for line in others)
+    assert max(line.count("came to") for line in others) == 5
+    assert "Ward 119" not in text  # so the text was full
 
 
 def test_periods_and_last_year_are_added_over_other_rows():
