@@ -2,6 +2,7 @@
 
 import re
 
+import lxml.html
 import openpyxl
 import polars as pl
 import pytest
@@ -11,6 +12,7 @@ from tests.office.docx.provinces import prose, report, summary
 import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
+from covenant_rules.output.html.page import render_page
 from covenant_rules.output.wording.pooling import Pooling, pooling_of
 from covenant_rules.wording.quotations import Quotations
 
@@ -57,6 +59,35 @@ def test_a_content_with_only_such_a_figure_left_is_still_made_up_for():
     rows = [ROWS[0] | {"not_applicable:forest": "yes", "note": "no forest"}]
 
     assert cr.score(load(contents, rows))["a"].total == 90 * 150 / 100
+
+
+def year_with_an_unscored_content():
+    bonus = model.Line(bonus="core.per_case", with_={"each": 1}, at_most=9)
+    contents = [
+        model.Content("1", "Work", 100, [PLAN]),
+        model.Content("2", "Honours", 0, [FLAGS]),
+        model.Content("3", "Extras", 0, [cr.Criterion("ideas", "Ideas", 0, lines=[bonus])]),
+    ]
+    return cr.score(load(contents, [row | {"ideas": 7} for row in ROWS]))
+
+
+@pytest.mark.slow
+def test_the_proposal_gives_no_points_for_an_unscored_content():
+    text = prose(cr.papers(year_with_an_unscored_content(), language="en")["to-trinh.docx"])
+
+    assert "Extras: 7" in text
+    assert "Honours: 0" not in text
+
+
+@pytest.mark.slow
+def test_the_page_has_no_legend_or_gap_for_an_unscored_content():
+    page = lxml.html.fromstring(render_page(year_with_an_unscored_content(), "en"))
+
+    for section in ("standings", "spread"):
+        text = page.get_element_by_id(section).text_content()
+        assert re.findall("Work|Honours|Extras", text) == ["Work", "Extras"]
+    assert page.xpath("//ul[@class='key']/li/span[1]/@class") == ["chip c0", "chip c2"]
+    assert page.xpath("(//div[@class='bar'])[1]//rect/@class") == ["c0", "c2"]
 
 
 def test_units_that_send_nothing_else_do_not_turn_june_into_a_review():

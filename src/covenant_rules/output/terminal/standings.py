@@ -22,6 +22,7 @@ from rich.text import Text as Line
 from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.titles import content_number
+from covenant_rules.compiled.unscored import scored_among
 from covenant_rules.output.terminal.printing import break_ranges
 from covenant_rules.output.wording.standings import standings_notes
 from covenant_rules.output.wording.tables import (
@@ -94,7 +95,7 @@ class StandingsTable:
                 yield Line(say("standings.illustrative", language))
             return
         # The columns are headed by numbers only, so the titles of the contents follow.
-        for content in covenant.contents:
+        for content in scored_among(covenant.contents):
             standard = number_text(content.points, language)
             yield Line(f"{self._content(content.id)}: {content.title.in_(language)} ({standard})")
         for note in (*dict.fromkeys(legend), *standings_notes(self.standings, with_advice=True)):
