@@ -106,7 +106,7 @@ def test_an_upload_keeps_it_while_its_row_asks_the_same(database, row, is_kept):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("typed", [{"way": "proposed", "row-0": "on"}, {"wording": SENTENCE}], ids=["chosen", "typed"])
+@pytest.mark.parametrize("typed", [{"way": "proposed"}, {"wording": SENTENCE}], ids=["chosen", "typed"])
 def test_a_row_marked_not_scored_is_signed_without_a_command(database, typed):
     head, bloc = bloc_asking("Tiền thu hồi;triệu đồng;;Không tính điểm", typed)
     signed = text_of(head.get("papers?name=giao-uoc.docx").content)
