@@ -15,7 +15,7 @@ from docx import Document
 from .conftest import SMALL, shared_file
 from .pages import PASSWORD
 from .people import word_table
-from .processes import package, program
+from .processes import Remote, package, program
 
 pytestmark = pytest.mark.external
 
@@ -292,6 +292,48 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
     standings = head.export(tmp_path / "export")
     assert standings["cong-chuc-a"].card.periods["t5"].exact == Fraction("82.75")
     assert standings["cong-chuc-b"].card.periods["t5"] is None
+
+
+def month_of_work(month, done):
+    """Return an official's form with all 30 common points, and with *done* tasks of ten."""
+    task = {"task": "Hộ tịch", "coefficient": 1, "assigned": 10, "done": done}
+    fields = {f"{column}:tasks:work@t{month}:0": value for column, value in task.items()}
+    fields[f"note:tasks:work@t{month}"] = "theo sổ"
+    for number, mark in enumerate(["5"] * 2 + ["2,5"] * 8, 1):
+        fields |= {f"value:1.{number}@t{month}": mark, f"note:1.{number}@t{month}": "theo sổ"}
+    return fields
+
+
+def test_the_chair_chooses_between_equals_under_decree_335(enter, installation, tmp_path):
+    """Of six officials, A and B have 30 + 70 points and the others 30 + 56. Five good ones allow one excellent."""
+    tasks_done = {"A": 10, "B": 10, "C": 8, "D": 8, "E": 8, "G": 8}
+    names = "\n".join(f"Công chức {letter}" for letter in tasks_done)
+    server = installation().start()
+    head = enter(server.first_run_link(), "lanh-dao")
+    head.press("Mở khối mới", "Đánh giá công chức theo Nghị định 335")
+    head.write("Tên cơ quan", "Văn phòng").write("Năm", "2025").press("Tiếp tục", "Thêm công chức")
+    head.write("Tên các công chức", names).choose("Vị trí", "chuyen-mon").press("Lưu")
+    appraiser = Remote(server.url)  # 72 forms are sent sooner without the browser
+    appraiser.sign_in("lanh-dao")
+    head.press("Bảng chung")
+    for month in range(1, 13):
+        address = head.page.get_by_role("link", name=f"Tháng {month}", exact=True).get_attribute("href")
+        for letter, done in tasks_done.items():
+            form = f"{address}units/cong-chuc-{letter.lower()}"
+            saved = appraiser.submit(form, month_of_work(month, done), having="seen", to=f"{form}/appraise")
+            assert "chưa lưu được" not in saved.text
+
+    head.approve("Tổng kết", "công chức").press("Công bố kết quả").see("Chưa công bố").look("tie")
+    head.press("Nếu bằng nhau ở suất cuối, hãy ghi quyết định của hội nghị")
+    head.choose("Công chức", "Công chức B").choose("Xếp loại", "Hoàn thành xuất sắc nhiệm vụ")
+    head.write("Cấp quyết định", "Chủ tịch").write("Lý do", "theo cuộc họp").press("Thêm").look("decision")
+    head.press("Bảng chung", "Công bố kết quả").look("chosen")
+
+    head.see("Công chức A 100,00 Hoàn thành tốt nhiệm vụ").see("Công chức B 100,00 Hoàn thành xuất sắc nhiệm vụ")
+    head.see("Công chức C 86,00 Hoàn thành tốt nhiệm vụ")
+    classes = dict(cr.conclude(head.export(tmp_path / "export")).classes)
+    assert classes.pop("cong-chuc-b") == "hoan-thanh-xuat-sac"
+    assert list(classes.values()) == ["hoan-thanh-tot"] * 5
 
 
 def test_from_a_bloc_to_the_province_by_forms(enter, installation):
