@@ -4,7 +4,8 @@ import pytest
 
 from covenant_rules_server.models import Figure
 
-from ..people import upload
+from ..conftest import FOLDER
+from ..people import Bloc, upload
 
 # Xã C reports 70 %, 800 trees and no plan, which earn 35 + 10 + 0.
 TOTAL = 45
@@ -33,6 +34,13 @@ def test_a_claim_in_a_form_or_a_file_gives_no_points(bloc, key, value):
 def test_the_appraiser_enters_agreed_points(bloc):
     bloc.enter("@appraiser").fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
     assert bloc.total("xa-c") == TOTAL + 15
+
+
+def test_a_cut_within_a_capped_bonus_leaves_the_published_total_of_the_demo(database):
+    bloc = Bloc.from_folder(FOLDER)
+    bloc.enter("@appraiser").fill("cong-an-tinh", {"agreed:1.1": "120"}, "Hội nghị khối")
+    assert Figure.objects.filter(measure="agreed:1.1").exists()
+    assert bloc.total("cong-an-tinh") == 986.25
 
 
 def test_the_appraiser_types_no_to_withdraw_agreed_points(bloc):
