@@ -15,6 +15,21 @@ def earned(award, bonus=ZERO, penalty=ZERO):
     return award, bonus, penalty, award + bonus - penalty, award + bonus, award - penalty
 
 
+def moved_to(entered, numbers):
+    """Return what the figures earn, cut or raised to the *entered* points. For 6 and a bonus of 3, 8 is 6 + 2."""
+    award, bonus, penalty, points, up, down = numbers
+    change = entered - points
+    if change < 0:
+        added = points - down  # the bonus, as far as it shows in rounded points
+        bonus, rest = max(ZERO, added + change), min(ZERO, added + change)
+        return award + rest, bonus, penalty, entered, up + change, down + rest
+    if change > 0:
+        taken = up - points
+        penalty, rest = max(ZERO, taken - change), max(ZERO, change - taken)
+        return award + rest, bonus, penalty, entered, up + rest, down + change
+    return numbers
+
+
 def caps_of(node):
     limits = node.get("limits", {})
     return {key: Fraction(cap) for key, cap in {**limits, **limits.get("net", {})}.items() if key != "net"}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.differential.dice import Dice
 from tests.differential.random_sources import MARKS, MEASURES
 from tests.differential.reported import Reports
 from tests.differential.shorthands import READY, criteria_of, inputs_of, nested, single_lines
@@ -119,3 +120,21 @@ class Reporter:
         if stage == "self":
             rows += list(self.corrections(rows))
         return Reports(rows, tasks, late)
+
+
+def after_a_meeting(reports, units, seed):
+    """Return *reports* with agreed points near those that the scored *units* earn, so that some of a bonus is left."""
+    dice, rows = Dice(seed), list(reports.rows)
+    for unit in units:
+        if not unit.cards:
+            continue
+        card = dice.choice(unit.cards)
+        for node in unit.sheet["contents"] + criteria_of(unit.sheet):
+            is_stated = any(figures.report.stated(node) for figures in unit.periods)
+            if is_stated or ("points", node["id"]) not in card.got or dice.chance(0.7):
+                continue
+            points = card.got["points", node["id"]] + dice.of(0, dice.number(-1, 1, 0.05), dice.number(-5, 5))
+            measure = f"agreed:{node['id']}{dice.of('', card.report.suffix)}"
+            value = f"{float(points):.2f}"
+            rows.append({"unit": unit.name, "stage": "final", "measure": measure, "value": value, "note": "why"})
+    return reports._replace(rows=rows)

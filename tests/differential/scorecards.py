@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from copy import copy
 from fractions import Fraction
+from operator import add
 
-from tests.differential.caps import FAR, both_combined, combined, earned, limited
+from tests.differential.caps import FAR, both_combined, caps_of, combined, earned, limited, moved_to
 from tests.differential.rule_formulas import ZERO, rounded
 from tests.differential.shorthands import EFFECTS, effect, group_kind, members
 
@@ -17,17 +18,22 @@ def weight(part):
     return Fraction(part.get("weight", 1))
 
 
+def is_sum(node):
+    return node.get("combine", "sum") == "sum"
+
+
 class Scorecard:
     """`got` has the points, bonus and penalty of each part by its id, where "" is the whole covenant.
 
     Under `line`, it also has the points of each line that counts.
+    It knows no ranges, so it notes `is_division_unknown` where entered points lack a figure that may matter.
     """
 
     def __init__(self, figures):
         self.figures, self.report, self.sheet = figures, figures.report, figures.report.sheet
-        self.pending = self.unclassified = self.has_hidden_gaps = False
+        self.pending = self.unclassified = self.is_division_unknown = False
         self.got, self.errors, self.vetoes = {}, set(), set()
-        self.noted("", self.whole(), "")
+        self.note("", self.whole())
 
     def line(self, line, standard, is_met):
         """Note the points of a line or group, and return them."""
@@ -99,47 +105,55 @@ class Scorecard:
         return node["not_applicable"] if self.report.is_exempt(node) and not self.report.stated(node) else None
 
     def emptying(self, node):
-        """Return the exemptions of a content's criteria if they leave none of them, else an empty set."""
+        """Return the exemptions of a content's criteria with standard points if they leave none, else an empty set."""
         if self.report.stated(node) or self.exemption(node):
             return set()
-        exemptions = {self.exemption(criterion) for criterion in node.get("criteria", [])}
+        criteria = node.get("criteria", [])
+        with_standard = [criterion for criterion in criteria if Fraction(criterion["points"])]
+        exemptions = {self.exemption(criterion) for criterion in with_standard or criteria}
         return exemptions if exemptions.issubset(LEFT_OUT) else set()
 
     def is_made_up_for(self, node):
-        """Whether *node* is a content whose criteria are all rescaled. It still keeps its limits."""
+        """Whether *node* is a content that is emptied by rescaling alone."""
         emptying = self.emptying(node)
         return bool(emptying) and "drop" not in emptying
 
-    def given(self, node):
-        """Return the points of a part that is stated or exempt, or None if it is scored."""
-        if stated := self.report.stated(node):
-            return Fraction(stated)
-        if exemption := self.exemption(node):
-            return self.full(node) if exemption == "full" else ZERO
-        return None
-
-    def by_figures(self, node):
-        """Score a part whose points are stated. Its vetoes still strike, but the total waits for none of its figures."""
-        behind = copy(self)
+    def entered(self, node, stage):
+        """Return the numbers of a part with stated or agreed points. Its vetoes strike, but it waits for no figure."""
+        points = Fraction(self.report.stated(node))
+        behind = copy(self)  # it shares the vetoes
         behind.got, behind.errors, behind.pending = {}, set(), False
-        numbers = behind.content(node) if "criteria" in node else behind.criterion(node)
-        self.has_hidden_gaps |= behind.pending or behind.has_hidden_gaps
-        return numbers
+        by_figures = behind.by_figures(node, stage)
+        self.is_division_unknown |= behind.is_division_unknown
+        if behind.pending or behind.errors:
+            lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
+            self.is_division_unknown |= any(effect(line) != "award" for line in lines)
+            return earned(points)
+        return moved_to(points, by_figures)
 
-    def scored_parts(self, nodes, score, stage):
+    def by_figures(self, node, stage):
+        """Return what a part earns; its points are rounded with and without bonus and penalty."""
+        award, bonus, penalty, *sums = self.content(node) if stage == "content" else self.criterion(node)
+        return self.round(award, stage), bonus, penalty, *(self.round(points, stage) for points in sums)
+
+    def scored_parts(self, nodes, stage):
         """Return the numbers and weight of each content or criterion that is not left out."""
         parts = []
         for node in nodes:
-            if (given := self.given(node)) is None:
-                numbers = self.noted(node["id"], score(node), stage)
+            exemption = self.exemption(node)
+            if exemption:
+                numbers = self.exempt(node, exemption)
+            elif self.report.stated(node):
+                numbers = self.entered(node, stage)
             else:
-                if self.report.stated(node):
-                    self.by_figures(node)
-                numbers = self.noted(node["id"], earned(given), "")
-            leaves_the_mean = self.is_made_up_for(node) and self.sheet.get("combine", "sum") != "sum"
-            if self.exemption(node) not in LEFT_OUT and not leaves_the_mean:
+                numbers = self.by_figures(node, stage)
+            self.note(node["id"], numbers)
+            if exemption not in LEFT_OUT:
                 parts.append((numbers, weight(node)))
         return parts
+
+    def exempt(self, node, exemption):
+        return earned(self.full(node) if exemption == "full" else ZERO)
 
     def standards(self, nodes):
         """Return the standard points of *nodes*: under `kept` those that count, and the others by their exemption."""
@@ -150,27 +164,47 @@ class Scorecard:
         return standards
 
     def content(self, content):
-        parts = self.scored_parts(content["criteria"], self.criterion, "criterion")
-        if content.get("combine", "sum") != "sum" and self.emptying(content) == {"rescale_sheet"}:
-            return earned(ZERO)  # its floor lapses
+        parts = self.scored_parts(content["criteria"], "criterion")
         standards = self.standards(content["criteria"])
+        remaining, made_up = self.standards_in_the_whole(content)
+        if made_up and caps_of(content).get("floor", ZERO) > remaining:
+            content = content | {"limits": content["limits"] | {"floor": remaining}}
         return self.rescaled(content, parts, standards["kept"], standards["rescale"])
 
+    def standards_in_the_whole(self, content):
+        """Return the standard points that remain of a content, and those that the other contents make up for."""
+        if self.report.stated(content) or self.exemption(content):
+            standards = self.standards([content])
+        elif is_sum(content) and is_sum(self.sheet):
+            standards = self.standards(content["criteria"])
+        elif self.emptying(content):  # beside a mean or the best, it leaves whole or not at all
+            return ZERO, Fraction(content["points"]) * self.is_made_up_for(content)
+        else:
+            return Fraction(content["points"]), ZERO
+        if standards["kept"]:
+            return standards["kept"] + standards["rescale"], standards["rescale_sheet"]
+        return ZERO, standards["rescale"] + standards["rescale_sheet"]
+
     def whole(self):
-        parts = self.scored_parts(self.sheet["contents"], self.content, "content")
-        kept = made_up = ZERO
-        for content in self.sheet["contents"]:
-            is_scored_sum = self.given(content) is None and content.get("combine", "sum") == "sum"
-            if not is_scored_sum and self.emptying(content):  # a mean or the best of nothing leaves whole
-                made_up += Fraction(content["points"]) * self.is_made_up_for(content)
-                continue
-            standards = self.standards(content["criteria"] if is_scored_sum else [content])
-            made_up += standards["rescale_sheet"]
-            if "kept" in standards:
-                kept += standards["kept"] + standards["rescale"]
-            else:
-                made_up += standards["rescale"]
-        return self.rescaled(self.sheet, parts, kept, made_up)
+        contents = self.sheet["contents"]
+        if not is_sum(self.sheet):
+            return self.limited(self.mean_or_best(contents), self.sheet)
+        kept, made_up = zip(*map(self.standards_in_the_whole, contents), strict=True)
+        return self.rescaled(self.sheet, self.scored_parts(contents, "content"), sum(kept), sum(made_up))
+
+    def mean_or_best(self, contents):
+        """Combine contents without those that are made up for, whose criteria of 0 points still count."""
+        parts, leftovers = [], []
+        for content in contents:
+            scored = self.scored_parts([content], "content")
+            if not self.is_made_up_for(content):
+                parts += scored
+            elif any(self.exemption(criterion) not in LEFT_OUT for criterion in content["criteria"]):
+                leftovers += scored
+        if self.sheet["combine"] == "best_of":
+            return combined("best_of", parts + leftovers)
+        beside_zeros = leftovers + [(earned(ZERO), part_weight) for _, part_weight in parts]
+        return tuple(map(add, combined("mean", parts), combined("mean", beside_zeros)))
 
     def rescaled(self, node, parts, kept, made_up):
         """Combine and cap *parts*. In a sum, their *kept* standard points make up for *made_up* others."""
@@ -202,13 +236,10 @@ class Scorecard:
         exact, as_earned = both_combined([self.full_line(one, standard) for one in members(line)], how)
         return min(exact, cap), min(as_earned, cap), line.get("weight", 1)
 
-    def noted(self, name, numbers, stage):
-        """Note the parts of a node and return them; its points are rounded with and without bonus and penalty."""
-        award, bonus, penalty, *sums = numbers
-        award, points, up, down = (self.round(one, stage) for one in (award, *sums))
+    def note(self, name, numbers):
+        _, bonus, penalty, points, _, _ = numbers
         for kind, value in ("points", points), ("bonus", bonus), ("penalty", penalty):
             self.got[kind, name] = value
-        return award, bonus, penalty, points, up, down
 
 
 class Flawless(Scorecard):
@@ -217,10 +248,11 @@ class Flawless(Scorecard):
     def criterion(self, node):
         return earned(Fraction(node["points"]))
 
-    def given(self, node):
-        if super().given(node) is None:
-            return None
-        return ZERO if self.exemption(node) in LEFT_OUT else Fraction(node["points"])
+    def entered(self, node, stage):
+        return earned(Fraction(node["points"]))
+
+    def exempt(self, node, exemption):
+        return earned(ZERO if exemption in LEFT_OUT else Fraction(node["points"]))
 
     def limited(self, numbers, node):
         return numbers

@@ -6,13 +6,15 @@ from collections import Counter
 
 from tests.differential.independent import score
 from tests.differential.random_blocs import Writer, as_text
-from tests.differential.random_reports import Reporter
+from tests.differential.random_reports import Reporter, after_a_meeting
+from tests.differential.shorthands import criteria_of
 
 import covenant_rules as cr
 
 NO_LIMITS = ("E232", "E343")  # the scorer does not work out whether a figure or a line has an upper limit
 IMPOSSIBLE_POINTS = "E522"
 YEARS = 8  # reports for each covenant, which takes longer to read than to score
+YEARS_WITH_A_MEETING = (5, 6, 7)
 
 
 def load(texts, reports=None):
@@ -41,18 +43,27 @@ def _card_differences(unit, card):
             continue
         if kind == "line":
             pairs[f"line {name}"] = value, card.lines[name]
-        else:
+        elif kind == "points" or _shows_bonus_and_penalty(unit):
             pairs[f"{kind} {name}"] = value, getattr(card.score(name) if name else card, kind)
     pairs["total"] = unit.total, card.total
     for name, (ours, theirs) in pairs.items():
         if not (theirs.contains(ours) if unit.pending else ours == theirs.low == theirs.high):
             yield f"{name}: {ours} but {theirs}"
-    if unit.pending or any(period.has_hidden_gaps for period in unit.cards):
+    if unit.pending:
         return
     if unit.vetoes != set(card.vetoes):
         yield f"vetoes: {sorted(unit.vetoes)} but {card.vetoes}"
     if card.status == cr.Status.PENDING:
         yield "status: nothing is awaited, but it is pending"
+
+
+def _shows_bonus_and_penalty(unit):
+    """Entered points are divided only where that is needed, as it is under a cap or tie-breaker of the whole."""
+    nodes = unit.sheet["contents"] + criteria_of(unit.sheet)
+    if not any(card.report.stated(node) for card in unit.cards for node in nodes):
+        return True
+    readers = [*unit.sheet.get("limits", {}), *unit.sheet["ranking"].get("tie_breakers", [])]
+    return any(reader in ("bonus", "penalty", "net") for reader in readers)
 
 
 def _rank_differences(unit, place):
@@ -89,13 +100,15 @@ def compare_year(bloc, texts, units, reports):
         unforeseen = [f"refused: {message}" for message in errors if message[:4] not in foreseen]
         return f"years refused with {errors[0][:4]}", unforeseen
     try:
-        standings = cr.score(reported)
+        apart = list(differences(units, cr.score(reported)))
     except cr.CovenantError as error:  # a figure must be refused as it is read, while its unit can be named
         return "years stopped", [f"stopped: {message}" for message in _errors(error)]
     if any(figures.is_late_figure_refused for unit in units for figures in unit.periods):
         return "years skipped, since a late figure lies between two bands", []
+    if any(card.is_division_unknown for unit in units for card in unit.cards):
+        return "years skipped, since entered points lack the figures that divide them", []
     is_open = any(unit.is_rank_open for unit in units)
-    return "years compared by ranges" if is_open else "years compared exactly", list(differences(units, standings))
+    return "years compared by ranges" if is_open else "years compared exactly", apart
 
 
 def compare(seeds, years=YEARS):
@@ -116,6 +129,8 @@ def compare(seeds, years=YEARS):
         covenant, registrations = as_text(writer.covenant), as_text(writer.registrations)
         for year in range(years):
             reports = reporter.draw()
+            if year in YEARS_WITH_A_MEETING:
+                reports = after_a_meeting(reports, score(covenant, registrations, reports), f"{seed}.{year}")
             outcome, apart = compare_year(bloc, texts, score(covenant, registrations, reports), reports)
             counts[outcome] += 1
             found += [f"{seed}.{year}: {difference}" for difference in apart]
