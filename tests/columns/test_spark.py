@@ -387,11 +387,27 @@ def test_tasks_stay_with_their_person_and_bloc(frame_from, column, blocs):
     }
 
 
-@pytest.mark.parametrize(("of_marks", "of_tasks"), [(1.0, 1), (1, 1.0)])
-def test_a_bloc_is_the_same_as_an_integer_and_as_a_float(frame_from, of_marks, of_tasks):
+@pytest.mark.parametrize(
+    ("of_marks", "of_tasks"), [(1.0, 1), (1, 1.0), ("2", 2.0), ("02", 2), (2.0, float("nan")), ("A", float("nan"))]
+)
+def test_a_bloc_is_the_same_in_any_type_and_nan_is_none(frame_from, of_marks, of_tasks):
     marks = frame_from("unit bloc measure value", [("an", of_marks, "share", 50)])
     tasks = frame_from(f"unit bloc {TASK_COLUMNS}", [("an", of_tasks, "t1", 1, 2, 2, 0, 0)])
     assert results(marks, WITH_TASKS, tasks=tasks) == {("an", of_marks, 30 / 2 + 70, 1)}
+
+
+@pytest.mark.parametrize(("of_marks", "of_tasks"), [("2D", 2.0), (1, "1.5")])
+def test_a_text_that_is_another_number_is_another_bloc(frame_from, of_marks, of_tasks):
+    marks = frame_from("unit bloc measure value", [("an", of_marks, "share", 50)])
+    tasks = frame_from(f"unit bloc {TASK_COLUMNS}", [("an", of_tasks, "t1", 1, 2, 2, 0, 0)])
+    with pytest.raises(ReportError, match="E641"):
+        spark.score(marks, WITH_TASKS, tasks=tasks)
+
+
+def test_a_bloc_that_is_a_number_takes_the_tasks_that_name_it_as_text(frame_from):
+    marks = frame_from("unit bloc measure value", [("an", 2.0, "share", 50)])
+    tasks = frame_from(f"unit bloc {TASK_COLUMNS}", [("an", "2", "t1", 1, 2, 2, 0, 0)])
+    assert results(marks, WITH_TASKS, tasks=tasks) == {("an", "2.0", 30 / 2 + 70, 1)}
 
 
 def test_tasks_under_another_bloc_make_no_second_person(frame_from):
