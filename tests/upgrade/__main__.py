@@ -15,9 +15,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.upgrade import routes
-from tests.upgrade.after import check_case, check_database, check_third_party, check_titles
+from tests.upgrade.after import check_case, check_database, check_refused, check_third_party, check_titles
 from tests.upgrade.releases import LAST, RELEASES, NoHistoryError, is_ci
-from tests.upgrade.writing import is_named, write_cases, write_database, write_third_party, write_titles
+from tests.upgrade.writing import is_named, write_cases, write_database, write_refused, write_third_party, write_titles
 
 
 def main(arguments=None):
@@ -28,7 +28,9 @@ def main(arguments=None):
         "--ready", nargs="*", metavar="WORD", help="ready years, named like criterion-police.wanted+slot-bonus"
     )
     parser.add_argument("--one-in", type=int, default=1, help="only this share of the ready years")
-    parser.add_argument("--server", action="store_true", help="also one database with the chosen profiles; since 0.2.0")
+    parser.add_argument(
+        "--server", action="store_true", help="also databases of the chosen profiles and refused years; since 0.2.0"
+    )
     parser.add_argument(
         "--third-party", action="store_true", help="also another author's plugin that builds on ours; since 0.7.0"
     )
@@ -66,6 +68,8 @@ def _write(options, code, folder):
     if options.ready is not None:
         write_titles(options.release, code, folder)
     if options.server:
+        write_refused(options.release, code, folder)
+    if options.server and options.ready is not None:
         write_database(options.release, code, folder)
     if options.third_party:
         write_third_party(options.release, code, folder)
@@ -86,7 +90,12 @@ def _check(folder, words):
         failed += bool(outcome.failures)
         for step, reason in outcome.failures.items():
             print(f"{release}/{case.name}: {step}: {reason[:240]}", flush=True)
-    checks = {routes.DATABASE: check_database, routes.THIRD_PARTY: check_third_party, routes.TITLES: check_titles}
+    checks = {
+        routes.DATABASE: check_database,
+        routes.THIRD_PARTY: check_third_party,
+        routes.TITLES: check_titles,
+        routes.REFUSED: check_refused,
+    }
     for name, check in checks.items():
         if words and name not in words:
             continue

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from random import Random
 
 from attrs import define, field
-from tests.upgrade import releases, routes, titles
+from tests.upgrade import linked_years, releases, routes, titles
 
 import covenant_rules as cr
 from covenant_rules.compat.corrections import corrections_since, decisive_corrections
@@ -53,6 +53,9 @@ def check_case(case, semantics):
         with outcome.step(f"open {route}"):
             blocs[route] = _open(case, route, before, semantics, outcome)
     folder = blocs.get("folder")
+    if (case / routes.LINKED).exists():
+        with outcome.step("verify linked"):
+            _verify_linked(case, folder)
     if folder is None:
         return outcome
     for route in ("rows", "pickle", Random(case.name).choice(["folder", "form"])):
@@ -76,6 +79,11 @@ def check_case(case, semantics):
 def check_database(data):
     """Return a line for each bloc that fails on an upgraded copy of a server's *data*."""
     return _check_apart("tests.upgrade.server_years", data)
+
+
+def check_refused(data):
+    """Return a line for each refused year in a server's *data* that its head cannot fix and publish."""
+    return _check_apart("tests.upgrade.refused_years", data)
 
 
 def check_third_party(folder):
@@ -135,6 +143,24 @@ def _decided(case, route, undone):
             return routes.decisions_by_stage(routes.ROUTES[route](case, registry))
     except cr.CovenantError:
         return None
+
+
+def _verify_linked(case, bloc):
+    """Verify the year that drew on this one, beside each form of it; *bloc* is None if it is refused today."""
+    record = (case / routes.LINKED).read_bytes()
+    folder = case / routes.YEAR
+    verification = cr.verify(record, sources={linked_years.SOURCE: folder})
+    if bloc is None:
+        return
+    today = linked_years.drawing_on(folder)
+    if not verification.corrections:
+        _expect(routes.decisions(verification.standings), routes.decisions(cr.score(today)))
+    # A loaded bloc no longer has the cells of a workbook or table that a release misread.
+    if any(folder.rglob("*.xlsx")) or "reports.csv" not in bloc.texts:
+        return
+    for source in (bloc, today.sources[linked_years.SOURCE]):
+        corrections = cr.verify(record, sources={linked_years.SOURCE: source}).corrections
+        assert corrections == verification.corrections, f"a {type(source).__name__} names {corrections}"
 
 
 def _record_again(bloc, stage, previous):

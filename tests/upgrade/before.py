@@ -14,7 +14,7 @@ from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from pathlib import Path
 from random import Random
 
-from tests.upgrade import corrected_years, routes
+from tests.upgrade import corrected_years, linked_years, routes
 from tests.upgrade.ready_years import ready_years
 
 import covenant_rules as cr
@@ -48,6 +48,8 @@ def store(case):
             answers["decided"][route] = routes.decisions_by_stage(opened)
             if route in recorded_stages:
                 _write_record(case, route, opened, recorded_stages[route])
+    with _noting_failure(answers, "linked"):
+        (case / routes.LINKED).write_bytes(cr.record(linked_years.drawing_on(case / routes.YEAR)))
     routes.write_json(case / routes.ANSWERS, answers)
 
 

@@ -20,7 +20,7 @@ PAGES = ("", "setup", "setup/links", "units/unit-1", "history", "preview")
 
 
 def write(data, cases):
-    _start(data)
+    start(data)
     blocs = {}
     for case in cases:
         with TemporaryDirectory() as scratch:
@@ -54,14 +54,14 @@ def _two_years(case, folder):
     return [first, second]
 
 
-def check(data):
+def check(data, go_on):
     blocs = routes.read_json(data / BLOCS)
     assert blocs, "the release published no year"
     with TemporaryDirectory() as scratch:
-        _start(shutil.copytree(data, Path(scratch, "data")))
+        start(shutil.copytree(data, Path(scratch, "data")))
         for name, years in blocs.items():
             try:
-                _go_on(years)
+                go_on(years)
             except (AssertionError, cr.CovenantError) as error:
                 print(name, *str(error).split())
 
@@ -80,7 +80,7 @@ def _go_on(years):
     assert bloc.year.successors.exists(), "the third year cannot be opened"
 
 
-def _start(data):
+def start(data):
     configure(data)
     call_command("upgrade", verbosity=0)
 
@@ -104,4 +104,4 @@ if __name__ == "__main__":
     if action == "write":
         write(Path(folder), map(Path, chosen))
     else:
-        check(Path(folder))
+        check(Path(folder), _go_on)

@@ -2,15 +2,16 @@
 
 import pytest
 from tests.upgrade import corrected_years, releases, routes
-from tests.upgrade.after import check_case, check_database, check_third_party, check_titles
+from tests.upgrade.after import check_case, check_database, check_refused, check_third_party, check_titles
 from tests.upgrade.releases import LAST, RELEASES
-from tests.upgrade.writing import write_cases, write_database, write_third_party, write_titles
+from tests.upgrade.writing import write_cases, write_database, write_refused, write_third_party, write_titles
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
 LAST_WITH_FORMER_PROFILES = "1f958e12"
 FIRST_WITH_SLOT_RULES = "3bc47237"
 LAST_WITH_FORMER_TITLES = "33710616"
+LAST_WITH_CIRCULAR_QUOTAS = "406e1a5a"
 
 
 def code_of(release, tmp_path):
@@ -55,6 +56,22 @@ def test_a_correction_changes_its_own_years_and_not_their_neighbours(release, tm
         outcome = check_case(tmp_path / "cases" / name, RELEASES[release])
         assert (outcome.failures, outcome.corrections) == ({}, {correction} - {None}), name
         assert any(step.startswith("verify") for step in outcome.steps), name
+
+
+@pytest.mark.parametrize("release", [LAST_WITH_CIRCULAR_QUOTAS, LAST])
+def test_a_correction_fails_no_linked_record_and_locks_no_year_on_a_server(release, tmp_path):
+    pytest.importorskip("covenant_rules_server")
+    store(release, tmp_path, corrected=True)
+    cases = tmp_path / "cases"
+
+    for case in sorted(cases.glob("recorded-*")):
+        outcome = check_case(case, RELEASES[release])
+        assert outcome.failures == {}, case.name
+        assert "verify linked" in outcome.steps, case.name
+    refused = write_refused(release, code_of(release, tmp_path), cases)
+    assert refused or release == LAST
+    if refused:
+        assert check_refused(cases / routes.REFUSED) == []
 
 
 @pytest.mark.parametrize("release", [LAST_WITH_FORMER_TITLES, LAST])

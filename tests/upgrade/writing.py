@@ -9,6 +9,7 @@ from typing import get_args
 from tests.upgrade import corrected_years, releases, routes
 
 import covenant_rules as cr
+from covenant_rules.records.record import INPUTS, read
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
@@ -45,6 +46,8 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0,
             for name, (_, year) in corrected_years.YEARS.get(release, {}).items():
                 corrected_years.write(year, folder / name)
                 offer(folder / name)
+            for case in _write_recorded(release, folder):
+                offer(case)
         taken = 0
         for number in range(seed, seed + years * DRAWS_FOR_A_YEAR):
             case = folder / f"drawn-{number}"
@@ -63,6 +66,18 @@ def write_database(release, code, folder):
     ) as process:
         process.communicate()
     assert process.returncode == 0, f"the server of {release} wrote no database"
+
+
+def write_refused(release, code, folder):
+    """Let the server of *release* approve those years in *folder* that are refused today, and return them."""
+    years = sorted(folder.glob(f"*/{routes.YEAR}"))
+    cases = [year.parent for year in years if any(one.severity is cr.Severity.ERROR for one in cr.check(year))]
+    if cases:
+        data = folder / routes.REFUSED
+        with releases.start(release, code, "tests.upgrade.refused_years", "write", data, *cases) as process:
+            process.communicate()
+        assert process.returncode == 0, f"the server of {release} did not take the refused years"
+    return cases
 
 
 def write_third_party(release, code, folder):
@@ -90,6 +105,18 @@ def _chosen(ways_by_definition, words, one_in, seed):
     if words:
         names = [name for name in names if is_named(name, words)]
     return [name for name in names if Random(f"{seed}/{name}").randrange(one_in) == 0]
+
+
+def _write_recorded(release, folder):
+    """Write and yield the years by whose records *release* shows each later correction, but for linked ones."""
+    for path in sorted((releases.ROOT / "tests/compat/corrections").glob("*.json")):
+        parts = read(path.read_bytes(), path.name).parts
+        if parts.get("semantics") == str(releases.RELEASES[release]) and "sources" not in parts:
+            year = folder / f"recorded-{path.stem}" / routes.YEAR
+            year.mkdir(parents=True)
+            for name in parts.keys() & INPUTS:
+                (year / name).write_bytes(parts[name].encode())
+            yield year.parent
 
 
 def _write_drawn(case, seed, semantics):
