@@ -100,7 +100,9 @@ def _as_before(corrections: list[str], source: GivenSource, registry: Registry) 
         texts, _ = faithful_texts(bloc, registry, stage)
         with undoing(corrections):
             earlier = load_texts(texts, registry, sources=linked)
-            return score(earlier, stage=stage) if isinstance(source, Standings) else earlier
+            # The release may have read other stages from a table's header. The link then chooses, as it did.
+            is_misread = earlier.stages != bloc.stages and stage == bloc.deciding_stage
+            return earlier if stage is None or is_misread else score(earlier, stage=stage)
     except CovenantError:
         return source
 
