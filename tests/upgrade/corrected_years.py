@@ -9,6 +9,7 @@ from fractions import Fraction
 import openpyxl
 from tests.upgrade import routes
 from tests.upgrade.combined_keys import STORED_BY_0_17
+from tests.upgrade.entered_and_exempt import STORED_BY_0_18
 
 EXEMPT = "exempt-points-are-rounded"
 HEADER = "name-is-no-header"
@@ -203,7 +204,13 @@ STORED_BY_0_11 = {
     "heading-reworded": (None, year_with_headings()),
     "headings-both-reworded": (None, year_with_headings()),
 }
-YEARS = {"57331fa9": STORED_BY_0_9, "58098b31": STORED_BY_0_10, "bab19375": STORED_BY_0_11, "406e1a5a": STORED_BY_0_17}
+YEARS = {
+    "57331fa9": STORED_BY_0_9,
+    "58098b31": STORED_BY_0_10,
+    "bab19375": STORED_BY_0_11,
+    "406e1a5a": STORED_BY_0_17,
+    "2b927030": STORED_BY_0_18,
+}
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {
     "headings-exchanged": ["Án dân sự", "Án hình sự"],
