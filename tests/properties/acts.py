@@ -75,19 +75,21 @@ def settled(year, unit, dice):
 
 
 def acts_on(year, unit, part, dice):
-    """Yield a confirmation, a cut and a raise of one part, if it applies to the unit and its points are known."""
-    period = dice.choice(["", dice.choice(assessed_periods(year, unit))])
+    """Yield a confirmation, a cut and a raise of one part, if its points are known."""
+    one_period = dice.choice(assessed_periods(year, unit))
+    period = dice.choice(["", one_period])
+    if any(row["unit"] == unit and row["measure"].startswith(f"agreed:{part['id']}@") for row in year.rows):
+        period = one_period  # a number for the year would not replace the one that a period already has
     standings = year.by_period[period] if period else year.standings
     score = standings[unit].card.score(part["id"])
     earned = score.points.exact
-    act = Act(year, unit, "agreed", part, period, earned, earned)
-    if earned is None or all(act.is_exempt_in(report) for report in act.reports if report.is_assessed):
+    if earned is None:
         return
     cut, rise = (share * (Fraction(part["points"]) or 1) for share in dice.choices(SHARES_OF_THE_STANDARD, k=2))
     for points in (earned, earned - cut, earned + rise):
         # Stated points that contradict complete figures are refused, so few of those are drawn.
         is_stated = dice.random() < (0.5 if points == earned or score.stated else 0.15)
-        yield act._replace(kind="points" if is_stated else "agreed", points=points)
+        yield Act(year, unit, "points" if is_stated else "agreed", part, period, earned, points)
 
 
 def draw_acts(year, dice, units=2, parts=3):

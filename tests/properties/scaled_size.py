@@ -32,6 +32,12 @@ def _in_whole_steps(size, rounding):
     return ceil(size / step) * step
 
 
+def is_rescaled(act, report):
+    """Say whether the whole covenant is scaled up for the unit's exemptions in one period."""
+    *_, content, covenant = act.levels
+    return _factor(content, covenant, report) > 1
+
+
 def _factor(part, above, report):
     """Return what one point of *part* is worth in the content or covenant *above* it."""
     combine = above.get("combine", "sum")

@@ -50,15 +50,11 @@ class Year:
     def with_points(self, unit, measure, points):
         """Return the year with a row such as `agreed:1.1`, in place of the unit's points for that part and time."""
         place = measure.partition(":")[2]
-        rows = [row for row in self.rows if not (row["unit"] == unit and _gives_points(row, place))]
+        replaced = {(unit, f"points:{place}"), (unit, f"agreed:{place}")}
+        rows = [row for row in self.rows if (row["unit"], row["measure"]) not in replaced]
         row = {"unit": unit, "stage": self.standings.stage, "measure": measure, "value": points}
         note = "The meeting" if measure.startswith("agreed:") else ""
         return Year(self.covenant, self.signed, [*rows, row | {"note": note}], self.read)
-
-
-def _gives_points(row, place):
-    kind, _, name = row["measure"].partition(":")
-    return kind in ("points", "agreed") and place in (name, name.partition("@")[0])
 
 
 def flattened(covenant):
