@@ -164,7 +164,7 @@ def test_what_a_meeting_agreed_on_beyond_the_sheet_stands_with_who_decided() -> 
     bloc = cr.load(SHEET.encode(), **parts, reports=[row | {"measure": "agreed:1.1"}])
     found = cr.score(bloc)["d"]
     assert found.total == 102
-    assert "thống nhất ngoài bảng điểm (Cuộc họp khối ngày 12/12/2026)" in found.ledger.text("vi")
+    assert "thống nhất (Cuộc họp khối ngày 12/12/2026)" in found.ledger.text("vi")
     assert cr.verify(cr.record(bloc)).standings["d"].total == 102
 
 
