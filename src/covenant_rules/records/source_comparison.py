@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from attrs import evolve
 
 from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
+from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import Extract
 from covenant_rules.compiler.documents.problems import Problems
@@ -68,7 +69,7 @@ def compare_source(
         names = [correction.name for correction in undone]
         earlier = _as_before(names, source, registry)
         with undoing(names):
-            return list(_differences(bloc, name, earlier, registry))
+            return list(_differences(bloc, name, earlier, with_former_profiles(registry, ())))
 
     return errors_before(corrections) or [
         diagnostic(CORRECTED, name=correction.name, description=correction.description)
@@ -99,7 +100,7 @@ def _as_before(corrections: list[str], source: GivenSource, registry: Registry) 
             return source
         texts, _ = faithful_texts(bloc, registry, stage)
         with undoing(corrections):
-            earlier = load_texts(texts, registry, sources=linked)
+            earlier = load_texts(texts, with_former_profiles(registry, ()), sources=linked)
             # The release may have read other stages from a table's header. The link then chooses, as it did.
             is_misread = earlier.stages != bloc.stages and stage == bloc.deciding_stage
             return earlier if stage is None or is_misread else score(earlier, stage=stage)
