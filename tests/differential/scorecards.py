@@ -248,6 +248,12 @@ class Flawless(Scorecard):
     def criterion(self, node):
         return earned(Fraction(node["points"]))
 
+    def content(self, content):
+        numbers = super().content(content)
+        if any(self.exemption(criterion) in LEFT_OUT for criterion in content["criteria"]):
+            return numbers
+        return earned(Fraction(content["points"]))  # even where the mean of its criteria is less
+
     def entered(self, node, stage):
         return earned(Fraction(node["points"]))
 

@@ -23,11 +23,15 @@ def load(texts, reports=None):
 
 def differences(units, standings):
     """Yield where the library disagrees. What waits for a figure must have the scorer's result in its range."""
+    has_unknown_ties = any("stated" in unit.tie_gaps for unit in units)
     for unit in units:
         if unit.errors:
             yield f"{unit.name} accepted: in spite of {sorted(unit.errors)}"
         standing = standings[unit.name]
-        for difference in (*_card_differences(unit, standing.card), *_rank_differences(unit, standing.position)):
+        apart = list(_card_differences(unit, standing.card))
+        if not (has_unknown_ties and unit.is_rank_open):
+            apart += _rank_differences(unit, standing.position)
+        for difference in apart:
             yield f"{unit.name} {difference}"
 
 
@@ -70,7 +74,7 @@ def _rank_differences(unit, place):
     if not unit.is_rank_open:
         if unit.rank != place.rank:
             yield f"rank: {unit.rank} but {place}"
-    elif "stated" not in unit.tie_gaps and (place.best is None or not place.best <= unit.rank <= place.worst):
+    elif place.best is None or not place.best <= unit.rank <= place.worst:
         yield f"rank: {unit.rank} is beyond {place}"
 
 
