@@ -323,6 +323,14 @@ def test_only_its_own_unit_after_a_title_does_not_split_a_sum(kind, title, sums)
     assert re.findall(r"units came to (\d+)", text) == sums
 
 
+@pytest.mark.parametrize(("brackets", "sums"), [("(sáng kiến)", ["42"]), ("(cấp tỉnh)", ["21", "21"])])
+def test_what_a_count_counts_is_its_unit(brackets, sums):
+    row = Row("Phong trào", "Sáng kiến được công nhận", 10, measure="Số sáng kiến")
+    south = numbered_bloc("south", [row._replace(title=f"{row.title} {brackets}")])
+
+    assert re.findall(r"units came to (\d+)", summary(numbered_bloc("north", [row]), south)) == sums
+
+
 def test_a_per_cent_sign_after_a_title_does_not_split_its_range():
     north = numbered_bloc("north", [Row("Housing", "Funds", 10, "percent")])
     south = numbered_bloc("south", [Row("Housing", "Funds (%)", 30, "percent")])
