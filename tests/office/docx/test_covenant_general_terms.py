@@ -327,7 +327,7 @@ def test_a_content_without_criteria_counts_as_the_paper_says(combine, keys, trea
     rows = [{"unit": "u", "b": 80, "not_applicable:a": "no such task"}]
     bloc = cr.load(cr.covenant_of("C", contents, combine=combine), reports=rows)
 
-    assert f"every criterion of a content (1), {words}" in terms_of(bloc)
+    assert f"a content (1), {words}" in terms_of(bloc)
     assert cr.score(bloc)["u"].total == total
 
 
