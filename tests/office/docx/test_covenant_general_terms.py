@@ -317,7 +317,7 @@ def test_an_unlimited_award_for_a_rank_says_that_ties_count():
         ("mean", {}, "drop", "that content still counts, with 0 points", 4),
         ("sum", {"combine": "mean"}, "rescale_sheet", "it is exempt from that content, and the whole is scaled up", 16),
         ("sum", {"combine": "mean"}, "drop", "all of that content is left out", 8),
-        ("sum", {"limits": {"floor": 3}}, "rescale", "it still gets the floor of that content", (3 + 8) * 2),
+        ("sum", {"limits": {"floor": 3}}, "rescale", "its floor is at most the standard", 8 * 2),
     ],
 )
 def test_a_content_without_criteria_counts_as_the_paper_says(combine, keys, treatment, words, total):
