@@ -17,6 +17,7 @@ from covenant_rules.types import Language
 from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
+from covenant_rules_server.state.publications import age_of, publication_in_force
 from covenant_rules_server.state.reports import join_reports, stored_reports
 from covenant_rules_server.state.rules import HALF_YEAR, Rules, bloc_of_period, recorded_standings, without_awards
 from covenant_rules_server.state.snapshots import Snapshot
@@ -286,11 +287,14 @@ def total_decimals(publication: Publication) -> int:
 
 
 @cached(MAX_YEARS)
-def rescored_summary(snapshot: Snapshot, publication: Publication) -> dict[str, dict[str, Any]]:
+def rescored_summary(snapshot: Snapshot) -> dict[str, dict[str, Any]]:
     """Return the published row of each unit if the round, scored today, no longer gives what was published.
 
-    Return nothing if all totals, ranks, classes and awards agree, or if the publication cannot be read.
+    Return nothing if all totals, ranks, classes and awards agree, or if no current publication can be read.
     """
+    publication = publication_in_force(snapshot.round)
+    if publication is None or age_of(publication):
+        return {}
     try:
         published = {row["unit"]: row for row in summary_of(publication)}
     except cr.CovenantError:  # version 0.1 kept only the record, and this one no longer verifies
