@@ -25,7 +25,8 @@ def load_covenant(title: str) -> cr.Bloc:
     measures = {}
     criteria = []
     for number in CRITERIA:
-        rate, ideas = f"rate{number}", f"ideas{number}"
+        rate = f"rate{number}"
+        ideas = f"ideas{number}"
         measures[rate] = {"title": rate, "unit": "percent", "low": 0, "high": 100, "decimals": 1}
         measures[ideas] = {"title": ideas, "unit": "count", "low": 0, "high": 20}
         lines = [
