@@ -12,7 +12,7 @@ from attrs import asdict, define, evolve, field, frozen
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
-from covenant_rules.compiled.bloc import Bloc, Report
+from covenant_rules.compiled.bloc import Bloc, Report, for_new_figures
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.model import policy as model
 from covenant_rules.model.conditions import ANY, Marked, walk_condition
@@ -99,9 +99,10 @@ class Watch:
         """
         if bloc.awards is None:
             raise ReportError(diagnostic("E895"))
-        self.bloc, self._policy, self._ended = bloc, bloc.awards, False
+        self._policy, self._ended = bloc.awards, False
+        self.bloc = for_new_figures(bloc)
         self.stage = choose_stage(bloc, stage)
-        standings = score(bloc, stage=self.stage)
+        standings = score(self.bloc, stage=self.stage)
         self.conclusions = conclude(standings)
 
     def report(self, report: Report) -> Update:

@@ -13,7 +13,7 @@ from typing import TypeAlias
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import Bloc, is_as_loaded
+from covenant_rules.compiled.bloc import Bloc, for_new_figures, is_as_loaded
 from covenant_rules.files.loader import GivenSource
 from covenant_rules.records import signing
 from covenant_rules.records.chain import read_record
@@ -31,7 +31,7 @@ from covenant_rules.records.record import (
 from covenant_rules.records.reproduction import reproduce
 from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
-from covenant_rules.records.texts import faithful_texts
+from covenant_rules.records.texts import NO_FAITHFUL_TEXTS, faithful_texts
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
@@ -126,6 +126,10 @@ def make_record(
     # The results come from what the texts load to, since that is all a later verification will have.
     needed = needed_registry(reloaded, registry)
     standings = score(reloaded, stage=stage)
+    # The bloc of an old record scores by the former rules, which a new record cannot state.
+    has_former_rules = for_new_figures(bloc) is not bloc
+    if has_former_rules and results_of(score(bloc, stage=stage)) != results_of(standings):
+        raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
     rules = applied_rules(reloaded)
     plugins = {sector: package_of(registry, sector) for sector in needed.sectors}
     stage_and_day = {"stage": standings.stage} | ({} if at is None else {"at": at.isoformat()})
