@@ -1,5 +1,6 @@
 """Taking a folder, and changing the covenant of a year that has begun."""
 
+import shutil
 from urllib.parse import quote
 
 import covenant_rules as cr
@@ -76,6 +77,16 @@ def test_a_correction_of_final_is_taken(database, folder):
     (folder / "reports.csv").write_text("unit,stage,rate,trees,plan\nxa-a,council,7,,\nxa-a,final,90,1,no\n", "utf-8")
     assert_taken_whole(folder)
     assert Bloc.from_folder(folder).figure("xa-a", "rate").value == "7"
+
+
+def test_a_linked_record_keeps_the_results_that_were_decided(database, folder):
+    """0.18.0 gave its unit 29 points, which are 25 under today's cap."""
+    shutil.copy(ROOT / "tests/compat/corrections/entered-points-keep-caps.json", folder / "old.json")
+    links = "sources: {old: {path: old.json, match: {xa-a: a}}}\nfigures: {rate: {from: old, take: points, default: 0}}"
+    (folder / "links.yaml").write_text(links, "utf-8")
+    (folder / "reports.csv").write_text("unit,trees,plan\nxa-a,1500,yes", "utf-8")
+
+    assert Bloc.from_folder(folder).total("xa-a") == 29 / 2 + 40 + 10
 
 
 def test_later_reports_are_taken_or_named(database, folder):

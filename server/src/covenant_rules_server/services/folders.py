@@ -48,7 +48,9 @@ def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
 
     The first start opens a new year. A later one imports only what has changed in the folder since the start before.
     """
-    rules = _rules_of(bloc)
+    if not folder.is_dir():  # it was given by one of its files
+        folder = folder.parent
+    rules = _rules_of(bloc, folder)
     digests = _digests(rules)
     digests["reports"] = _digest(repr(cr.read_entries(bloc).figures))
     year = _year_of(bloc.covenant)
@@ -87,18 +89,28 @@ def _digests(rules: Rules) -> dict[str, str]:
     return {part: _digest(text + sources if part == "links" else text) for part, text in rules.texts.items()}
 
 
-def _rules_of(bloc: cr.Bloc) -> Rules:
+def _rules_of(bloc: cr.Bloc, folder: Path) -> Rules:
     """Return the texts of a loaded folder as the server stores them, with a record of each linked bloc-year."""
-    sources = {name: cr.record(source.bloc, stage=source.stage).decode() for name, source in bloc.sources.items()}
     parts: dict[str, Any] = {part: bloc.texts.get(f"{part}.yaml") for part in PARTS}
-    if sources:
-        # A link may name the key that signed its record. That was checked when the folder was loaded,
-        # and the records that are kept here are made anew and unsigned, so the keys are dropped.
+    records = {}
+    if bloc.sources:
         links = cr.definition(bloc)["links"]
+        for name, standings in bloc.sources.items():
+            path = links["sources"][name]["path"].replace("\\", "/")
+            records[name] = _record_of(standings, folder / path).decode()
+        # A link may name the key that signed its record. That was checked when the folder was loaded,
+        # and the server passes on only the results of its records, so the keys are dropped.
         dropped_keys = [source.pop("key", None) for source in links["sources"].values()]
         if any(dropped_keys):
             parts["links"] = links
-    return _with_blocs_of_units(load_rules(parts, sources), bloc)
+    return _with_blocs_of_units(load_rules(parts, records), bloc)
+
+
+def _record_of(standings: cr.Standings, path: Path) -> bytes:
+    """Return the record of the source at *path*. An existing one is kept, since a new one follows today's rules."""
+    if path.is_file():
+        return path.read_bytes()
+    return cr.record(standings.bloc, stage=standings.stage)
 
 
 def _with_blocs_of_units(rules: Rules, bloc: cr.Bloc) -> Rules:
@@ -147,7 +159,7 @@ def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: b
 
 def _import_reports(year: Year, bloc: cr.Bloc, folder: Path) -> list[str]:
     """Read the reports in the *folder*, store their figures, and return notices for the operator."""
-    entries = cr.read_entries(bloc, folder if folder.is_dir() else folder.parent)
+    entries = cr.read_entries(bloc, folder)
     stages = answers_in(entries, bloc)
     notices = []
     if stages and bloc.deciding_stage is None:  # the last one is then taken to decide
