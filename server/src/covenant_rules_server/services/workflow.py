@@ -89,10 +89,10 @@ def take_back(actor: Actor, round_: Round, unit: str, kind: str, reason: str, *,
     """Send a form back to its unit, or revoke its approval. Only the head undoes an approval."""
     with writing(round_.year):
         now = Snapshot.of(round_)
-        status = progress_of(now, unit).status
-        if status == Status.APPROVED and not as_head:
+        progress = progress_of(now, unit)
+        if progress.is_closed and not as_head:
             raise RefusedError(_("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu."))
-        if status != Status.DRAFT:  # a draft is with its unit already
+        if progress.is_closed or progress.status != Status.DRAFT:  # a draft is with its unit already
             _sign(actor, now, unit, kind, reason)
 
 

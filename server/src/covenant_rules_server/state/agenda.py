@@ -165,7 +165,7 @@ class _RoundAgenda:
         # Gaps are the empty rows that no juror is going to fill in.
         gaps = missing_keys(snapshot, unit) - marks.keys() if undetermined else set()
 
-        is_locked = round_.year.locks and progress.status == Status.APPROVED
+        is_locked = round_.year.locks and progress.is_closed
         is_month = bool(round_.part_of_id)
         if is_month and not is_locked:  # the approval of the year-end locks it too
             is_locked = bool(FormRights.of(snapshot, unit, FINAL).lock)

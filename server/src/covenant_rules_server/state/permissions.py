@@ -172,7 +172,7 @@ class FormRights:
         year_end = snapshot.round.part_of
         is_year_approved = False
         if year_end:
-            is_year_approved = progress_of(snapshot.of_round(year_end), unit).status == Status.APPROVED
+            is_year_approved = progress_of(snapshot.of_round(year_end), unit).is_closed
         return cls(snapshot.round, progress_of(snapshot, unit), stage, juror, is_year_approved)
 
     @cached_property
@@ -183,7 +183,7 @@ class FormRights:
     @property
     def takes_marks(self) -> bool:
         """Whether the time for marks and opinions is not over."""
-        is_closed = self.progress.is_appraised or self.is_year_approved
+        is_closed = self.progress.is_appraised or self.progress.is_closed or self.is_year_approved
         return self.round.takes_disputes and not (self.round.year.locks and is_closed)
 
     @cached_property
@@ -197,7 +197,7 @@ class FormRights:
         if is_peer_or_juror:
             if not self.takes_marks:
                 return _("Đã hết thời gian cho ý kiến và chấm chéo phiếu này.")
-        elif locks and status == Status.APPROVED:
+        elif locks and self.progress.is_closed:
             return _("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu.")
         elif locks and self.stage == SELF and status != Status.DRAFT:  # the unit has handed it in
             return _("Phiếu đã khóa. Muốn sửa, đề nghị thường trực trả lại phiếu.")
@@ -213,7 +213,8 @@ class FormRights:
     @property
     def removes_files(self) -> bool:
         """Whether a file may be taken off without a reason: by its unit, while it drafts."""
-        return self.stage == SELF and self.progress.status == Status.DRAFT and not self.is_year_approved
+        is_closed = self.progress.is_closed or self.is_year_approved
+        return self.stage == SELF and self.progress.status == Status.DRAFT and not is_closed
 
     def is_elsewhere(self, key: str) -> bool:
         """Say whether a figure belongs to another round."""
