@@ -79,7 +79,7 @@ def test_a_correction_of_final_is_taken(database, folder):
     assert Bloc.from_folder(folder).figure("xa-a", "rate").value == "7"
 
 
-def test_a_linked_record_keeps_the_results_that_were_decided(database, folder):
+def test_a_linked_record_keeps_the_results_that_were_decided_until_it_is_replaced(database, folder):
     """0.18.0 gave its unit 29 points, which are 25 under today's cap."""
     shutil.copy(ROOT / "tests/compat/corrections/entered-points-keep-caps.json", folder / "old.json")
     links = "sources: {old: {path: old.json, match: {xa-a: a}}}\nfigures: {rate: {from: old, take: points, default: 0}}"
@@ -87,6 +87,11 @@ def test_a_linked_record_keeps_the_results_that_were_decided(database, folder):
     (folder / "reports.csv").write_text("unit,trees,plan\nxa-a,1500,yes", "utf-8")
 
     assert Bloc.from_folder(folder).total("xa-a") == 29 / 2 + 40 + 10
+
+    texts = cr.verify((folder / "old.json").read_bytes()).standings.bloc.texts
+    reopened = cr.load(texts["covenant.yaml"].encode(), reports=texts["reports.csv"].encode())
+    (folder / "old.json").write_bytes(cr.record(reopened))
+    assert Bloc.from_folder(folder).total("xa-a") == 25 / 2 + 40 + 10
 
 
 def test_later_reports_are_taken_or_named(database, folder):

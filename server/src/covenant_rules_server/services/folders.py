@@ -6,6 +6,7 @@ What comes from the folder has no account: its `by` is None.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from hashlib import sha256
@@ -28,6 +29,7 @@ from covenant_rules_server.state.snapshots import Snapshot
 
 Stages = Mapping[str, Mapping[str, Mapping[str, Answer]]]  # by stage, unit and key
 
+LINKED_RESULTS = "linked results"  # a digest that years before 0.19.0 lack
 WAITING = (
     "Thư mục đã thay đổi. Giao ước cũ vẫn áp dụng cho đến khi Trưởng khối xem và đồng ý ở trang Thiết lập. / "
     "The folder has changed. The old covenant stays in force until the head accepts it on the Set-up page."
@@ -50,8 +52,10 @@ def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
     """
     if not folder.is_dir():  # it was given by one of its files
         folder = folder.parent
-    rules = _rules_of(bloc, folder)
+    linked_records = _linked_records(bloc, folder)
+    rules = _rules_of(bloc, linked_records)
     digests = _digests(rules)
+    digests[LINKED_RESULTS] = _results_digest(linked_records)
     digests["reports"] = _digest(repr(cr.read_entries(bloc).figures))
     year = _year_of(bloc.covenant)
     notices = []
@@ -63,7 +67,7 @@ def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
 
         # First the texts. If the head has edited a changed part in the browser too, they must review the folder's.
         last_digests = year.folder_digests or _digests(current)
-        if changed_parts := [part for part in PARTS if last_digests[part] != digests[part]]:
+        if changed_parts := _changed_parts(last_digests, digests):
             was_edited_in_browser = any(_digests(current)[part] != last_digests[part] for part in changed_parts)
             _take_texts(year, rules, changed_parts, needs_review=was_edited_in_browser)
 
@@ -89,28 +93,44 @@ def _digests(rules: Rules) -> dict[str, str]:
     return {part: _digest(text + sources if part == "links" else text) for part, text in rules.texts.items()}
 
 
-def _rules_of(bloc: cr.Bloc, folder: Path) -> Rules:
+def _changed_parts(before: Mapping[str, str], now: Mapping[str, str]) -> list[str]:
+    """Return the parts whose digests differ. The links count too if a record was replaced by one with other results."""
+    changed = [part for part in PARTS if before[part] != now[part]]
+    has_other_results = LINKED_RESULTS in before and before[LINKED_RESULTS] != now[LINKED_RESULTS]
+    if has_other_results and "links" not in changed:
+        changed.append("links")
+    return changed
+
+
+def _linked_records(bloc: cr.Bloc, folder: Path) -> dict[str, bytes]:
+    """Return the sources of *bloc* that are records, and no folders."""
+    sources = cr.definition(bloc)["links"]["sources"] if bloc.sources else {}
+    paths = {name: folder / sources[name]["path"].replace("\\", "/") for name in bloc.sources}
+    return {name: path.read_bytes() for name, path in paths.items() if path.is_file()}
+
+
+def _results_digest(records: Mapping[str, bytes]) -> str:
+    return _digest("".join(json.loads(record)["parts"]["results"]["sha256"] for record in records.values()))
+
+
+def _rules_of(bloc: cr.Bloc, linked_records: Mapping[str, bytes]) -> Rules:
     """Return the texts of a loaded folder as the server stores them, with a record of each linked bloc-year."""
+    sources = {}
+    for name, source in bloc.sources.items():
+        record = linked_records.get(name)
+        # A new record follows today's rules, so one that a correction touches is kept as it was decided.
+        if record is None or not cr.verify(record).corrections:
+            record = cr.record(source.bloc, stage=source.stage)
+        sources[name] = record.decode()
     parts: dict[str, Any] = {part: bloc.texts.get(f"{part}.yaml") for part in PARTS}
-    records = {}
-    if bloc.sources:
-        links = cr.definition(bloc)["links"]
-        for name, standings in bloc.sources.items():
-            path = links["sources"][name]["path"].replace("\\", "/")
-            records[name] = _record_of(standings, folder / path).decode()
+    if sources:
         # A link may name the key that signed its record. That was checked when the folder was loaded,
-        # and the server passes on only the results of its records, so the keys are dropped.
+        # and most records that are kept here are made anew and unsigned, so the keys are dropped.
+        links = cr.definition(bloc)["links"]
         dropped_keys = [source.pop("key", None) for source in links["sources"].values()]
         if any(dropped_keys):
             parts["links"] = links
-    return _with_blocs_of_units(load_rules(parts, records), bloc)
-
-
-def _record_of(standings: cr.Standings, path: Path) -> bytes:
-    """Return the record of the source at *path*. An existing one is kept, since a new one follows today's rules."""
-    if path.is_file():
-        return path.read_bytes()
-    return cr.record(standings.bloc, stage=standings.stage)
+    return _with_blocs_of_units(load_rules(parts, sources), bloc)
 
 
 def _with_blocs_of_units(rules: Rules, bloc: cr.Bloc) -> Rules:
