@@ -25,12 +25,22 @@ def age_of(publication: Publication) -> str:
     round_ = publication.round
     if Publication.objects.filter(round=round_, pk__gt=publication.pk).exclude(audience=Audience.WITHDRAWN).exists():
         return "replaced"
-    figures = Figure.objects.filter(round=round_.holder_id)
-    if round_.period:  # a month rests on its own figures, and on those without a period that count in every month
-        of_every_month = Q(year_end_only=False) & ~Q(measure__contains="@")
-        figures = figures.filter(Q(measure__endswith=in_period("", round_.period)) | of_every_month)
-    tables: list[QuerySet[Act]] = [figures, Sheet.objects.filter(year=round_.year)]
+    tables: list[QuerySet[Act]] = [_figures_of(round_), Sheet.objects.filter(year=round_.year)]
     if round_.kind == Round.Kind.FINAL:  # ballots and other facts bear only on the year-end
         tables.append(Votes.objects.filter(year=round_.year))
     last_changes = (acts.values_list("at", flat=True).last() for acts in tables)
     return "outdated" if any(moment and moment > publication.at for moment in last_changes) else ""
+
+
+def has_published_figures(round_: Round) -> bool:
+    """Say whether a round is published, and none of its figures has changed since."""
+    publication = publication_in_force(round_)
+    return publication is not None and not _figures_of(round_).filter(at__gt=publication.at).exists()
+
+
+def _figures_of(round_: Round) -> QuerySet[Figure]:
+    figures = Figure.objects.filter(round=round_.holder_id)
+    if round_.period:  # a month rests on its own figures, and on those without a period that count in every month
+        of_every_month = Q(year_end_only=False) & ~Q(measure__contains="@")
+        figures = figures.filter(Q(measure__endswith=in_period("", round_.period)) | of_every_month)
+    return figures

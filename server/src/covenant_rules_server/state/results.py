@@ -286,7 +286,6 @@ def total_decimals(publication: Publication) -> int:
         return 0
 
 
-@cached(MAX_YEARS)
 def rescored_summary(snapshot: Snapshot) -> dict[str, dict[str, Any]]:
     """Return the published row of each unit if the round, scored today, no longer gives what was published.
 
@@ -295,6 +294,11 @@ def rescored_summary(snapshot: Snapshot) -> dict[str, dict[str, Any]]:
     publication = publication_in_force(snapshot.round)
     if publication is None or age_of(publication):
         return {}
+    return _summary_if_rescored(snapshot, publication)
+
+
+@cached(MAX_YEARS)
+def _summary_if_rescored(snapshot: Snapshot, publication: Publication) -> dict[str, dict[str, Any]]:
     try:
         published = {row["unit"]: row for row in summary_of(publication)}
     except cr.CovenantError:  # version 0.1 kept only the record, and this one no longer verifies
