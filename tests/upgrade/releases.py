@@ -31,6 +31,7 @@ RELEASES = {
     "62f60299": 16,
     "406e1a5a": 17,
     "2b927030": 18,
+    "d7b763b3": 19,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
