@@ -11,6 +11,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.evaluation import with_figures
 
 ON_TIME = cr.Criterion("1.1", "Hồ sơ đúng hạn", 60, rule="core.percentage")
 LATE = m.Line(penalty="core.per_case", with_={"each": 2}, from_={"count": "late"})
@@ -208,3 +209,27 @@ def test_the_fields_of_a_posted_form_are_read():
 
 def test_a_masked_figure_is_missing():
     assert cr.evaluate(ON_TIME, {"value": np.ma.masked}).card.missing == ("value",)
+
+
+BLOCS = [("a", "west", 40), ("b", "west", 80), ("c", "east", 50), ("d", "east", 90)]
+OF_THE_BEST = {"target": {"from": {"bloc": "maximum", "of": "done"}}}
+
+
+@pytest.mark.parametrize("naming_stage", ["self", "final"])
+@pytest.mark.parametrize(("settings", "points"), [(OF_THE_BEST, 5), ({"target": 100}, 4)])
+def test_a_unit_stays_in_the_bloc_that_its_rows_name(naming_stage, settings, points):
+    """The unit has done 40, and the best of its own bloc 80."""
+    done = m.Criterion("done", "Done", 10, rule="core.achievement", with_=settings)
+    rows = [
+        {"unit": unit, "stage": stage, "bloc": name if stage == naming_stage else None, "done": figure}
+        for stage in ("self", "final")
+        for unit, name, figure in BLOCS
+    ]
+    bloc = cr.load(cr.covenant_of("Covenant", [done]), reports=rows)
+
+    for _ in range(60):  # the later calls may take the shortcut
+        result = cr.evaluate(bloc, {"done": 40}, unit="a")
+        assert (result.points, result.card.bloc) == (points, "west")
+    assert [registration.bloc for registration in bloc.registrations] == [None] * 4
+    # The trials of `invariants` replace a unit's report in this way.
+    assert cr.score(with_figures(bloc, "a", "final", {"done": 40}))["a"].total == points
