@@ -6,6 +6,7 @@ import pytest
 from tests.support.folders import HEAD, load_bloc
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules.analysis.impact import award_changes, impact
 
 SHEET = """\
@@ -237,3 +238,56 @@ def test_classes_are_collected_once_for_each_edition(monkeypatch):
 
     assert {} == award_changes(impact)
     assert 2 == len(calls)
+
+
+RATIO = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 1, "high": 100}
+COUNTS = {name: m.Measure(name, "count", low=1, high=999) for name in ("done", "due")}
+REPORTED = m.Measure("Rate", "percent", low=1, high=100)
+COMPUTED = m.Measure("Rate", from_=RATIO)
+IN_PROPORTION = {"target": 100, "below": "proportion"}
+
+
+def year_of_rates(figure, measure=None, settings=IN_PROPORTION):
+    """Return a year in which `a` has done 40 of 100 and `b` 80. A reported rate is 50 % for both."""
+    criterion = m.Criterion("1", "Tasks", 10, indicator=m.Indicator(figure, "higher"), with_=settings)
+    measures = COUNTS | ({figure: measure} if measure else {})
+    reported = {figure: 50} if measure is REPORTED else {}
+    rows = [{"unit": unit, "done": done, "due": 100, **reported} for unit, done in (("a", 40), ("b", 80))]
+    return cr.load(cr.covenant_of("Covenant", [criterion], measures=measures), reports=rows)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "moves"),
+    [
+        (("told", REPORTED), ("rate", COMPUTED), [-1]),
+        (("rate", COMPUTED), ("told", REPORTED), [1]),
+        (("rate", COMPUTED), ("share", COMPUTED), []),
+        ((RATIO,), (RATIO, None, {"against": "mean"}), [F("2.67")]),  # from 4 to 10 × 40 / 60
+    ],
+)
+def test_an_edit_of_a_computed_measure_moves_a_unit_in_one_step(old, new, moves):
+    steps = cr.compare_editions(year_of_rates(*old), year_of_rates(*new)).steps
+
+    assert [step.moves["a"].exact for step in steps if step.moves["a"].exact != 0] == moves
+
+
+def test_a_reported_measure_that_becomes_computed_is_a_named_change():
+    steps = cr.compare_editions(year_of_rates("rate", REPORTED), year_of_rates("rate", COMPUTED)).steps
+
+    assert sum(step.moves["a"].low for step in steps) == -1
+    assert "other" not in {difference.about for step in steps for difference in step.change}
+
+
+def test_a_correction_keeps_the_blocs_that_an_earlier_stage_names():
+    """The best of the west has done 80, so 48 in place of 40 earns one more of 10 points."""
+    of_the_best = {"target": {"from": {"bloc": "maximum", "of": "done"}}}
+    criterion = m.Criterion("done", "Done", 10, rule="core.achievement", with_=of_the_best)
+    covenant = cr.covenant_of("Covenant", [criterion], corrects={"final": "appraised"})
+    units = [("a", "west", 40), ("b", "west", 80), ("c", "east", 90)]
+    rows = [{"unit": unit, "stage": "self", "bloc": name, "done": done} for unit, name, done in units]
+    rows += [{"unit": unit, "stage": "appraised", "done": done} for unit, _, done in units]
+    correction = {"unit": "a", "stage": "final", "done": 48}
+
+    (step,) = cr.compare_editions(cr.load(covenant, reports=rows), cr.load(covenant, reports=[*rows, correction])).steps
+
+    assert step.moves["a"].exact == 1

@@ -149,8 +149,9 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     start = with_new_inputs(old, new)
     if old_standings.stage != stage:
         # The new stage corrects an old one. The old reports get its name, so the correction is a change of figures.
-        reports = [evolve(report, stage=stage) for report in old.at(old_standings.stage).values()]
-        start = evolve(start, reports=reports)
+        # The other stages stay, since their reports may name the units' blocs.
+        renamed = [evolve(report, stage=stage) for report in old.at(old_standings.stage).values()]
+        start = evolve(start, reports=(*old.reports, *renamed))
     current = score(start, stage=stage)
     # This start should move nobody. If it does, that is a first attribution, called "other changes".
     attributions = list(_remainder(_moves(old_standings, current)))
