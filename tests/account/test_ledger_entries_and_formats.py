@@ -10,6 +10,7 @@ from tests.support.folders import HEAD, load_bloc
 from tests.support.one_criterion import covenant_of, scored
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules.formula.interval import Interval
 from covenant_rules.text.language import Text
 
@@ -808,3 +809,18 @@ def test_a_delay_is_one_day_less_another():
     ledger = scored(covenant, {"a": {"sent": "2026-12-12", "due": "2026-12-02"}})["a"].ledger
 
     assert "12/12/2026 − 02/12/2026 = 10" in ledger.text("vi", arithmetic=True)
+
+
+@pytest.mark.parametrize("line_break", ["\n", "\r\n"])
+@pytest.mark.parametrize("arithmetic", [False, True])
+@pytest.mark.parametrize("layout", ["text", "markdown"])
+def test_a_title_of_several_lines_stays_in_its_row(layout, arithmetic, line_break):
+    def account(separator):
+        title = separator.join(["Two events:", "- spring", "- autumn"])
+        content = cr.Content("1", title, 4, [cr.Criterion("a", title, 4, graded=1)])
+        units = [m.Registration("u", title)]
+        bloc = cr.load(cr.covenant_of(title, [content]), registrations=units, reports=[{"unit": "u", "a": 2}])
+        return getattr(cr.score(bloc)["u"].ledger, layout)("en", arithmetic=arithmetic)
+
+    assert account(line_break) == account(" ")
+    assert "a Two events: - spring - autumn: 2 of 4 points" in account(line_break)
