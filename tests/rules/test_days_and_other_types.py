@@ -1,13 +1,17 @@
 """A figure beside a value of another type gives Python's own answer, or a message. Plain Python is the reference."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from fractions import Fraction
 from itertools import product
+from typing import Annotated
 
 import pytest
 from tests.support.own_rules import declare, function_of
 
+import covenant_rules as cr
+from covenant_rules.plugin import Points, Sector
 from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.language import Text
 
 BEFORE = """\
 import datetime, pathlib, uuid
@@ -140,3 +144,26 @@ def test_a_day_is_still_its_ordinal():
     direct, rule = declared("sent - due + (due in [DUE.toordinal()])", ["sent", "due"])
 
     assert rule.points("2026-09-05", "2026-09-02") == direct("2026-09-05", "2026-09-02") == 4
+
+
+def deadline(annotation):
+    def in_time(sent: annotation, /, *, due: annotation, points: Points) -> Points:
+        return points if sent <= due else max(points - (sent - due).days, 0)
+
+    rule = Sector("own", vi="Riêng", en="Own").rule(vi="Đúng hạn", en="In time", better="lower")(in_time)
+    return cr.covenant_of("Deadline", [cr.Criterion("1", "Report", 10, rule=rule, with_={"due": date(2026, 9, 2)})])
+
+
+@pytest.mark.parametrize("annotation", [date, Annotated[date, Text("Ngày", "Day")]])
+def test_a_date_needs_no_quantity(annotation):
+    covenant = deadline(annotation)
+
+    points = [cr.evaluate(covenant, {"1": date(2026, 9, day)}).points for day in (1, 2, 5, 30)]
+
+    assert points == [10, 10, 7, 0]
+
+
+@pytest.mark.parametrize("annotation", [datetime, date | None])
+def test_a_type_that_is_more_than_a_day_is_refused(annotation):
+    with pytest.raises(CovenantError, match="P129"):
+        cr.load(deadline(annotation))
