@@ -10,6 +10,7 @@ import yaml
 from attrs import evolve
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules.cli import run
 from covenant_rules.compiled.covenant import MAX_HEADINGS
 
@@ -112,3 +113,38 @@ def test_headings_deeper_than_the_stack_are_refused():
 
     with pytest.raises(cr.SpecError, match="E261"):
         cr.covenant_of("K", [criterion])
+
+
+def with_inner_contents(**terms):
+    a, b, c = (cr.Criterion(name, name, points, graded=0.5) for name, points in (("a", 2), ("b", 3), ("c", 5)))
+    inner = cr.Content("H", "Inner", 10, [cr.Content("G", "Innermost", 5, [a, b]), c], **terms)
+    return cr.covenant_of("K", [cr.Content("I", "Outer", 10, [inner])])
+
+
+def test_a_content_inside_a_content_is_a_heading():
+    bloc = cr.load(with_inner_contents(), reports=[{"unit": "u", "a": 1, "b": 2.5, "c": 4}])
+
+    card = cr.verify(cr.record(bloc)).standings["u"].card
+
+    assert [card.score(node).points for node in "GHI"] == [Fraction("3.5"), Fraction("7.5"), Fraction("7.5")]
+
+
+@pytest.mark.parametrize(
+    "terms",
+    [{"limits": m.Limits(ceiling=5)}, {"weight": 2}, {"combine": "best_of"}, {"when_missing": "zero"}],
+    ids=lambda terms: next(iter(terms)),
+)
+def test_an_inner_content_loses_no_term_in_silence(terms):
+    with pytest.raises(cr.CovenantError, match="E256"):
+        cr.load(with_inner_contents(**terms))
+
+
+def test_the_help_for_a_content_without_criteria_gives_a_criterion_that_works():
+    def tasks(criteria):
+        return cr.covenant_of("K", [cr.Content("1", "Tasks", 650, criteria)])
+
+    (problem,) = [problem for problem in cr.check(tasks([])) if problem.code == "E247"]
+
+    for language in ("vi", "en"):
+        advised = eval(problem.help(language).split("`")[1], {"model": m})
+        assert cr.evaluate(tasks([advised]), {"1.1": 612.25}).points == Fraction("612.25")
