@@ -1,8 +1,13 @@
 """The commonest mistakes in a rule explain themselves."""
 
+from typing import Annotated
+
 import pytest
 
+import covenant_rules as cr
 from covenant_rules import Registry
+from covenant_rules import model as m
+from covenant_rules.plugin import Amount, Number, Points, Quantity, Sector
 from covenant_rules.text.diagnostics import CovenantError
 
 RULE = """\
@@ -54,3 +59,25 @@ def test_each_mistake_teaches_its_lesson(tmp_path, mistake, code, remedies):
     assert {found.code for found in caught.value.diagnostics} == {code}
     remedy = caught.value.diagnostics[0].help("en")
     assert [word for word in remedies if word not in remedy] == []
+
+
+def test_the_help_for_a_bonus_inside_a_rule_leads_to_a_capped_bonus():
+    """The rule gives its 50 points and a bonus of 4, which the covenant caps at 2."""
+    own = Sector("own", vi="Riêng", en="Own")
+    Count = Annotated[Number, Quantity("count", low=0, high=9)]
+
+    def covenant(*lines):
+        return cr.covenant_of("Covenant", [m.Criterion("1", "Ideas", 50, lines=lines)], limits=m.Limits(bonus=2))
+
+    def with_bonus(ideas: Count, /, *, points: Points) -> Points:
+        return points + ideas
+
+    def bonus_alone(ideas: Count, /) -> Amount:
+        return ideas
+
+    with pytest.raises(CovenantError, match="P104") as caught:
+        cr.load(covenant(m.Line(award=own.rule(vi="Cả hai", en="Both")(with_bonus))))
+
+    assert all("`bonus`" in caught.value.diagnostics[0].help(language) for language in ("vi", "en"))
+    bonus = m.Line(bonus=Sector("other", vi="Khác", en="Other").rule(vi="Thưởng", en="Bonus")(bonus_alone))
+    assert cr.evaluate(covenant(m.Line(award="core.full"), bonus), {"1": 4}).points == 52
