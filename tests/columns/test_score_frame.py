@@ -259,12 +259,6 @@ def test_a_value_given_twice_in_long_form_is_refused(covenant):
     assert statuses(scores) == [("a", "refused"), ("b", "pending")]
 
 
-BLOC_SHEET = SHEET.replace(
-    "with: {target: 90, exceed: stop}\n        from: {actual: rate}",
-    "with: {target: 1, exceed: stop}\n        from: {actual: {ratio: {of: rate, to: {bloc: maximum, of: rate}, if_zero: 0}, low: 0, high: 100}}",
-)
-
-
 def test_aggregates_are_those_of_the_own_bloc(tmp_path):
     """A measure compared with the maximum of the bloc looks at the bloc's own column, wherever its rows lie."""
     text = SHEET.replace("from: {actual: rate}", "from: {actual: {bloc: maximum, of: rate}}")

@@ -6,15 +6,12 @@ from random import Random
 
 import pytest
 
-from covenant_rules.compat.inference.language import Pattern, Program, Rule
 from covenant_rules.compat.inference.session import open_session
 from covenant_rules.text.diagnostics import InferenceError
 
 from .brute import brute_force, told
 from .programs import random_fact, random_program
-from .words import AWARDS, KINDS, register, rules_of, unit, violate
-
-EVERY = Program(KINDS, (Rule("r", (Pattern("u", "unit"),)),))
+from .words import AWARDS, register, rules_of, unit, violate
 
 
 def codes(error):
