@@ -289,3 +289,53 @@ def test_the_empty_cell_of_who_moves_up_is_named(workbook, tmp_path):
     book.save(path)
     (error,) = [problem for problem in cr.check(tmp_path) if problem.code == "E878"]
     assert error.span.within.endswith(cell.coordinate)
+
+
+CLASSES = """
+classes:
+  - id: best
+    title: Best
+    points: ">= 90"
+    when: [{not: {group: heads}}]
+    otherwise: next
+    quota: {at_most: 1, order: points, ties: undecided, unused: lost}
+  - {id: good, title: Good, points: "70 ..< 90"}
+  - {id: poor, title: Poor, points: "< 70"}
+vetoes: [{id: fault, title: Fault, when: [{violation: fault}]}]
+"""
+FAULT = "violations: [{unit: a, kind: fault}]"
+FORCE_MAJEURE = "unclassified: [{id: flood, title: Flood, when: [{group: flooded}]}]\n"
+
+
+def decided_class(class_, *, vetoed="poor", violations="violations: []", heads="", flooded="", rules=""):
+    """Return a policy in which a meeting gives `a` a class. In `write_year`, it ties with `b` at 95 points."""
+    decision = f"decided: [{{unit: a, class: {class_}, authority: Chair, because: Meeting}}]"
+    groups = f"groups: {{heads: [{heads}], flooded: [{flooded}]}}"
+    return f"{CLASSES}{rules}vetoed: {vetoed}\nfacts: {{{decision}, {violations}, {groups}}}"
+
+
+# Each has the policy, and whether W681 is a warning, only advice of `check`, or not given.
+DECIDED_CLASSES = {
+    "a settled tie": (decided_class("best"), None),
+    "a later veto": (decided_class("best", violations=FAULT), "warning"),
+    "a later veto that leaves no class": (decided_class("best", violations=FAULT, vetoed="none"), "warning"),
+    "a condition that is no longer met": (decided_class("best", heads="a"), "warning"),
+    "the class that the veto gives": (decided_class("poor", violations=FAULT), None),
+    "a lower class than the points give": (decided_class("poor", heads="b"), "advice"),
+    "force majeure": (decided_class("good", violations=FAULT, flooded="a", rules=FORCE_MAJEURE), None),
+}
+
+
+@pytest.mark.parametrize("name", DECIDED_CLASSES)
+def test_a_decided_class_is_questioned_where_it_hides_a_veto_or_a_condition(name, tmp_path):
+    policy, expected = DECIDED_CLASSES[name]
+    folder = write_year(tmp_path, policy)
+    conclusions = cr.conclude(cr.score(cr.load(folder)))
+
+    of_check = [problem.affects_results for problem in cr.check(folder) if problem.code == "W681"]
+    warnings = [warning.message("en") for warning in conclusions.warnings]
+
+    assert conclusions.classes["a"] == conclusions.policy.year.decided[0].class_
+    assert of_check == {"warning": [True], "advice": [False], None: []}[expected]
+    told = "Xã A keeps the decided class “Best”, in spite of a veto or an unmet condition of that class"
+    assert warnings == ([told] if expected == "warning" else [])

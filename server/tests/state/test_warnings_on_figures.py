@@ -145,3 +145,18 @@ def test_the_head_is_told_of_a_plugin_that_changed(database, monkeypatch):
     year = open_sample("bloc", adapt=lambda parts: parts.update(covenant=covenant))
 
     assert "courts.resolution@1" in warned(year.people["head"].get(""))
+
+
+@pytest.mark.slow
+def test_a_veto_under_a_decided_class_is_told(database):
+    head = account("thu-ky", (None, "admin", ""))
+    head.open_year("Sở A", "nghi-dinh-335")
+    head.change("setup/units", {"names": "An", "post": "chuyen-mon"})
+    decision = {"unit": "an", "class": "hoan-thanh-tot", "authority": "Giám đốc", "because": "Sau cuộc họp"}
+    page = head.submit("facts?section=decided", {f"decided-{key}": value for key, value in decision.items()})
+    assert "vẫn được xếp loại" not in page.text
+
+    page = head.submit("facts", {"violations-unit": "an", "violations-kind": "Kỷ luật"})
+
+    assert "An vẫn được xếp loại “Hoàn thành tốt nhiệm vụ” theo quyết định" in page.text
+    assert "ở “Vi phạm, dữ kiện” gỡ quyết định ấy" in page.text
