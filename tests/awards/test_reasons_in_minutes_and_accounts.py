@@ -177,6 +177,16 @@ def test_an_open_tie_does_not_fill_a_class():
     )
 
 
+def test_a_lost_tie_does_not_fill_the_place_of_a_group():
+    limit = "quota: {at_most: 1, within: group, order: points, ties: none, unused: lost}"
+    policy = classes(limit) + "facts: {groups: {north: [a, b, c], south: [d]}}"
+
+    remarks = minutes(policy, {"a": 99, "b": 99, "c": 95, "d": 60}, "class")
+
+    (of_third,) = (remark for remark in remarks if remark.startswith("c: "))
+    assert of_third.endswith("the quota of 1 has fewer places than there are candidates who rank higher")
+
+
 def test_at_mid_year_nobody_has_lost_an_award():
     policy = "awards:\n" + award("Flag", "{rank: 1}, {reported: summary}") + award("Letter", "{rank: '>= 1'}")
     year = in_june(
