@@ -83,29 +83,38 @@ def errors_among(notes: Iterable[Diagnostic]) -> list[Diagnostic]:
 
 
 def _as_before(corrections: list[str], source: GivenSource, registry: Registry) -> GivenSource:
-    """Return a bloc or standings made anew without *corrections*, which loading and scoring have built in.
+    """Return *source* as a release without *corrections* would have made it.
 
-    A path or a record stays as it is. So does whatever a program has changed, so that the change is still found.
+    A bloc or standings have today's rules built in, so they are made anew. Any other source is returned as it is.
     """
-    bloc = source.bloc if isinstance(source, Standings) else source
-    if not isinstance(bloc, Bloc):
-        return source
-    stage = source.stage if isinstance(source, Standings) else None
+    if not isinstance(source, Bloc | Standings):
+        return source  # a path or a record, which is read later, while the corrections are undone
+    try:
+        if isinstance(source, Bloc):
+            return _made_anew(corrections, source, None, registry)
+        if source != score(source.bloc, stage=source.stage):
+            return (
+                source  # a program has changed these standings, and the comparison must find that
+            )
+        return _made_anew(corrections, source.bloc, source.stage, registry)
+    except CovenantError:
+        return source  # its texts do not give this year, or the earlier release would have refused them
+
+
+def _made_anew(
+    corrections: list[str], bloc: Bloc, stage: str | None, registry: Registry
+) -> Bloc | Standings:
+    """Load the texts of *bloc* again without *corrections*, and score them if a *stage* is given."""
     # A source with a `key` is a signed record, whose results no correction changes.
     written = bloc.links.shape.sources if bloc.links.shape else {}
     unsigned = [name for name in written if name in bloc.sources and not written[name].key]
     linked = {name: _as_before(corrections, bloc.sources[name], registry) for name in unsigned}
-    try:
-        if isinstance(source, Standings) and source != score(bloc, stage=stage):
-            return source
-        texts, _ = faithful_texts(bloc, registry, stage)
-        with undoing(corrections):
-            earlier = load_texts(texts, with_former_profiles(registry, ()), sources=linked)
-            # The release may have read other stages from a table's header. The link then chooses, as it did.
-            is_misread = earlier.stages != bloc.stages and stage == bloc.deciding_stage
-            return earlier if stage is None or is_misread else score(earlier, stage=stage)
-    except CovenantError:
-        return source
+    texts, _ = faithful_texts(bloc, registry, stage)
+    with undoing(corrections):
+        earlier = load_texts(texts, with_former_profiles(registry, ()), sources=linked)
+        # The release may have read other stages from a table's header. The link then chooses, as it did.
+        is_misread = earlier.stages != bloc.stages and stage == bloc.deciding_stage
+        return earlier if stage is None or is_misread else score(earlier, stage=stage)
 
 
 def _differences(
