@@ -73,6 +73,7 @@ def test_a_named_example_says_once_how_to_install_each_sector(without_sectors, c
 def test_nothing_installs_by_an_unpublished_name():
     patterns = (
         "*.md",
+        "*/README.md",
         "docs/*.md",
         "docs/vi/*.md",
         "plugins/*/*.md",
