@@ -99,6 +99,30 @@ def test_agreed_points_that_stay_are_named_at_the_first_correction(way):
     assert (warning.span.line, warning.span.column, warning.values["rows"].en) == (2, 5, "`agreed:a`")
 
 
+@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
+@pytest.mark.parametrize(
+    ("stage", "total", "missing"),
+    [
+        ("review", 50, []),
+        ("appraisal", 66, ["review"]),
+        ("council", 66, ["review"]),
+        ("Sơ kết", 66, []),
+        (None, 66, []),
+    ],
+)
+def test_a_correction_under_a_name_that_corrects_lacks_is_told_and_a_skipped_stage_is_not(way, stage, total, missing):
+    """An earns 40 % of its rate, and 30 less 2 for each late report."""
+    rows = [
+        {"unit": "An", "stage": "self", "rate": 95, "late": 0, "done": 0, TARGET: 100},
+        *([{"unit": "An", "stage": stage, "rate": 55}] if stage else []),
+        {"unit": "An", "stage": "final", "late": 1},
+    ]
+    with replaced(way):
+        scores = cr.score(covenant(periods=False), frame(rows), stage="final")
+    assert scores.table["total"].to_list() == [total]
+    assert [w.values["earlier"].en for w in scores.warnings if w.code == "W656"] == missing
+
+
 if __name__ == "__main__":
     for seed in range(*map(int, sys.argv[1:])):
         print(seed, end="\r")
