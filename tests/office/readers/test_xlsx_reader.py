@@ -1,0 +1,51 @@
+"""The reader of xlsx knows references and built-in formats as openpyxl does, without importing it."""
+
+import openpyxl
+import pytest
+from openpyxl.styles.numbers import BUILTIN_FORMATS
+from openpyxl.utils import get_column_letter
+from tests.support.imports import loaded_by
+
+from covenant_rules.office.readers.format_codes import parse_format
+from covenant_rules.office.readers.ooxml import read_package
+from covenant_rules.office.readers.xlsx_reader import _area, _column_number
+from covenant_rules.office.readers.xlsx_styles import Styles
+
+
+def test_columns_have_the_numbers_that_openpyxl_gives_them():
+    numbers = range(1, 16_385)
+    assert [_column_number(get_column_letter(number)) for number in numbers] == list(numbers)
+
+
+@pytest.mark.parametrize(
+    ("reference", "area"),
+    [("B2:AC15", (2, 2, 15, 29)), ("$B$2:$C$5", (2, 2, 5, 3)), ("C7", (7, 3, 7, 3)), ("B:C", (1, 2, 1_048_576, 3))],
+)
+def test_areas(reference, area):
+    assert _area(reference) == area
+
+
+def test_built_in_formats_mean_what_openpyxl_says(tmp_path):
+    codes = [code for number, code in BUILTIN_FORMATS.items() if number != 44]  # which it has without semicolons
+    book = openpyxl.Workbook()
+    for row, code in enumerate(codes, 1):
+        book.active.cell(row, 1, 1).number_format = code
+    book.save(tmp_path / "in.xlsx")
+
+    data = (tmp_path / "in.xlsx").read_bytes()
+    styles = read_package(data, "in.xlsx", lambda package: Styles.read(package, "xl/styles.xml"))
+
+    assert [style.number_format for style in styles.cells.values()] == list(map(parse_format, codes))
+
+
+@pytest.mark.slow
+def test_a_workbook_without_dates_is_read_without_openpyxl(tmp_path):
+    book = openpyxl.Workbook()
+    book.active.append(["BẢNG SỐ LIỆU", None, 95.5])
+    book.active.merge_cells("A1:B1")
+    book.save(tmp_path / "in.xlsx")
+
+    importing = "from covenant_rules.office.readers.xlsx_reader import read_workbook"
+    loaded = loaded_by(f"{importing}; read_workbook(open({str(tmp_path / 'in.xlsx')!r}, 'rb').read(), 'in.xlsx')")
+
+    assert "openpyxl" not in loaded
