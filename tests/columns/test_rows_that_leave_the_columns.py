@@ -8,13 +8,19 @@ import polars as pl
 import pytest
 from attrs import evolve
 from tests.columns.communes import COVENANT, load
+from tests.columns.dirty_tables import AS_IF_LARGE
 from tests.columns.frames import expected, got, same
+from tests.support.shortcuts import replaced
 from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, percentage
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
 from covenant_rules.columns import batch, plan
+from covenant_rules.columns.spellings import bare_names
+from covenant_rules.columns.usual_names import doubtful_names
+from covenant_rules.files.tabular.labels import _HEADERS, column_role, label_pattern
 from covenant_rules.testing.years.drawing import Feature
+from covenant_rules.text.language import fold_for_search
 
 pytestmark = pytest.mark.bulk
 
@@ -81,6 +87,29 @@ def test_an_odd_part_is_read_as_a_folder_reads_it_and_costs_only_its_row(oddity,
     assert [(w.code, w.span.line, w.message("en")) for w in done.warnings] == [
         (w.code, w.span.line, w.message("en")) for w in by_unit.warnings
     ]
+
+
+@pytest.mark.parametrize("first", ["Đơn vị", "unit"])
+@pytest.mark.parametrize("second", ["Tên đơn vị", " TÊN CƠ QUAN, ĐƠN VỊ (xã)", "Don vi", "Xã/phường", "Họ và tên"])
+def test_the_rows_below_a_second_header_of_a_long_csv_file_are_read_under_it(first, second, tmp_path):
+    lines = [f"{first},rate,budget", "Xã Một,91,11", "Xã Hai,92,12", "Xã Ba,93,13", "Xã Tư,94,14"]
+    lines += [f"{second.replace(',', '')},budget,rate", "Xã Năm,15,95"]
+    (tmp_path / "in.csv").write_text("\n".join(lines), encoding="utf-8")
+
+    with replaced(AS_IF_LARGE):
+        done = cr.batch(load(None), tmp_path / "in.csv", tmp_path / "out.parquet")
+
+    assert pl.read_parquet(done.out)["total"].to_list() == [91, 92, 93, 94, 95]
+
+
+def test_every_label_of_a_column_is_a_doubtful_name():
+    labels = "|".join([*_HEADERS, *_HEADERS.values()]).split("|")
+    ways = (str, str.upper, fold_for_search, "{} (nếu có)".format, "{}:".format, lambda text: text.replace("ỳ", "ì"))
+    names = pl.Series([way(label) for label in labels for way in ways if column_role(way(label))])
+
+    with replaced(AS_IF_LARGE):
+        assert doubtful_names(names.append(pl.Series(["Xã An Bình"]))).to_list() == names[:-1].to_list()
+    assert bare_names(names[:-1]).str.contains(label_pattern()).all()
 
 
 @pytest.mark.parametrize("gaps", [0, 0.05, 0.5])

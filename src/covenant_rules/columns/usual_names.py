@@ -14,7 +14,7 @@ import polars as pl
 import pyarrow as pa
 
 from covenant_rules.columns.results import series_from_arrow
-from covenant_rules.files.tabular.labels import NON_UNIT_PATTERN, SIGNER
+from covenant_rules.files.tabular.labels import NON_UNIT_PATTERN, SIGNER, label_pattern
 
 MANY_NAMES = 2**14  # fewer are rewritten sooner than the tolerant pattern is compiled
 UNUSUAL = "[^ -~À-ÃÈ-ÊÌÍÒ-ÕÙÚÝà-ãè-êìíò-õùúýĂăĐđĨĩŨũƠơƯưẠ-ỹ]|^ | $|  "
@@ -25,11 +25,11 @@ _LOWERCASE = bytes(range(256)).lower()
 
 
 def doubtful_names(names: pl.Series) -> pl.Series:
-    """Return at least those *names* that are unusual, repeat their column's name, or may be a total or a signer."""
+    """Return at least those *names* that are unusual, or may be a column's label, a total or a signer."""
     if len(names) < MANY_NAMES:
         return names
-    pattern = _tolerant(f"{NON_UNIT_PATTERN}|{SIGNER}") + f"|{UNUSUAL}"
-    is_doubtful = pl.first().str.contains(pattern) | (pl.first() == names.name)
+    pattern = _tolerant(f"{NON_UNIT_PATTERN}|{SIGNER}|{label_pattern()}") + f"|{UNUSUAL}"
+    is_doubtful = pl.first().str.contains(pattern)
     return names.to_frame().lazy().filter(is_doubtful).collect(engine="streaming").to_series()
 
 
