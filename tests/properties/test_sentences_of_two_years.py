@@ -158,3 +158,28 @@ def test_papers_tell_two_years_as_they_were(new, old, drive, moved, is_merged, s
         check(
             paragraph, r"“Answers”.*?[.;]\s", [now] if now == 60 else [now, 60], now, rate(old, [unit])[2], is_rate=True
         )
+
+
+@pytest.mark.slow
+@seeded(examples(60))
+@given(
+    st.fixed_dictionaries(dict.fromkeys(NORTH, figures())),
+    st.dictionaries(st.tuples(st.sampled_from(NORTH), st.sampled_from("12345")), st.integers(1, 10), min_size=1),
+    st.booleans(),
+)
+def test_entered_points_change_no_sum(year, agreed, in_slots):
+    """A criterion's entered points, other than 0, leave every figure in the sums of a report and a summary."""
+    entered = {unit: {**own, "note": "Meeting"} for unit, own in year.items()}
+    for (unit, criterion), points in agreed.items():
+        entered[unit][f"agreed:{criterion}"] = points
+
+    def sums(units):
+        north = bloc("north", units, in_slots=in_slots)
+        south = bloc("south", {"Dong": {}}, in_slots=in_slots)
+        text = report(north, warnings=[]) + summary(north, south, warnings=[])
+        return re.findall(r"\d units[\w ,]* came to .*?\.(?!\d)", text)
+
+    printed = sums(entered)
+
+    assert any(f"came to {total(year, NORTH, 'jobs'):,}" in sentence for sentence in printed)
+    assert printed == sums(year)

@@ -7,6 +7,7 @@ Start at the first file named for what you want to word:
 - A bloc's report: `overview.py` speaks of all units, and `highlights.py` of the best. `bloc_sums.py` adds up what
   `pooling.py` allows, `sum_words.py` words the sums, `last_year.py` compares years, and `joint_results.py` joins blocs.
   `shared_figures.py` says which figures blocs share, and `namesakes.py` labels those that stay apart.
+  `told_results.py` says which figures are told where points were entered.
   `half_year.py` says whether June is a *review of progress*, which has too few figures to rank the units.
 - Analyses: `advice.py` words gains and losses, `review.py` stages, and `changes.py` editions and scenarios.
 
