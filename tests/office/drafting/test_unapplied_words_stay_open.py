@@ -17,6 +17,7 @@ import covenant_rules as cr
 from covenant_rules.compiled.titles import content_number
 from covenant_rules.office.drafting.words import number
 from covenant_rules.office.rule_text.typed import scored_criteria
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.office.xlsx.form import form
 
 HEAD = "TT|Nội dung|Điểm chuẩn|Cách chấm\n"
@@ -39,6 +40,12 @@ def bloc_of(draft):
 
 def open_titles(draft):
     return [criterion.title.vi for criterion in bloc_of(draft).covenant.criteria if criterion.caution]
+
+
+def filled_total(tmp_path, covenant, rows):
+    path = tmp_path / "a.docx"
+    path.write_bytes(as_docx(rows_of("TT|Nội dung|Điểm chuẩn|Tự chấm\n" + rows)))
+    return cr.score(cr.load(covenant, registry=CORE, reports=path))["a"].total
 
 
 def signed_paper(bloc):
@@ -331,3 +338,91 @@ def test_a_hidden_row_of_a_worksheet_is_read_and_named():
 
     assert draft.perfect_total == 30
     assert [one.values["rows"].en for one in draft.diagnostics if one.code == "W954"] == ["3"]
+
+
+REPORTS = "1|Điểm trừ về báo cáo|{}|\na|Báo cáo chậm|8|8\nb|Báo cáo sai|12|6\n"
+MEETINGS = "2|Điểm trừ về hội họp|10|\na|Đi muộn|4|4\nb|Vắng họp|6|0\n"
+NESTED = (REPORTS.format(20) + MEETINGS).replace("1|Điểm trừ v", "1.1|V").replace("2|Điểm trừ v", "1.2|V")
+
+
+@pytest.mark.parametrize(
+    ("lists", "lost", "is_open"),
+    [
+        (REPORTS.format(20) + MEETINGS, 18, False),
+        (REPORTS.format(13) + MEETINGS, 18, True),
+        (REPORTS.format(13), 13, False),
+        ("1|Điểm trừ|15|\n" + NESTED, 15, False),
+        (REPORTS.format(13) + "2|Điểm thưởng|2|\na|Sáng kiến|2|\n", 13, False),
+    ],
+    ids=["sums", "a real cap", "one list", "a cap above both", "beside bonuses"],
+)
+def test_no_list_of_penalties_caps_another(tmp_path, lists, lost, is_open):
+    rows = f"I|Nhiệm vụ|70|70\nII|Kỷ luật|30|\n{lists}"
+    draft = draft_of(rows, head="TT|Nội dung|Điểm chuẩn|Tự chấm\n")
+
+    assert filled_total(tmp_path, draft.definition(), rows) == 100 - lost
+    assert open_titles(draft) == ["Kỷ luật"] * is_open
+
+
+@pytest.mark.parametrize(
+    ("rows", "is_open"),
+    [
+        ("-|Mỗi báo cáo chậm trừ 1 điểm||\n" + MEETINGS, False),
+        ("1|Điểm trừ về báo cáo|3|\na|Mỗi báo cáo chậm|1|\nb|Mỗi báo cáo sai|2|\n" + MEETINGS, True),
+    ],
+)
+def test_no_list_caps_penalties_for_each_case(rows, is_open):
+    draft = draft_of(f"I|Nhiệm vụ|70|\nII|Kỷ luật|30|\n{rows}", head="TT|Nội dung|Điểm chuẩn|Tự chấm\n")
+
+    assert not any("penalty" in dict(criterion.limits) for criterion in bloc_of(draft).covenant.criteria)
+    assert open_titles(draft) == ["Kỷ luật"] * is_open
+
+
+LATE = "Mỗi văn bản trễ trừ 5 điểm. "
+
+
+def without_rules(words):
+    return cr.import_table(as_docx(rows_of(f"{HEAD}1|Tham mưu|30|{words}")), name="bang.docx", rules=False)
+
+
+@pytest.mark.parametrize(
+    ("words", "bonus"),
+    [
+        (LATE + "Mỗi đề án cộng 5 điểm, tối đa 10 điểm", 10),
+        (LATE + "Giải nhất cộng 3 điểm, giải nhì cộng 2 điểm", 3),
+        (LATE + "Có đề án cộng 3 điểm; có mô hình cộng 4 điểm", 7),
+        (LATE + "Có đề án cộng 3 điểm; có mô hình cộng 4 điểm; tổng điểm cộng không quá 5 điểm", 5),
+        (LATE + "Tùy mức độ trừ từ 1 đến 3 điểm. Có đề án cộng 2 điểm", 2),
+    ],
+)
+def test_without_rules_a_bonus_is_proposed_as_entered_points(tmp_path, words, bonus):
+    draft = without_rules(words)
+    book = Workbook(tmp_path / "covenant.xlsx")
+    book.path.write_bytes(bloc_workbook({"covenant.yaml": draft.definition(with_notes=True)}, CORE, "vi"))
+    book.review("1", state="Dùng đề xuất")
+
+    assert (draft.highest_total, open_titles(draft)) == (30, ["Tham mưu"])
+    assert filled_total(tmp_path, book.path, f"1|Tham mưu|30|{30 + bonus}") == 30 + bonus
+    with pytest.raises(cr.CovenantError, match="E522"):
+        filled_total(tmp_path, book.path, f"1|Tham mưu|30|{31 + bonus}")
+
+
+@pytest.mark.parametrize(
+    ("words", "is_open"),
+    [
+        (LATE + "Mỗi đề án cộng 5 điểm", True),
+        (LATE, False),
+        ("Có kế hoạch cộng 10 điểm; có báo cáo cộng 20 điểm", False),
+        ("Mỗi đề án cộng 5 điểm, tối đa 30 điểm", False),
+    ],
+)
+def test_without_rules_only_a_bonus_beyond_the_standard_opens_a_row(words, is_open):
+    assert open_titles(without_rules(words)) == ["Tham mưu"] * is_open
+
+
+@pytest.mark.parametrize("rules", [True, False])
+def test_a_figure_for_information_is_proposed_with_its_unit_of_measure(rules):
+    rows = rows_of("TT|Nội dung|ĐVT|Điểm chuẩn|Cách chấm\n1|Đoàn kết||20|\n2|Rừng trồng mới|ha||Không tính điểm")
+    draft = cr.import_table(as_docx(rows), name="bang.docx", rules=rules)
+
+    assert "proposed: Hỏi “Rừng trồng mới (ha)”" in draft.covenant.replace('"', "")
