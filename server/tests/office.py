@@ -48,6 +48,8 @@ class Office(RuleBasedStateMachine):
         self.approved = {}  # the total, by period and unit, until the head takes it back
         self.closed = {}  # the totals of each round that is published and locked
         self.refused = []  # entries that nothing may block
+        self.goal = 100  # the rate that earns all points of 1.1
+        self.last_note = ""
         self.last_unit = "a"
         self.last_period = ""
         self.known = {}  # the snapshot and the statuses of each round, until the next act
@@ -94,6 +96,7 @@ class Office(RuleBasedStateMachine):
         text = f"dấu-{next(self.serial)}-kín"
         self.readers[text] = {who, *self.insiders(unit)}
         self.last_unit = unit
+        self.last_note = text
         return text
 
     def search(self, who, path, content):
@@ -218,6 +221,7 @@ class Office(RuleBasedStateMachine):
         page = head.submit("setup/criteria/1.1", {"line-0-with:target": goal})
         if page.url.endswith("/changes"):
             head.submit(page)
+        self.goal = int(goal)
         self.known.clear()
         self.closed.clear()
         # A form that no longer fits the covenant is sent back, and begins anew.

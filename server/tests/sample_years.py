@@ -14,6 +14,12 @@ from .people import account
 UNITS = ("a", "b", "c")
 NAMES = {"a": "Tên-Anh", "b": "Tên-Bình", "c": "Tên-Chi"}
 KINDS = ("bloc", "bloc with months", "staff")
+# These years also have a criterion with a penalty and a bonus, a slot, and a figure that can be rejected.
+POINT_KINDS = ("points", "points with months", "points under zero")
+TITLES = {"1": "Hồ sơ", "1.1": "Hồ sơ", "1.2": "Báo cáo", "1.3": "Chỉ tiêu riêng", "2": "Phối hợp", "2.1": "Phối hợp"}
+EACH = 2  # points for a late paper or a project
+MAX_CASES = 3
+SLOT_TARGET = 80
 MONTHS = [
     {"id": "t1", "title": "Tháng 1", "weight": 1, "valid": {"from": "2020-01-01", "to": "2020-06-30"}},
     {"id": "t2", "title": "Tháng 2", "weight": 1, "valid": {"from": "2020-07-01", "to": "2020-12-31"}},
@@ -53,8 +59,32 @@ def covenant(kind):
         "when_missing": "pending",
         "measures": measures,
         "contents": contents,
-        **({} if kind == "bloc" else {"periods": MONTHS}),
+        **({"periods": MONTHS} if kind == "staff" or "months" in kind else {}),
     }
+
+
+def add_rows_for_points(parts, kind):
+    """1.2 gives 10, less `EACH` for each `late`, and `EACH` more for each `extra`. The slot 1.3 gives 10 by `result`."""
+    terms = parts["covenant"]
+    terms["scale"] = 120
+    for name, title in (("late", "Số báo cáo trễ"), ("extra", "Số đề án")):
+        terms["measures"][name] = {"title": title, "unit": "count", "low": 0, "high": MAX_CASES}
+    terms["measures"]["result"] = {"title": "Kết quả riêng", "unit": "count", "low": 0, "high": 100}
+    lines = [
+        {"award": "core.full"},
+        {"id": "fine", "penalty": "core.per_case", "with": {"each": EACH}, "from": {"count": "late"}},
+        {"bonus": "core.per_case", "with": {"each": EACH}, "from": {"count": "extra"}},
+    ]
+    content = terms["contents"][0]
+    content |= {"points": 80, "not_applicable": "full", "when_missing": "zero" if "zero" in kind else "pending"}
+    content["criteria"][0]["when_invalid"] = "zero"
+    content["criteria"] += [
+        {"id": "1.2", "title": TITLES["1.2"], "points": 10, "not_applicable": "full", "lines": lines},
+        {"id": "1.3", "title": TITLES["1.3"], "points": 10, "registered": {"unfilled": "pending"}},
+    ]
+    filling = {"rule": "core.proportional", "with": {"target": SLOT_TARGET, "exceed": "stop"}}
+    for registration in parts["registrations"]["units"]:
+        registration["slots"] = {"1.3": {**filling, "from": {"actual": "result"}}}
 
 
 @frozen
@@ -100,6 +130,8 @@ def open_sample(kind, *, with_awards=False, adapt=None, **settings):
     }
     if kind == "staff":
         parts["links"] = {"sources": {"staff": {"path": ".", "match": {"a": ["b"]}}}, "figures": {"failing": FAILING}}
+    if kind in POINT_KINDS:
+        add_rows_for_points(parts, kind)
     if with_awards:
         parts["awards"] = awards(kind)
     if adapt:

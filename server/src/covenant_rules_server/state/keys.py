@@ -71,6 +71,16 @@ class Key:
         return str(evolve(self, period=""))
 
 
+def with_prefix(key: str, prefix: Prefix) -> str:
+    """Return the key of another row of the same criterion and period: `agreed:1.2@t3` for `points:1.2@t3`."""
+    return str(evolve(Key.parse(key), prefix=prefix))
+
+
+def has_prefix(key: str, prefix: Prefix) -> bool:
+    """Say whether a key that is not retired names a row of that kind. This is quicker than parsing it."""
+    return key.startswith(f"{prefix}:")
+
+
 def split_period(key: str) -> tuple[str, str]:
     """Return a key without its period, retired or not, and that period."""
     stem, _at, period = key.partition("@")

@@ -13,7 +13,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key
-from covenant_rules_server.state.reports import stored_reports
+from covenant_rules_server.state.reports import stored_reading
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.typed_targets import with_targets
@@ -55,7 +55,7 @@ def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
         return _of_targets(snapshot, unit)
     rules = snapshot.rules
     of_texts = set(map(id, rules.bloc.warnings))  # every unit's bloc repeats them
-    bloc = stored_reports(rules, results.group_of(snapshot, unit))
+    bloc = stored_reading(rules, results.group_of(snapshot, unit)).bloc
     return _distinct(warning for warning in bloc.warnings if id(warning) not in of_texts)
 
 

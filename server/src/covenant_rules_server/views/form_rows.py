@@ -167,7 +167,6 @@ def form_sections(
         history = {key: _without_drafts(figures, rights.progress.shown_from) for key, figures in history.items()}
     files = _files_by_key(snapshot, unit)
     answers = snapshot.answers(unit)
-    counted = answers.at(FINAL)
     uploaded = typed.keys() - problems.keys() if rights.stage == FINAL else set()
     to_review = {*uploaded, *rights.progress.undecided, *rights.progress.changed}
     due = {*missing, *problems, *to_review}
@@ -177,13 +176,14 @@ def form_sections(
         key = question.key
         stored = answers.shown(rights.stage, key) if rights.stage else Answer()  # a mere reader has no stage
         claimed = answers.own.get(key, Answer()).value
-        differs = key in answers.decided and saved_value(question, counted[key].value) != saved_value(question, claimed)
+        counted = answers.shown(FINAL, key).value
+        differs = key in answers.decided and saved_value(question, counted) != saved_value(question, claimed)
         # An office that fills in a whole form, or an absent juror's mark, amends nobody's answer.
         has_answered = bool(claimed if question.juror is not None else answers.own)
         return FormRow(
             question,
             answer=typed.get(key, stored),
-            counted=counted.get(key, Answer()).value,
+            counted=counted,
             editable=bool(rights.stage) and not rights.refusal(question),
             unsaved=key in typed,
             due=key in due,
