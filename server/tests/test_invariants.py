@@ -1,9 +1,9 @@
-"""Whatever all roles do, in any order, five promises hold. The acts are requests, as a browser sends them.
+"""Whatever all roles do, in any order, six promises hold. The acts are requests, as a browser sends them.
 
 From wherever they leave a year, doing the next thing ends it published with every result decided.
 
 Long runs: `pytest server/tests/test_invariants.py --sequences 167 --acts 12 --hypothesis-seed 1`, and
-`pytest server/tests/test_invariants.py -k fifty --long-sequences 200`.
+`pytest server/tests/test_invariants.py -k fifty --long-sequences 200`. `-k collide -s` in its place counts the outcomes.
 """
 
 import csv
@@ -29,13 +29,14 @@ from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state import results
 
 from .followers import assert_decided, finish
+from .last_word import LastWord
 from .office import Office, periods
 from .people import Person
-from .sample_years import KINDS, UNITS, open_sample
+from .sample_years import KINDS, POINT_KINDS, UNITS, open_sample
 from .sequences import sequence_settings, undo_acts
 
 
-class Promises(Office):
+class Promises(LastWord):
     @invariant()
     def what_is_approved_or_published_keeps_its_total(self):
         for (period, unit), total in list(self.approved.items()):
@@ -149,7 +150,8 @@ class Promises(Office):
             self.search(who, url, person.client.get(url, headers=headers).getvalue())
 
 
-PROMISES = [name for name, member in vars(Promises).items() if hasattr(member, "hypothesis_stateful_invariant")]
+MEMBERS = vars(Office) | vars(LastWord) | vars(Promises)
+PROMISES = [name for name, member in MEMBERS.items() if hasattr(member, "hypothesis_stateful_invariant")]
 # Sequences that once broke a promise: the kind of year, and each act with its arguments.
 KNOWN = {
     "a unit scores itself for its jurors": (
@@ -208,6 +210,18 @@ KNOWN = {
             ("enter", "b", "b", "t1", "points:2.1", "40"),
         ],
     ),
+    "a withdrawn figure leaves no points": (
+        "points under zero",
+        [("write", "a", "", "points:1.3", "10"), ("office_writes_and_withdraws", "", ("result", "40"))],
+    ),
+    "a meeting is refused": (
+        "points",
+        [("write", "a", "", "points:1.2", "8"), ("write", "appraiser", "", "agreed:1.2", "6")],
+    ),
+    "a content's points hide the appraiser's": (
+        "points",
+        [("write", "a", "", "points:1", "72"), ("write", "appraiser", "", "points:1.2", "6")],
+    ),
     "an assessor looks around": (
         "staff",
         [
@@ -239,6 +253,8 @@ class Sequence(Promises):
         self.approved = dict(opening.approved)
         self.closed = dict(opening.closed)
         self.compared = opening.compared
+        self.logs = deepcopy(opening.logs)
+        self.last_figure = opening.last_figure
         self.savepoint = transaction.savepoint()
         cache.clear()
         for person in self.people.values():
@@ -273,12 +289,12 @@ def test_a_sequence_that_once_broke_a_promise(any_database, database, name):
     office = Promises(kind, open_sample(kind))
     for _, *arguments in FILLED:
         office.enter(*arguments)
-    assert len(PROMISES) == 5
+    assert len(PROMISES) == 6
     play(office, acts)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", [*KINDS, *POINT_KINDS])
 def test_the_promises_hold_whatever_anybody_does(any_database, database, pytestconfig, kind):
     options = sequence_settings(pytestconfig)
     opening = Promises(kind, open_sample(kind, with_awards=True))
@@ -290,7 +306,7 @@ def test_the_promises_hold_whatever_anybody_does(any_database, database, pytestc
 
 ACTS = {
     name: member.hypothesis_stateful_rule
-    for name, member in (vars(Office) | vars(Promises)).items()
+    for name, member in MEMBERS.items()
     if hasattr(member, "hypothesis_stateful_rule")
 }
 LONG_SEQUENCE = 50
@@ -300,7 +316,11 @@ def draw_act(office, random, advised):
     """Return one act of the machine with its arguments; a share *advised* of them follow the advice."""
     possible = [name for name, act in ACTS.items() if all(holds(office) for holds in act.preconditions)]
     name = "somebody_does_the_next_thing" if random.random() < advised else random.choice(possible)
-    return name, {argument: random.choice(values.elements) for argument, values in ACTS[name].arguments.items()}
+    return name, draw_arguments(name, random)
+
+
+def draw_arguments(name, random):
+    return {argument: random.choice(values.elements) for argument, values in ACTS[name].arguments.items()}
 
 
 @pytest.mark.slow
@@ -323,3 +343,38 @@ def test_fifty_acts_from_an_empty_year_and_then_the_advice(any_database, databas
         Publication.objects.filter(round=office.rounds[""]).delete()
     finish([person for role, person in office.people.items() if role != "board"], random)
     assert_decided(office.sample.year)
+
+
+# How often each act is drawn, so that entries collide between the steps of a round.
+COLLIDING_ACTS = {
+    "unit_writes": 26,
+    "office_writes": 30,
+    "office_writes_and_withdraws": 12,
+    "office_withdraws_an_earlier_entry": 12,
+    "jurors_mark": 5,
+    "unit_hands_in": 1,
+    "appraiser_confirms": 2,
+    "head_approves": 1,
+    "head_approves_all_and_publishes": 2,
+    "somebody_sends_back": 2,
+}
+SHORT_SEQUENCE = 15  # after more acts, agreed points cover every row
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", POINT_KINDS)
+def test_the_last_word_counts_where_entries_collide(any_database, database, long_sequence, kind):
+    """Each act asserts its part of the law."""
+    random = Random(f"{kind} {long_sequence}")
+    office = LastWord(kind, open_sample(kind))
+    for name in random.choices(list(COLLIDING_ACTS), list(COLLIDING_ACTS.values()), k=SHORT_SEQUENCE):
+        arguments = draw_arguments(name, random)
+        if "unit" in arguments:
+            arguments["unit"] = "a"
+        getattr(office, name)(**arguments)
+        if office.is_locked and random.random() < 0.8:  # else few acts after a signature would be saved
+            for period in office.rounds:
+                office.somebody_sends_back("a", period, "head")
+        office.the_last_word_counts()
+        office.outcomes[name] += 1
+    print("outcomes:", dict(office.outcomes))
