@@ -11,7 +11,7 @@ from django.db import OperationalError
 
 from covenant_rules_server.models import Evidence, Figure
 
-from ..people import Bloc, edit, upload
+from ..people import Bloc, account, edit, upload
 
 
 @pytest.mark.parametrize(
@@ -240,3 +240,22 @@ def test_what_is_no_number_is_quoted_as_it_was_typed(bloc, typed, remedy):
     (problem,) = bloc.enter("xa-a").fill("xa-a", {"rate": typed}).main.xpath(".//p[@data-problem='rate']/text()")
     assert problem.startswith(f"“{typed}” không phải là số")
     assert remedy in problem
+
+
+@pytest.mark.parametrize(("written", "stored"), [("", None), ("283", "283")])
+def test_a_filled_table_may_give_or_omit_a_figure_for_information(database, written, stored):
+    def table(score="", figure=""):
+        rows = ["STT;Tiêu chí;ĐVT;Điểm chuẩn;Cách chấm;Tự chấm", "I;Nhiệm vụ;;100;;", f"1;Báo cáo;;100;;{score}"]
+        rows += ["II;Số liệu tổng hợp;;;;", f"1;Số tập thể được khen;tập thể;;Không tính điểm;{figure}"]
+        return upload("bang.csv", "\n".join(rows))
+
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table())
+    head.change("setup/criteria/II.1", {"way": "proposed"})
+    head.change("setup/units", {"names": "Xã A"})
+    page = head.post("units/xa-a/upload", {"report": table(90, written)})
+    assert "không ghi được" not in page.text
+
+    head.fill("xa-a", page=page)
+    assert {figure.value for figure in Figure.objects.all()} == {"90", stored} - {None}
+    assert bloc.total("xa-a") == 90
