@@ -27,7 +27,6 @@ from covenant_rules_server.services import publishing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.publications import age_of, publication_in_force
-from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import check_sources
 from covenant_rules_server.state.words import words_of
@@ -139,9 +138,7 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     result = next((row for row in results.summary_of(publication) if row["unit"] == unit), None)
     if result is None:
         raise Http404
-    standings = recorded_standings(bytes(publication.record))
-    if publication.round.period:  # the publication of a month or quarter explains only that period
-        standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
+    standings = results.published_standings(publication)
     is_six_months = publication.round.kind == Round.Kind.MIDYEAR and not standings.covenant.themed
     is_open_june = is_six_months and standings[unit].card.total.exact is None
     if is_open_june:
