@@ -1,0 +1,11 @@
+"""A shortcut for `batch`: a long xlsx workbook as the texts that columns read from a CSV file.
+
+It is all or nothing. Whatever may not give a folder's scores, refused cells and warnings raises `NotPlainError`.
+
+1. `sheet_xml.py` cuts the worksheet into columns. The ordinary reader gets only its *head* and a few further rows.
+2. `cell_texts.py` turns each cell into a text that reads just as the cell does.
+3. `unit_table.py`, where to start, finds the table and lets `oddities.py` drop its totals, headings and signatures.
+
+A cell's *XML* is what follows its reference, such as ` s="2"><v>95</v></c>`, so equal cells have equal XML.
+A *line* is a row's number on the worksheet, while `ROW` counts from 0 under the header.
+"""
