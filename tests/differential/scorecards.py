@@ -9,7 +9,7 @@ from operator import add
 
 from tests.differential.caps import FAR, both_combined, caps_of, combined, earned, limited, moved_to
 from tests.differential.rule_formulas import ZERO, rounded
-from tests.differential.shorthands import EFFECTS, effect, group_kind, members
+from tests.differential.shorthands import EFFECTS, effect, group_kind, inputs_of, members, single_lines
 
 LEFT_OUT = ("drop", "rescale", "rescale_sheet")
 
@@ -31,7 +31,7 @@ class Scorecard:
 
     def __init__(self, figures):
         self.figures, self.report, self.sheet = figures, figures.report, figures.report.sheet
-        self.pending = self.unclassified = self.is_division_unknown = False
+        self.pending = self.unclassified = self.has_zero_gap = self.is_division_unknown = False
         self.got, self.errors, self.vetoes = {}, set(), set()
         self.note("", self.whole())
 
@@ -58,6 +58,7 @@ class Scorecard:
         gaps = set()
         points = min(self.figures.ruled(line[effect(line)], line, standard, gaps), cap)
         if self.note_gaps({line.get(gap, "pending") for gap in gaps}):
+            self.has_zero_gap = True
             return ZERO
         if "only_if" in line and not is_met(line["only_if"]):
             return ZERO
@@ -122,14 +123,22 @@ class Scorecard:
         """Return the numbers of a part with stated or agreed points. Its vetoes strike, but it waits for no figure."""
         points = Fraction(self.report.stated(node))
         behind = copy(self)  # it shares the vetoes
-        behind.got, behind.errors, behind.pending = {}, set(), False
+        behind.got, behind.errors, behind.pending, behind.has_zero_gap = {}, set(), False, False
         by_figures = behind.by_figures(node, stage)
         self.is_division_unknown |= behind.is_division_unknown
-        if behind.pending or behind.errors:
+        # Where there is no figure at all, a blank is missing even under `zero`.
+        if behind.pending or behind.errors or (behind.has_zero_gap and self.stands_alone(node)):
             lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
             self.is_division_unknown |= any(effect(line) != "award" for line in lines)
             return earned(points)
         return moved_to(points, by_figures)
+
+    def stands_alone(self, node):
+        """Whether a part has no points inside it, and the unit has none of its figures but those of vetoes."""
+        if any(map(self.report.stated, node.get("criteria", []))):
+            return False
+        lines = single_lines(line for criterion in node.get("criteria", [node]) for line in criterion["lines"])
+        return not any(self.figures.has_any(inputs_of(line)) for line in lines if effect(line) != "veto")
 
     def by_figures(self, node, stage):
         """Return what a part earns; its points are rounded with and without bonus and penalty."""

@@ -9,7 +9,7 @@ from fractions import Fraction
 import openpyxl
 from tests.upgrade import routes
 from tests.upgrade.combined_keys import STORED_BY_0_17
-from tests.upgrade.entered_and_exempt import STORED_BY_0_18
+from tests.upgrade.entered_and_exempt import STORED_BY_0_18, STORED_BY_0_19
 
 EXEMPT = "exempt-points-are-rounded"
 HEADER = "name-is-no-header"
@@ -210,6 +210,7 @@ YEARS = {
     "bab19375": STORED_BY_0_11,
     "406e1a5a": STORED_BY_0_17,
     "2b927030": STORED_BY_0_18,
+    "d7b763b3": STORED_BY_0_19,
 }
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {

@@ -1,9 +1,10 @@
-"""Years that 0.18.0 scored wrongly, most for entered points or exemptions, and neighbours that it scored rightly."""
+"""Years that 0.18.0 or 0.19.0 scored wrongly, most for entered points or exemptions, and their right neighbours."""
 
 from tests.scoring.years import covenant, criterion
 from tests.upgrade.combined_keys import year
 
 ENTERED = "entered-points-keep-caps"
+ALONE = "points-alone-keep-caps"
 EMPTIED = "emptied-content-keeps-standard"
 
 
@@ -17,6 +18,12 @@ def entered(role, points, *, cap=2, cases=5):
     terms = covenant(criterion(lines=[award, per_case(role)]))
     terms["contents"][0]["limits"] = {role: cap}
     return year(terms, {"an": {"rate": 80, "cases": cases, **points}})
+
+
+def with_blanks(role, rows, when_missing="zero"):
+    """The same criterion, with only the figures among *rows*."""
+    parts, _ = entered(role, {})
+    return year(parts["covenant"] | {"when_missing": when_missing}, {"an": rows})
 
 
 def exempt(*others, way="rescale", **content):
@@ -73,4 +80,14 @@ STORED_BY_0_18 = {
     "partly-exempt-with-a-default": (None, superior({"agreed:2.1": 60}, default=75)),
     "class-with-an-awards-id": ("only-awards-inherit-places", unused_flag("good")),
     "class-with-its-own-id": (None, unused_flag("best")),
+}
+STORED_BY_0_19 = {
+    "stated-bonus-alone": (ALONE, with_blanks("bonus", {"points:1.1": 105})),
+    "agreed-bonus-alone": (ALONE, with_blanks("bonus", {"agreed:1.1": 104})),
+    "stated-penalty-alone": (ALONE, with_blanks("penalty", {"points:1.1": -5})),
+    "alone-within-the-standard": (None, with_blanks("bonus", {"points:1.1": 90})),
+    "alone-under-pending": (None, with_blanks("bonus", {"points:1.1": 105}, "pending")),
+    "bonus-beside-a-figure": (None, with_blanks("bonus", {"rate": 100, "points:1.1": 105})),
+    "raise-beside-a-zero": (None, with_blanks("bonus", {"cases": 0, "agreed:1.1": 105})),
+    "content-alone": (None, with_blanks("bonus", {"agreed:1": 105})),
 }
