@@ -24,7 +24,7 @@ FAMILIES_HEADER = (
 )
 TIMINGS_HEADER = "| work without a peer | time |\n|---|---:|"
 UNITS = {"h": 3600, "min": 60, "s": 1, "ms": 1e-3, "µs": 1e-6}
-PACKAGES = ("covenant-rules", "openpyxl", "polars", "duckdb", "zen-engine", "pyspark")
+PACKAGES = ("covenant-rules", "openpyxl", "polars", "duckdb", "fastexcel", "zen-engine", "pyspark")
 NO_BREAK_SPACE = "\N{NO-BREAK SPACE}"
 
 

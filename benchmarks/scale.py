@@ -48,6 +48,7 @@ JOBS = (
     Job("officials", SMALL, decimals=None),
     Job("money", SMALL, decimals=None),
 )
+WORKBOOK = Job("rates", SMALL, "Excel")
 
 
 def measure(job: Job, rounds: int) -> dict[str, Result]:
@@ -115,20 +116,29 @@ def main(arguments: Sequence[str] | None = None) -> None:
     """Print the tables; each job is named on the standard error as it begins."""
     parser = ArgumentParser(prog="python -m benchmarks.scale", description=__doc__)
     parser.add_argument("--small", action="store_true", help=f"one round of at most {SMALL:,} rows")
+    parser.add_argument("--workbook", action="store_true", help="the workbook, and no other table")
     parser.add_argument(
         "--write", action="store_true", help="update docs/benchmarks.md and docs/scale.svg"
     )
     options = parser.parse_args(arguments)
-    if options.write and not (find_spec("matplotlib") and find_spec("zen")):
+    if options.workbook and not find_spec("fastexcel"):
+        parser.error("--workbook needs fastexcel: pip install --group bench")
+    if (
+        options.write
+        and not options.workbook
+        and not (find_spec("matplotlib") and find_spec("zen"))
+    ):
         parser.error("--write needs matplotlib and zen-engine: pip install --group bench")
     jobs = [evolve(job, rows=min(job.rows, SMALL)) for job in JOBS] if options.small else JOBS
     results = {}
-    for job in dict.fromkeys(jobs):
+    for job in [WORKBOOK] if options.workbook else dict.fromkeys(jobs):
         print(f"{job.title}: {job.rows:,} rows", file=sys.stderr)  # noqa: T201
         rounds = 1 if options.small or job.rows > MILLION else ROUNDS
         results[job] = measure(job, rounds)
     print(tables(results), report.describe_machine(), sep="\n\n")  # noqa: T201
-    if options.write:
+    if options.write and options.workbook:
+        report.update_page(PAGE, "workbook", tables(results))
+    elif options.write:
         report.update_page(PAGE, "scale", f"{IMAGE}\n\n{tables(results)}")
         draw_plot(PAGE.with_name("scale.svg"), results, PLOTTED)
 

@@ -58,6 +58,9 @@ def write_table(job: Job, table: pl.DataFrame, folder: Path) -> Path:
     path = folder / f"{job.covenant}.{job.form.lower()}"
     if job.form == "CSV":
         table.write_csv(path)
+    elif job.form == "Excel":
+        path = path.with_suffix(".xlsx")
+        _write_workbook(table, path)
     elif job.form == "Parquet":
         table.write_parquet(path)
     else:
@@ -65,6 +68,15 @@ def write_table(job: Job, table: pl.DataFrame, folder: Path) -> Path:
         with pa.ipc.new_file(path, arrow.schema) as writer:
             writer.write_table(arrow)
     return path
+
+
+def _write_workbook(table: pl.DataFrame, path: Path) -> None:
+    import xlsxwriter  # noqa: PLC0415  (it would add to the memory of all sides)
+
+    with xlsxwriter.Workbook(path) as book:
+        sheet = book.add_worksheet()
+        for place, column in enumerate(table):
+            sheet.write_column(0, place, [column.name, *column])
 
 
 @cache
@@ -94,7 +106,7 @@ def run(
 ) -> tuple[Usage, pl.DataFrame | None]:
     """Time one call on the table at *path*. Return its usage, and perhaps each unit's total in hundredths."""
     table = _input_for(side, job, path)
-    out = path.with_stem("scores")
+    out = path.with_name("scores.csv") if job.form == "Excel" else path.with_stem("scores")
     out.unlink(missing_ok=True)
     gc.collect()
     processor, clock = process_time(), perf_counter()
@@ -103,7 +115,7 @@ def run(
     if not wants_totals:
         return usage, None
     if job.form != "frame":
-        read = pl.read_csv if job.form == "CSV" else pl.read_parquet
+        read = pl.read_parquet if job.form == "Parquet" else pl.read_csv
         scores = read(out, columns=["unit", "total"])
     hundredths = (100 * pl.col("total").cast(pl.Float64)).round().cast(pl.Int64)
     return usage, pl.DataFrame(scores).select("unit", total=hundredths)

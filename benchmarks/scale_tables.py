@@ -45,7 +45,7 @@ class Criterion:
 
 @frozen
 class Job:
-    """A table under one of `COVENANTS`, as a "frame", "CSV" or "Parquet"."""
+    """A table under one of `COVENANTS`, as a "frame", "CSV", "Parquet" or "Excel". The scores of Excel are CSV."""
 
     covenant: str
     rows: int

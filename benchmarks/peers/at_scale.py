@@ -36,8 +36,8 @@ ZEN = {
 
 def by_polars(job: Job, table: pl.DataFrame | Path, out: Path, engine: str = "auto") -> object:
     """Return the contents, total and rank of each unit."""
-    scan = {"frame": pl.DataFrame.lazy, "CSV": pl.scan_csv, "Parquet": pl.scan_parquet}[job.form]
-    rows = scan(table)
+    scans = {"frame": pl.DataFrame.lazy, "CSV": pl.scan_csv, "Parquet": pl.scan_parquet}
+    rows = pl.LazyFrame(_by_fastexcel(table)) if job.form == "Excel" else scans[job.form](table)
     if job.has_dots:
         digits = pl.exclude("unit", "bloc").str.replace_all(".", "", literal=True)
         rows = rows.with_columns(digits.cast(pl.Int64))
@@ -48,8 +48,15 @@ def by_polars(job: Job, table: pl.DataFrame | Path, out: Path, engine: str = "au
     rows = rows.with_columns(rank=pl.col("total").rank("min", descending=True).over("bloc"))
     if job.form == "frame":
         return rows.collect(engine=engine)
-    sink = rows.sink_csv if job.form == "CSV" else rows.sink_parquet
+    sink = rows.sink_parquet if job.form == "Parquet" else rows.sink_csv
     return sink(out, engine=engine)
+
+
+def _by_fastexcel(path: Path) -> object:
+    """Return the first worksheet as an Arrow batch."""
+    import fastexcel  # noqa: PLC0415  (the group `bench` is optional)
+
+    return fastexcel.read_excel(path).load_sheet(0, eager=True)
 
 
 def _expression(criterion: Criterion) -> pl.Expr:
@@ -92,12 +99,14 @@ def by_duckdb(job: Job, table: object, out: Path) -> object:
         ]
         sums.append(f"{' + '.join(terms)} as {name}")
     rounded = [f"round({name}, 2) as {name}" for name in job.contents]
-    source = "figures" if job.form == "frame" else f"'{table}'"
+    source = "figures" if job.form in ("frame", "Excel") else f"'{table}'"
     query = f"""
         select unit, bloc, {", ".join(rounded)}, round({" + ".join(job.contents)}, 2) as total,
             rank() over (partition by bloc order by total desc) as rank
         from (select unit, bloc, {", ".join(sums)} from {source})
     """  # noqa: S608
+    if job.form == "Excel":
+        duckdb.register("figures", _by_fastexcel(table))
     if job.form != "frame":
         return duckdb.execute(f"copy ({query}) to '{out}'")
     duckdb.register("figures", table)

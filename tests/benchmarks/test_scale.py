@@ -25,6 +25,19 @@ def test_all_sides_agree_with_fractions(job, tmp_path):
     assert (len(complete) < job.rows) == job.is_dirty
 
 
+def test_the_command_measures_the_workbook_alone(tmp_path, monkeypatch):
+    pytest.importorskip("fastexcel", reason="the group `bench` is optional")
+    page = tmp_path / "benchmarks.md"
+    page.write_bytes(scale.PAGE.read_bytes())
+    monkeypatch.setattr(scale, "PAGE", page)
+    monkeypatch.setattr(scale, "WORKBOOK", evolve(scale.WORKBOOK, rows=70))
+
+    scale.main(["--workbook", "--small", "--write"])
+
+    text = page.read_text(encoding="utf-8")
+    assert text.count("| rates, Excel | 70 |") == text.count("| rates | 1,000,000 |") == 3
+
+
 def count(ours, theirs):
     """Judge the last of 300 units, beyond those that are always checked. Each has 5 + 5 x 1/8 = 5.625 points."""
     rows = pl.select(unit=pl.int_range(300), c0_value=0, c1_value=1, c1_whole=8)

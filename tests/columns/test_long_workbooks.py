@@ -259,6 +259,7 @@ def late(old, new):
 CELL = '<c r="D25"[^/]*/v></c>'
 XML = {
     "line breaks between rows": (lambda xml: re.sub("(<row [^>]*>|</row>|<sheetData>)", "\\1\n", xml), QUICK),
+    "single quotes in the declaration": (lambda xml: xml.replace('"', "'", 6), QUICK),
     "a byte order mark": (lambda xml: "\ufeff" + xml, QUICK),
     "numbers as floats": (late(CELL, '<c r="D25" t="n"><v>7.0E0</v></c>'), QUICK),
     "an inline text": (late(CELL, '<c r="D25" t="inlineStr"><is><t>&#55;</t></is></c>'), QUICK),
