@@ -122,6 +122,24 @@ def test_a_weaker_row_that_hides_an_entry_is_named_until_it_is_mended(database, 
     assert (form.points(), HIDDEN in form.page("head", "").text) == (right, False)
 
 
+def test_the_notice_names_the_appraisers_entry_and_not_the_parts_of_a_subtotal(database):
+    form = Form()
+    form.enter("a", OWN_POINTS | {"points:1": "74"})
+    page = form.enter("appraiser", {"points:1.2": "6"})
+    assert "Tên-Anh: “1 Hồ sơ” vẫn tính" in page.text
+    assert f"{HIDDEN} “1.2 Báo cáo”. " in page.text
+
+
+def test_the_advice_for_a_content_that_differs_from_its_criteria_works(database):
+    form = Form()
+    form.enter("a", OWN_POINTS)
+    page = form.enter("appraiser", {"points:1": "70"})
+    assert "Thường trực ghi điểm đúng của mục ấy" in page.text
+
+    page = form.enter("appraiser", {"agreed:1": "70"})
+    assert (form.points(), page.main.find_class("warning")) == (70, [])
+
+
 def add_rows_without_points(parts):
     terms = parts["covenant"]
     for name in ("people", "crimes"):
