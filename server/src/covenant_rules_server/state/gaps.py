@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from attrs import frozen
 
 from covenant_rules_server.models import Round
@@ -93,7 +95,17 @@ def _missing_figures(snapshot: Snapshot, unit: str) -> set[str]:
     missing = set(results.scorecard(snapshot, unit).missing)
     if snapshot.round.kind == Round.Kind.MIDYEAR:  # it decides nothing, so only what gives points is due
         return missing - questionnaire(snapshot, unit).deciding
-    return missing | _deciding_gaps(snapshot, unit)
+    return missing | _deciding_gaps(snapshot, unit) | _veto_gaps(snapshot, unit)
+
+
+def _veto_gaps(snapshot: Snapshot, unit: str) -> set[str]:
+    """Return the keys of the empty rows that leave a veto open, which entered points do not settle."""
+    card = results.scorecard(snapshot, unit)
+    if not card.open_vetoes or not card.is_classified:
+        return set()
+    measures = {name for line in card.filled.lines if line.id in card.open_vetoes for name in line.measures}
+    keys = [key for key in questionnaire(snapshot, unit).by_key if Key.parse(key).stem in measures]
+    return _empty_rows(snapshot, unit, keys)
 
 
 def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
@@ -110,10 +122,15 @@ def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
         return set()
     if not results.scorecard(snapshot, unit).is_classified:  # no rank, class or award waits for it
         return set()
+    return _empty_rows(snapshot, unit, questionnaire(snapshot, unit).deciding)
+
+
+def _empty_rows(snapshot: Snapshot, unit: str, keys: Iterable[str]) -> set[str]:
+    """Return those of *keys* that a unit's form asks for, and that neither it nor a merged unit has filled in."""
     form = questionnaire(snapshot, unit)
     group = results.group_of(snapshot, unit)
     filled_rows = {key for answers in group for key, answer in answers.at(FINAL).items() if answer.value}
-    return {key for key in form.deciding - filled_rows if key in form.by_key and not form.by_key[key].spare}
+    return {key for key in set(keys) - filled_rows if key in form.by_key and not form.by_key[key].spare}
 
 
 def _rows_giving(key: str) -> tuple[str, str]:
