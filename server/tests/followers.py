@@ -97,9 +97,11 @@ def finish_form(person, page, questions, random):
             ):  # the cells of a target share one
                 typed[box.name] = f"theo sổ {random.random()}"
             is_empty = not row.xpath(".//input[@value != ''] | .//option[@selected]")
-            is_figure = questions[key].kind in ("measure", "tasks")  # cleared stated points only need a reason
+            is_figure = questions[key].kind in ("measure", "tasks")
             if is_figure and (is_empty or "wrong" in row.classes):
                 typed |= answer_to(questions[key], random)
+            elif key.startswith("points:") and "wrong" in row.classes:  # a later figure contradicts them
+                typed[f"value:{key}"] = ""
         buttons = page.main.xpath(".//p[@class='after']/button")
         typed |= {button.get("name"): "" for button in buttons}
         page = person.submit(page, typed, having="seen", to=buttons[0].get("formaction") if buttons else None)

@@ -75,16 +75,16 @@ def test_the_appraiser_decides_again_where_a_figure_contradicts_the_appraisers_p
     assert (form.points(), form.undecided()) == (74, ())
 
 
-def test_the_year_end_is_not_held_up_by_a_row_that_only_a_month_can_change(database):
+def test_a_units_entry_for_the_year_does_not_pass_over_the_appraisers_points_for_a_month(database):
     form = Form("points with months")
     form.enter("appraiser", {"points:1.1@t1": "30"}, "t1")
     form.enter("a", {"not_applicable:1.1": "có"})
-    assert (form.undecided(), form.undecided("t1")) == ((), ())
-    assert [SET_ASIDE in form.page("head", "units/a", period).text for period in ("", "t1", "t2")] == [
-        True,
-        True,
-        False,
-    ]
+    assert (form.undecided(), form.undecided("t1")) == (("points:1.1@t1",), ())
+    is_told = [SET_ASIDE in form.page("head", "units/a", period).text for period in ("", "t1", "t2")]
+    assert is_told == [True, True, False]
+
+    form.enter("appraiser", {"not_applicable:1.1": ""})
+    assert form.undecided() == ()
 
 
 def test_a_new_edition_keeps_points_that_were_set_aside(database):
@@ -106,6 +106,7 @@ def test_a_new_edition_keeps_points_that_were_set_aside(database):
         ({"points:1": "20"}, {"rate": "0"}, {"points:1": "19"}, 19),
         ({"not_applicable:1": "có"}, {"agreed:1.1": "48"}, {"agreed:1": "68"}, 68),
         (OWN_POINTS, {"late": "2"}, {"points:1.2": "6"}, 70),
+        (OWN_POINTS | {"points:1.2": "12"}, {"late": "1"}, {"extra": "2"}, 76),
         (OWN_POINTS, {"extra": "1"}, {"points:1.2": "", "late": "0"}, 76),
         (OWN_POINTS | {"points:1": "74"}, {"late": "2"}, {"points:1": "", "points:1.2": "6"}, 70),
     ],
@@ -169,6 +170,15 @@ def test_a_form_whose_entries_all_count_has_no_notice(database, own, decided):
     page = form.enter("appraiser", decided)
     assert Figure.objects.count() == len(own) + len(decided)
     assert not [words for words in (HIDDEN, SET_ASIDE) if words in page.text]
+
+
+def test_a_veto_under_stated_points_is_still_asked_for(database):
+    form = Form(adapt=add_rows_without_points)
+    form.enter("a", OWN_POINTS | {"people": "12"})
+    form.enter("appraiser", {"points:2.1": "30"})
+    assert [row.get("id") for row in form.page("a", "units/a").main.find_class("due")] == ["crimes"]
+
+    assert not form.enter("a", {"crimes": "0"}).main.find_class("due")
 
 
 def test_another_unit_is_not_told(database):

@@ -95,13 +95,6 @@ class Snapshot:
             return bool(self.hidden_periods)
         return any(member in self.hidden_periods for member in self.rules.scored_together(unit))
 
-    def is_on_form(self, key: str) -> bool:
-        """Say whether a row is entered in this round, and not in that of a month or of the year-end."""
-        period = period_of(key)
-        if self.round.period or not period:
-            return period == self.round.period
-        return not self.round.parts.filter(period=period).exists()
-
     def answers(self, unit: str) -> Answers:
         """Return the figures of *unit*; in the round of a period, none of other periods or of the year-end form."""
         last = self._last_figures.get(unit, 0)
