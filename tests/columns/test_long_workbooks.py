@@ -50,6 +50,7 @@ PROVEN = [
     {"rate": Cell(95.5)},
     {"rate": 1.5},
     {"rate": 2 / 3},
+    {"rate": 0.00666},
     {"rate": Cell(500 / 7, "0.0")},
     {"rate": Cell(71.25, "0.0")},
     {"rate": Cell(71.25)},
@@ -63,7 +64,7 @@ PROVEN = [
     {"solved": Cell(9000, "0.00")},
     {"solved": Cell(3, '0 "vụ"')},
     {"solved": Cell(0, '0;-0;"-"')},
-    {"solved": Cell(7, "[>5]0.0;0")},
+    {"budget": Cell(7, '[>5]0 "tỷ";0')},
     {"solved": -1},
     {"solved": True},
     {"solved": " 3 "},
@@ -203,12 +204,35 @@ def test_rows_between_the_units(added, way, tmp_path):
         (Cell("Bản nháp", is_struck=True), {}, SLOW),
         ("Biểu 1", {"Hướng dẫn": [[1, "Nhập số liệu", 2026]]}, QUICK),
         ("Biểu 1", {"Bổ sung": [["Đơn vị", "Khối", "Tỷ lệ hài lòng"], ["Xã Mới", "Cụm 1", 99]]}, SLOW),
+        ("Biểu 1", {"covenant-rules": [["covenant-rules form"], ["version", "2"]]}, SLOW),
     ],
     ids=ascii,
 )
 def test_what_stands_around_the_table(title, sheets, way, tmp_path):
     rows = [{"first": title}, LABELS | {"budget": "Thu ngân sách"}, *clean_rows(Random(0))]
     assert way_taken(bloc(), write(tmp_path / "in.xlsx", rows, sheets=sheets)) == way
+
+
+@pytest.mark.parametrize(
+    ("place", "row", "way"),
+    [
+        (LATE, {"unit": "Cụm miền biển"}, QUICK),
+        (3, {"unit": "Các xã miền núi", "merge": ("unit", 1, 3)}, QUICK),
+        (LATE, {"unit": "Các xã miền núi", "merge": ("unit", 1, 3)}, SLOW),
+        (LATE, {"bloc": "Khối Trường học", "unit": "Trường Phong Châu", "rate": 0.9, "cases": 60}, QUICK),
+        (UNITS, {"bloc": "Nơi nhận:", "unit": "Sở Nội vụ"}, SLOW),
+    ],
+    ids=ascii,
+)
+def test_headings_and_signatures_where_rows_have_no_numbers(place, row, way, tmp_path):
+    rows = clean_rows(Random(0))
+    rows.insert(place, row)
+    assert way_taken(bloc(), write(tmp_path / "in.xlsx", [LABELS, *rows], ["bloc", "unit", *MEASURES])) == way
+
+
+def test_every_hidden_row_is_counted(tmp_path):
+    rows = [row | {"hidden": number >= LATE} for number, row in enumerate(clean_rows(Random(0)))]
+    assert way_taken(bloc(), office_book(tmp_path, rows)) == QUICK
 
 
 def test_a_doubtful_total_is_not_compared_with_a_few_rows_alone(tmp_path):

@@ -6,6 +6,5 @@ It is all or nothing. Whatever may not give a folder's scores, refused cells and
 2. `cell_texts.py` turns each cell into a text that reads just as the cell does.
 3. `unit_table.py`, where to start, finds the table and lets `oddities.py` drop its totals, headings and signatures.
 
-A cell's *XML* is what follows its reference, such as ` s="2"><v>95</v></c>`, so equal cells have equal XML.
-A *line* is a row's number on the worksheet, while `ROW` counts from 0 under the header.
+A cell's *XML* follows its reference, as ` s="2"><v>95</v></c>` does. A *line* is a row's number on the worksheet.
 """
