@@ -1,4 +1,4 @@
-"""The reader of xlsx knows references and built-in formats as openpyxl does, without importing it."""
+"""An ordinary workbook is read rightly without the imports that take long: openpyxl, and the reader of forms."""
 
 import openpyxl
 import pytest
@@ -6,6 +6,9 @@ from openpyxl.styles.numbers import BUILTIN_FORMATS
 from openpyxl.utils import get_column_letter
 from tests.support.imports import loaded_by
 
+from covenant_rules.files.reports.readers import _has_mark_of_form
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.office.forms.filled_forms import COLUMN_NAME_PREFIX, MAX_ROWS_ABOVE, PASSPORT_TITLE
 from covenant_rules.office.readers.format_codes import parse_format
 from covenant_rules.office.readers.ooxml import read_package
 from covenant_rules.office.readers.xlsx_reader import _area, _column_number
@@ -49,3 +52,10 @@ def test_a_workbook_without_dates_is_read_without_openpyxl(tmp_path):
     loaded = loaded_by(f"{importing}; read_workbook(open({str(tmp_path / 'in.xlsx')!r}, 'rb').read(), 'in.xlsx')")
 
     assert "openpyxl" not in loaded
+
+
+@pytest.mark.parametrize("mark", [PASSPORT_TITLE, f"{COLUMN_NAME_PREFIX}value"])
+def test_the_quick_look_for_a_form_sees_as_far_as_its_reader(mark):
+    titles = {row: ["Biểu 1"] for row in range(1, MAX_ROWS_ABOVE)}
+    assert _has_mark_of_form(Grid("in.xlsx", titles | {MAX_ROWS_ABOVE: [None, mark]}))
+    assert not _has_mark_of_form(Grid("in.xlsx", titles))
