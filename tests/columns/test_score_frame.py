@@ -18,7 +18,8 @@ from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
 from covenant_rules.columns.cells import read_cells
-from covenant_rules.columns.names import ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.names import ColumnMeaning, Kind
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.results import exact_column
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiler.documents.in_memory import Given

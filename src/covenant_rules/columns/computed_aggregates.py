@@ -16,7 +16,7 @@ from attrs import evolve
 from covenant_rules.columns.bloc_ranks import FIGURE, SIGNS
 from covenant_rules.columns.inputs import Inputs
 from covenant_rules.columns.integers import MAX_NUMERATOR, hex_column, integer_column
-from covenant_rules.columns.names import NotPlainError
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.plan import Plan, interval_of
 from covenant_rules.columns.ranking import BLOC_NUMBER
 from covenant_rules.columns.row_group import RowGroup

@@ -14,7 +14,8 @@ import polars as pl
 
 from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import Finding
-from covenant_rules.columns.names import OF_THE_YEAR, ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.names import OF_THE_YEAR, ColumnMeaning, Kind
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.sources import ROW
 from covenant_rules.files.reports.corrected_stages import INHERITED_DECISIONS
 from covenant_rules.files.tabular.grid import cell_text

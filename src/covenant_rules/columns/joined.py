@@ -11,7 +11,8 @@ from pathlib import Path
 import polars as pl
 from attrs import evolve
 
-from covenant_rules.columns.names import LABEL_COLUMNS, NotPlainError
+from covenant_rules.columns.names import LABEL_COLUMNS
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.oddities import without_oddities
 from covenant_rules.columns.sources import (
     ROW,

@@ -14,6 +14,7 @@ from fractions import Fraction
 
 from attrs import evolve, frozen
 
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc
 from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.one_target import setting_names
@@ -58,19 +59,6 @@ UNKNOWN_TARGET = "E802"
 NAME_ERRORS = frozenset(
     {"E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E525", "E617", "E618"}
 )
-
-
-class NotPlainError(Exception):
-    """The table is not one for columns: it is read like the reports of a folder.
-
-    *problems* are what to say if it cannot be read that way either. *cause* is the key in `unit_by_unit.toml`
-    that tells why, if the table is too large for that way.
-    """
-
-    def __init__(self, problems: Sequence[Diagnostic] = (), *, cause: str = "layout") -> None:
-        super().__init__()
-        self.problems = problems
-        self.cause = cause
 
 
 class Kind(StrEnum):

@@ -14,9 +14,13 @@ import polars as pl
 from attrs import frozen
 
 from covenant_rules.columns.arrays import Ints, Mask
-from covenant_rules.columns.ranking import NO_BLOC_NUMBER, bloc_numbers
 from covenant_rules.columns.sources import ROW, as_text
-from covenant_rules.columns.spellings import is_repeated_hash, one_spelling
+from covenant_rules.columns.spellings import (
+    NO_BLOC_NUMBER,
+    bloc_numbers,
+    is_repeated_hash,
+    one_spelling,
+)
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 

@@ -25,8 +25,8 @@ from covenant_rules.columns.names import (
     ColumnMeaning,
     Kind,
     KnownColumns,
-    NotPlainError,
 )
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.periods import PERIOD_ID, name_in_period
 from covenant_rules.columns.sources import ROW, Source, as_text
 from covenant_rules.files.reports.special_rows import REPORTED_TWICE

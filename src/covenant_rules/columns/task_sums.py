@@ -10,9 +10,10 @@ from collections.abc import Iterable, Mapping, Sequence
 import polars as pl
 from attrs import evolve, frozen
 
-from covenant_rules.columns.by_unit import bad_cell, cells_at_fault
-from covenant_rules.columns.cells import DEFAULT_DECIMALS, BadCell
-from covenant_rules.columns.names import NotPlainError
+from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.integers import DEFAULT_DECIMALS
+from covenant_rules.columns.not_plain import NotPlainError
+from covenant_rules.columns.refused_cells import bad_cell, cells_at_fault
 from covenant_rules.columns.results import exact_column
 from covenant_rules.columns.sources import ROW, as_text
 from covenant_rules.columns.spellings import one_spelling

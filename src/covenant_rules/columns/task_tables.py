@@ -15,8 +15,10 @@ import numpy as np
 import polars as pl
 
 from covenant_rules.columns.arrays import Ints
-from covenant_rules.columns.cells import DEFAULT_DECIMALS, read_cells
-from covenant_rules.columns.names import ColumnMeaning, Kind, NotPlainError
+from covenant_rules.columns.cells import read_cells
+from covenant_rules.columns.integers import DEFAULT_DECIMALS
+from covenant_rules.columns.names import ColumnMeaning, Kind
+from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.results import MAX_INT64
 from covenant_rules.columns.sources import ROW, SPLIT_NUMBER, Source, as_text, chunks_of
 from covenant_rules.columns.spellings import bare_names
