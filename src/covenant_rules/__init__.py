@@ -148,7 +148,7 @@ _HOMES = {
     "Draws": "analysis.assumptions",
     "Election": "model.awards",
     "Entries": "files.reports.entries",
-    "FileError": "columns.sources",
+    "FileError": "columns.reading.sources",
     "Format": "output.formats",
     "Impact": "analysis.impact",
     "InferenceError": "text.diagnostics",
@@ -232,7 +232,7 @@ if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions, conclude
     from covenant_rules.columns.batch import Batch, ScoredFrame
     from covenant_rules.columns.progress import Progress
-    from covenant_rules.columns.sources import FileError
+    from covenant_rules.columns.reading.sources import FileError
     from covenant_rules.compat.watch import Watch
     from covenant_rules.compiled.bloc import Bloc, Registration, Report
     from covenant_rules.compiled.covenant import Covenant

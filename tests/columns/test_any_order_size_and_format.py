@@ -19,7 +19,9 @@ from hypothesis import strategies as st
 from tests.columns.calls import SLACK, count_calls
 
 import covenant_rules as cr
-from covenant_rules.columns import batch, plan, sources, spellings, tables, titles, usual_names
+from covenant_rules.columns import batch, tables
+from covenant_rules.columns.exact import plan
+from covenant_rules.columns.reading import sources, spellings, titles, usual_names
 from covenant_rules.files.reports import readers
 from covenant_rules.files.tabular import labels
 from covenant_rules.files.tabular.values import parse_value

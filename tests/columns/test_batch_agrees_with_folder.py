@@ -17,7 +17,9 @@ from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.columns import batch, plan, sources, tables, titles
+from covenant_rules.columns import batch, tables
+from covenant_rules.columns.exact import plan
+from covenant_rules.columns.reading import sources, titles
 
 pytestmark = pytest.mark.bulk
 

@@ -20,8 +20,9 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.columns import batch, sources, tables
-from covenant_rules.columns.sources import FileError
+from covenant_rules.columns import batch, tables
+from covenant_rules.columns.reading import sources
+from covenant_rules.columns.reading.sources import FileError
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
 from covenant_rules.output.atomic_write import WriteError, check_writable
 from covenant_rules.text.diagnostics import ReportError

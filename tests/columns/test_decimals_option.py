@@ -16,7 +16,9 @@ from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.columns import layout, plan, tables
+from covenant_rules.columns import tables
+from covenant_rules.columns.exact import plan
+from covenant_rules.columns.scores import layout
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 
 SHOWN = ("bonus", "penalty", "points:", "line:")

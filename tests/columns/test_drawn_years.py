@@ -12,7 +12,7 @@ from tests.columns.frames import expected, got, rows_of, same
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.columns import plan
+from covenant_rules.columns.exact import plan
 from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.strategy import seeded_tape
 

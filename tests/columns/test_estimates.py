@@ -9,7 +9,9 @@ import polars as pl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.columns import estimates, program, scorer, sources, tables
+from covenant_rules.columns import scorer, tables
+from covenant_rules.columns.exact import estimates, program
+from covenant_rules.columns.reading import sources
 from covenant_rules.formula.program import Code
 
 POINTS = 5

@@ -10,8 +10,8 @@ from tests.columns.frames import expected, got
 
 import covenant_rules as cr
 from covenant_rules.columns import batch, tables
-from covenant_rules.columns.cells import read_cells
-from covenant_rules.columns.names import ColumnMeaning, Kind
+from covenant_rules.columns.reading.cells import read_cells
+from covenant_rules.columns.reading.names import ColumnMeaning, Kind
 from covenant_rules.formula.quantity import Quantity
 
 ROWS = 45

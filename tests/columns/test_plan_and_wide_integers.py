@@ -13,12 +13,12 @@ from polars.exceptions import ColumnNotFoundError
 from tests.differential.covenants import ends_of, known_of
 
 import covenant_rules as cr
-from covenant_rules.columns import program
-from covenant_rules.columns.arrays import narrowed
-from covenant_rules.columns.inputs import Inputs
-from covenant_rules.columns.plan import Plan, plan
-from covenant_rules.columns.results import exact_column
-from covenant_rules.columns.wide_rows import partly_wide
+from covenant_rules.columns.exact import program
+from covenant_rules.columns.exact.arrays import narrowed
+from covenant_rules.columns.exact.inputs import Inputs
+from covenant_rules.columns.exact.plan import Plan, plan
+from covenant_rules.columns.exact.results import exact_column
+from covenant_rules.columns.exact.wide_rows import partly_wide
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity

@@ -13,8 +13,8 @@ from tests.support.shortcuts import replaced
 from tests.support.standings import rank
 
 import covenant_rules as cr
-from covenant_rules.columns.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, RANKS, TIE, ranks
-from covenant_rules.columns.results import fraction_column, rounded_range
+from covenant_rules.columns.exact.results import fraction_column, rounded_range
+from covenant_rules.columns.scores.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, RANKS, TIE, ranks
 from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import RoundingMode

@@ -13,8 +13,9 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 import covenant_rules as cr
-from covenant_rules.columns import cells, tables
-from covenant_rules.columns.names import ColumnMeaning, Kind
+from covenant_rules.columns import tables
+from covenant_rules.columns.reading import cells
+from covenant_rules.columns.reading.names import ColumnMeaning, Kind
 from covenant_rules.files.tabular.cells import plain_cell
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.computed_numbers import meant_fraction

@@ -8,7 +8,7 @@ import pytest
 from tests.columns.frames import sheet
 
 import covenant_rules as cr
-from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.reading.cells import BadCell
 from covenant_rules.plugin import Quantity, Sector
 
 

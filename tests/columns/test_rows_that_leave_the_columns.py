@@ -15,9 +15,10 @@ from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, per
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.columns import batch, plan
-from covenant_rules.columns.spellings import bare_names
-from covenant_rules.columns.usual_names import doubtful_names
+from covenant_rules.columns import batch
+from covenant_rules.columns.exact import plan
+from covenant_rules.columns.reading.spellings import bare_names
+from covenant_rules.columns.reading.usual_names import doubtful_names
 from covenant_rules.files.tabular.labels import _HEADERS, column_role, label_pattern
 from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.text.language import fold_for_search

@@ -17,10 +17,10 @@ from tests.support import strategies as some
 from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
-from covenant_rules.columns.cells import read_cells
-from covenant_rules.columns.names import ColumnMeaning, Kind
+from covenant_rules.columns.exact.results import exact_column
 from covenant_rules.columns.not_plain import NotPlainError
-from covenant_rules.columns.results import exact_column
+from covenant_rules.columns.reading.cells import read_cells
+from covenant_rules.columns.reading.names import ColumnMeaning, Kind
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.loader import load

@@ -25,7 +25,7 @@ from tests.scoring import years
 import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules import spark
-from covenant_rules.columns.spark_tasks import with_task_sums
+from covenant_rules.columns.tasks.spark_tasks import with_task_sums
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import ReportError

@@ -34,7 +34,7 @@ def export(tmp_path):
     rows = clean_rows(Random(1), 20)
     twins = [row | {"unit": row["unit"] + " B"} for row in rows]
     pl.DataFrame(rows + twins).write_csv(tmp_path / "in.csv")
-    with replaced({"columns.sources.SMALL_CELLS": 0, "columns.batch.SMALL_CELLS": 0}):
+    with replaced({"columns.reading.sources.SMALL_CELLS": 0, "columns.batch.SMALL_CELLS": 0}):
         yield tmp_path / "in.csv"
 
 

@@ -57,6 +57,17 @@ def test_values_of_the_first_release():
     assert values["position"] == cr.Position("a", 1, 1, 1, ("a", "b"))
 
 
+def test_refused_cells_progress_and_errors_of_a_large_table():
+    """Unit b, in the second of two rows, had "many" under c1. Another run was given a file that is not there."""
+    values = unpickled("d7b763b")
+
+    (cell,) = values["bad"]
+    assert (cell.row, cell.column, cell.value, cell.unit, cell.found.code) == (2, "c1", "many", "b", "E151")
+    assert (values["progress"].done, values["progress"].total) == (2, 2)
+    assert isinstance(values["file_error"], cr.FileError)
+    assert "absent.csv" in values["file_error"].diagnostics[0].message("en")
+
+
 @pytest.mark.parametrize("function", ["_guarded", "_outcome"])
 def test_the_functions_that_a_pickled_registry_names_keep_their_place(function):
     reference = f"ccovenant_rules.rules.loading\n{function}\n.".encode()

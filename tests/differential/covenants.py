@@ -11,9 +11,9 @@ from attrs import evolve, frozen
 from tests.support import trees
 from tests.support.years import plain_bloc
 
-from covenant_rules.columns import plan as columns
-from covenant_rules.columns.inputs import Inputs
-from covenant_rules.columns.plan import Plan, plan
+from covenant_rules.columns.exact import plan as columns
+from covenant_rules.columns.exact.inputs import Inputs
+from covenant_rules.columns.exact.plan import Plan, plan
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Group
 from covenant_rules.compiled.switches import Role, split_variable_name

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.columns.plan import plan
+from covenant_rules.columns.exact.plan import plan
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evidence import BlocEvidence, known_values

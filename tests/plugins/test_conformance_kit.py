@@ -9,7 +9,7 @@ from typing import Annotated
 
 import pytest
 
-from covenant_rules.columns.program import ColumnProgram
+from covenant_rules.columns.exact.program import ColumnProgram
 from covenant_rules.plugin import (
     Like,
     Number,

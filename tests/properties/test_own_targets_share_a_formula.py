@@ -33,7 +33,7 @@ def exact_cells(table, unit):
 def test_a_unit_among_others_gets_what_it_gets_alone(seed, monkeypatch):
     # Generated code and programs for columns begin at once.
     monkeypatch.setattr("covenant_rules.files.reports.repeated_figures.MANY_CALLS", 1)
-    monkeypatch.setattr("covenant_rules.columns.plan.FEW_ROWS", 1)
+    monkeypatch.setattr("covenant_rules.columns.exact.plan.FEW_ROWS", 1)
     rules, slots, figures = drawn(seed)
     rows = [{"unit": unit, **own} for unit, own in figures.items()]
     frame = pl.DataFrame(rows)

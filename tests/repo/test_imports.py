@@ -69,8 +69,8 @@ def test_public_names():
 def test_no_float_in_the_arithmetic():
     """No module writes a float literal, but those with proved errors, that measure a PDF, or that read or stand in for floats."""
     allowed = (
-        "columns/estimates.py",
-        "columns/computed_figures.py",
+        "columns/exact/estimates.py",
+        "columns/reading/computed_figures.py",
         "office/readers/pdf_text.py",
         "office/readers/pdf_letters.py",
         "formula/tracer/stand_ins.py",

@@ -14,9 +14,9 @@ from shutil import copyfile
 
 import polars as pl
 
-from covenant_rules.columns.cells import BadCell
-from covenant_rules.columns.layout import STATUS
-from covenant_rules.columns.sources import UNREADABLE, FileError, kind_of
+from covenant_rules.columns.reading.cells import BadCell
+from covenant_rules.columns.reading.sources import UNREADABLE, FileError, kind_of
+from covenant_rules.columns.scores.layout import STATUS
 from covenant_rules.files.disk import Backups, check_not_open, mode_of, set_mode, temporary_folder
 from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic, system_reason

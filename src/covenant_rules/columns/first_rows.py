@@ -14,9 +14,9 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.by_unit import score_by_unit
-from covenant_rules.columns.names import NAME_ERRORS
 from covenant_rules.columns.outcome import Request
-from covenant_rules.columns.sources import MANY_ROWS, ROW, Source
+from covenant_rules.columns.reading.names import NAME_ERRORS
+from covenant_rules.columns.reading.sources import MANY_ROWS, ROW, Source
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.reports.special_rows import UNKNOWN_MEASURE
 from covenant_rules.files.tabular.cells import MEASURE, UNIT

@@ -85,6 +85,9 @@ ALIASES: Mapping[str, tuple[str, ...]] = {
     "drafting.writing": ("office.drafting.writing",),
     "files.tabular.scoring_tables": (),
     "files.tabular.scoring_tables.columns": ("office.scoring_tables.columns",),
+    # Release d7b763b3
+    "columns.cells": ("columns.reading.cells",),
+    "columns.sources": ("columns.reading.sources",),
 }
 
 

@@ -21,7 +21,7 @@ from typing import Any, get_args
 import numpy as np
 from attrs import evolve, frozen
 
-from covenant_rules.columns.program import ColumnProgram
+from covenant_rules.columns.exact.program import ColumnProgram
 from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.lowering import Shape, lower_to_program
 from covenant_rules.formula.program import UnsupportedFormulaError

@@ -4,7 +4,7 @@ It is all or nothing. Whatever may not give a folder's scores, refused cells and
 
 1. `sheet_xml.py` cuts the worksheet into columns. The ordinary reader gets only its *head* and a few further rows.
 2. `cell_texts.py` turns each cell into a text that reads just as the cell does.
-3. `unit_table.py`, where to start, finds the table and lets `oddities.py` drop its totals, headings and signatures.
+3. `unit_table.py`, where to start, finds the table and lets `reading` drop its totals, headings and signatures.
 
 A cell's *XML* follows its reference, as ` s="2"><v>95</v></c>` does. A *line* is a row's number on the worksheet.
 """
