@@ -24,5 +24,5 @@ It imports `compiled` and the layers below. Only `Result.ledger` and `Scorecard.
 - A `Pair` is a numerator and a denominator. An `Interval` is a number, or a range whose `exact` is None.
 - A card's numbers are computed as one flat list, in *sections*: `totals`, `terms` (the totals of periods, quarters and
   half-years), `bonus`, `penalty`, `contents` and `criteria`. A *root* is the formula of one such number.
-- Read `undone(name)` as false. It restores a mended fault of that name, and only while an old record is verified.
+- Read `undone(name)` as false. It restores a mended fault of that name; `text/semantics.py` says where.
 """

@@ -3,6 +3,9 @@
 A *label* is a name and a bloc as some rows spell them. A row's *key* tells it from the other rows of its unit: its
 stage, period and measure. *Namesakes* are units of one name in different blocs.
 Labels, keys, stages and units are numbered, and an array such as `key_of` has the number for each row.
+
+Since both ways share `settle_units`, comparing them would not show its mistakes. So a property draws the true year
+first, and then writes it down with typing mistakes.
 """
 
 from __future__ import annotations

@@ -4,6 +4,9 @@ An *estimate* is a result that was rounded because its exact fraction is costly.
 units whose estimates differ stand as their exact results do. Only those that share one in their bloc are computed
 exactly. The results are the unrounded total, `EXACT_TOTAL`, whose two ends stand under `LOW` and `HIGH`, and the
 tie-breakers `tie:N`. A total is open until it is settled.
+
+The estimate of a total has eight decimals. A large file keeps the rows that are likely to tie, and is read again only
+if others do.
 """
 
 from __future__ import annotations
