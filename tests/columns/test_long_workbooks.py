@@ -120,6 +120,7 @@ UNPROVEN = [
     {"phone": "tính bằng tỷ đồng"},
     {"clerk": 5},
     {"unlabelled": "xem lại"},
+    {"unlabelled": " "},
     {"unit": None},
     {"unit": Cell("#N/A", formula="=NA()")},
     {"bloc": None},
@@ -390,3 +391,19 @@ def test_a_drawn_year_is_the_same_in_both_ways(feature, tmp_path):
         year = load_without_lints(drawn)
         ways.append(way_taken(evolve(year, reports=()), write_year(year, tmp_path / "in.xlsx"), ledger=True))
     assert QUICK in ways
+
+
+def test_a_signer_who_is_a_unit_is_seen_in_a_merged_cell(tmp_path):
+    signer = {"number": f"Xã Tân Hòa {LATE}", "merge": ("number", 1, 3)}
+    path = write(tmp_path / "in.xlsx", [LABELS, *clean_rows(Random(0)), {}, signer])
+    assert way_taken(bloc(), path) == SLOW
+
+
+@pytest.mark.parametrize(("above", "blank"), [([{"unit": "Toàn tỉnh", "budget": 9000}], None), ([], "-")])
+def test_a_stray_unit_of_money_is_told_although_the_first_amounts_come_late(above, blank, tmp_path):
+    rows = [row | {"budget": blank} if number < LATE else row for number, row in enumerate(clean_rows(Random(0)))]
+    labels = LABELS | {"budget": "Thu ngân sách"}
+    path = write(tmp_path / "in.xlsx", [labels, *above, *rows, {"first": "Ghi chú: số thu tính bằng tỷ đồng"}])
+
+    assert way_taken(bloc(), path) == SLOW
+    assert "W625" in {warning.code for warning in cr.batch(bloc(), path, tmp_path / "out.csv").warnings}

@@ -8,7 +8,8 @@ Start at `batch.py`. It takes a table through these packages, each of which has 
 - `pivoting` joins a unit's several rows into one. It tells namesakes apart, and lays corrections over their stage.
 - `checking` finds contradictions, empty cells, unlikely figures and doubtful points, and the cell that an error means.
 - `scores` groups rows by their formula, computes the aggregates and ranks of blocs, and chooses the result's columns.
-- `exact` runs a formula over arrays of whole numbers, and writes its exact results as decimals or fractions.
+- `exact` runs a formula over arrays of whole numbers, tries the values that a missing figure could have, and writes
+  its exact results as decimals or fractions.
 
 The files beside them lead the way. `tables.py` picks the stages and makes one table, `scorer.py` checks and scores it
 a chunk at a time, and `batch_files.py` writes the result. `spark.py` does the same on a cluster.
