@@ -2,6 +2,9 @@
 
 A half-year of a bloc is a review of progress if some criterion is open for more than half of the units that have
 reported, as the Party's grade is in June. Totals are not looked at, or one figure would change the shape of the papers.
+
+Only this module decides that; the server asks it through `is_progress_review`. Forms and accounts never ask it, since
+the answer changes as units report. They depend on the stage alone, through `is_six_months`.
 """
 
 from __future__ import annotations
