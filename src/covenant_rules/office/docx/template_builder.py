@@ -2,6 +2,7 @@
 
 A line of a source is one paragraph: `Style| text`, or running text. `@letterhead` draws the heading, and `@rule`
 a short line. `@left`, `@right` and `@end` enclose two columns that stay on one page.
+The sources are text, so that a diff shows their changes.
 """
 
 from __future__ import annotations
