@@ -130,8 +130,10 @@ def main(arguments: Sequence[str] | None = None) -> None:
     ):
         parser.error("--write needs matplotlib and zen-engine: pip install --group bench")
     jobs = [evolve(job, rows=min(job.rows, SMALL)) for job in JOBS] if options.small else JOBS
+    if options.workbook:
+        jobs = [WORKBOOK]
     results = {}
-    for job in [WORKBOOK] if options.workbook else dict.fromkeys(jobs):
+    for job in dict.fromkeys(jobs):
         print(f"{job.title}: {job.rows:,} rows", file=sys.stderr)  # noqa: T201
         rounds = 1 if options.small or job.rows > MILLION else ROUNDS
         results[job] = measure(job, rounds)

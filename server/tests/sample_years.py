@@ -76,7 +76,9 @@ def add_rows_for_points(parts, kind):
         {"bonus": "core.per_case", "with": {"each": EACH}, "from": {"count": "extra"}},
     ]
     content = terms["contents"][0]
-    content |= {"points": 80, "not_applicable": "full", "when_missing": "zero" if "zero" in kind else "pending"}
+    content |= {"points": 80, "not_applicable": "full", "when_missing": "pending"}
+    if "zero" in kind:
+        content["when_missing"] = "zero"
     content["criteria"][0]["when_invalid"] = "zero"
     content["criteria"] += [
         {"id": "1.2", "title": TITLES["1.2"], "points": 10, "not_applicable": "full", "lines": lines},

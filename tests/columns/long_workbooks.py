@@ -133,7 +133,10 @@ def rewrite(path, change):
 
 
 def _worded(problems):
-    return [(one.code, one.span, one.related, one.suggestion, one.message("vi"), one.message("en")) for one in problems]
+    return [
+        (problem.code, problem.span, problem.related, problem.suggestion, problem.message("vi"), problem.message("en"))
+        for problem in problems
+    ]
 
 
 def _outcome(year, path, options):

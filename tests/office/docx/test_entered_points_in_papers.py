@@ -40,7 +40,8 @@ def cluster(of_an, *, first=None, usual=None, periods=(), period=None):
     for unit, amount in REVENUE.items():
         figures = {"revenue": amount, "2": 24} | (usual or {})
         own = {key + ending: value for key, value in figures.items() for ending in endings}
-        own |= of_an if unit == "An" else {}
+        if unit == "An":
+            own |= of_an
         rows += [
             {"unit": unit, "measure": key, "value": value, "note": "Meeting" if ":" in key else ""}
             for key, value in own.items()
