@@ -32,6 +32,7 @@ RELEASES = {
     "406e1a5a": 17,
     "2b927030": 18,
     "d7b763b3": 19,
+    "e2c566d4": 20,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
