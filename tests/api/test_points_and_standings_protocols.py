@@ -150,6 +150,12 @@ def test_a_float_is_refused_and_a_text_is_no_number(operation):
         operation(points, "27.3")
 
 
+def test_the_decimal_that_is_advised_for_a_computed_limit_has_no_noise():
+    assert repr(0.68 * 60) == "40.800000000000004"
+    with pytest.raises(TypeError, match=r'Decimal\("40.8"\)'):
+        operator.ge(points_for(39), 0.68 * 60)
+
+
 def test_points_are_not_cut_to_whole_numbers():
     with pytest.raises(TypeError):
         int(points_for(39))

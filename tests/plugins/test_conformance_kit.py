@@ -1,7 +1,10 @@
 """The conformance kit itself: what it counts, what may be expected to fail, and what it refuses."""
 
 import json
+import os
 import re
+import subprocess
+import sys
 import textwrap
 from pathlib import Path
 from types import SimpleNamespace
@@ -167,6 +170,32 @@ def test_another_sector_behind_the_entry_point(environment):
     failed = {o["check"]: o["message"] for o in found["outcomes"] if o["verdict"] == "failed"}
     assert code == 1
     assert failed["K01"] == "the sector is called `other`, its entry point `two_sectors`"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("hook", "target"),
+    [
+        ("@hookimpl(specname='covenant_rules_sector')\ndef offer():\n    return parks\n", "zz_host"),
+        (
+            "class Host:\n    @hookimpl\n    def covenant_rules_sector(self):\n        return parks\nplugin = Host()\n",
+            "zz_host:plugin",
+        ),
+    ],
+    ids=["another name", "an object"],
+)
+def test_the_kit_takes_every_hook_that_pluggy_loads(hook, target, tmp_path, put_package):
+    source = Path(__file__).with_name("healthy_neighbour.py").read_text(encoding="utf-8")
+    source = source.partition("@hookimpl")[0] + hook
+    put_package(tmp_path, "parks", source, module="zz_host", points=f"[covenant_rules]\nparks = {target}\n")
+    command = [sys.executable, "-m", "covenant_rules", "plugins", "check", "parks", "--commit"]
+
+    done = subprocess.run(
+        command, env=os.environ | {"PYTHONPATH": str(tmp_path)}, capture_output=True, encoding="utf-8", check=False
+    )
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert (tmp_path / "zz_host" / "fingerprints.json").is_file()
 
 
 @pytest.mark.slow
