@@ -62,7 +62,8 @@ def test_json_text_may_hold_any_character(covenant):
 def test_json_text_gets_the_diagnostics_of_its_dict():
     values = m.to_dict(m.read(m.Covenant, ROOT / "specs/rule-forms/R01/covenant.yaml"))
 
-    assert [one.code for one in cr.check(json.dumps(values).encode())] == [one.code for one in cr.check(values)]
+    of_text = [one.code for one in cr.check(json.dumps(values).encode(), reports=[])]
+    assert of_text == [one.code for one in cr.check(values, reports=[])]
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from typing import Any
 from covenant_rules.cli.progress import progress_bars
 from covenant_rules.cli.screen import asked_language
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.warning_log import muted
 
 # For each option its type, or its choices.
 Options = Mapping[str, Callable[[str], object] | tuple[str, ...]]
@@ -46,7 +47,9 @@ def dispatch(arguments: Sequence[str]) -> int:
             case _:
                 from covenant_rules.cli.app import call  # noqa: PLC0415
 
-                return call(arguments)
+                # These commands use the public calls, and show the warnings themselves.
+                with muted():
+                    return call(arguments)
 
 
 def parse_usual(words: Sequence[str], known: Options) -> tuple[Path, dict[str, Any]] | None:

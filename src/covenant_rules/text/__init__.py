@@ -4,7 +4,8 @@ Start at `language.py`, which has `Text` and reads `catalogue/`. That folder hol
 file for each topic. A *word* is one of its entries, which may be a whole sentence with placeholders.
 
 A diagnostic (`diagnostics.py`) has a `code`, whose message and help stand in `catalogue/messages/`. Its `values` fill
-their placeholders, and its `span` is its location. `diagnostic_order.py` sorts diagnostics; `rendering.py` prints them.
+their placeholders, and its `span` is its location. `diagnostic_order.py` sorts diagnostics; `rendering.py` prints them,
+and `warning_log.py` logs them.
 
 `names.py`, `unit_names.py` and `stages.py` match names however they were typed, and `suggestions.py` finds the nearest.
 `former.py`, `added_fields.py` and `semantics.py` keep the programs, pickles and records of earlier releases working.
