@@ -1,7 +1,7 @@
 """The `core` sector: the rules with which most covenants are written, without any Python.
 
-Each names the rule form (R1 to R33) that it serves; a covenant gives the settings under `with:` and
-the evidence under `from:`.
+A covenant gives a rule's settings under `with:`, and its figures under `from:`. *The standard* is the criterion's
+full points. A number such as R5 names an example in `specs/rule-forms/`.
 """
 
 from __future__ import annotations
