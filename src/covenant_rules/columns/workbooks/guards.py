@@ -16,27 +16,33 @@ from covenant_rules.files.tabular.stray_money import MONEY_UNIT
 def require_clear_names(units: pl.DataFrame, skipped: pl.DataFrame) -> None:
     """Require that each unit has a name and a bloc, and that no *skipped* row names a unit."""
     labels = units.select(as_text(name) for name in (UNIT, BLOC) if name in units)
+    has_blank_label = any("" in names for names in labels)
     # A folder takes a signer for a report if a unit has that name, which may be merged from a column on the left.
     up_to_names = skipped.columns[1 : skipped.get_column_index(UNIT) + 1]
     is_named_again = any(skipped[name].is_in(units[UNIT].implode()).any() for name in up_to_names)
-    if is_named_again or any("" in names for names in labels):
+    if has_blank_label or is_named_again:
         raise NotPlainError
 
 
 def require_signatures_last(units: pl.DataFrame, skipped: pl.DataFrame) -> None:
-    """Require that no skipped row among the units has a signer's post, and that no unit's row begins with one."""
+    """Require that no skipped row among the units has a signer's post, and that no unit's row begins with one.
+
+    After a post such as "Người lập biểu" (prepared by), a folder takes the next rows for signatures.
+    """
     among_units = skipped.filter(pl.col(ROW) < units[ROW].max()).drop(ROW)
     leftmost_texts = units.select(pl.coalesce(pl.exclude(ROW).replace("", None)))
     texts = pl.concat([*among_units, *leftmost_texts]).drop_nulls()
-    if any(map(is_signature, texts.filter(bare_names(texts).str.contains(SIGNER)))):
+    possible_posts = texts.filter(bare_names(texts).str.contains(SIGNER))
+    if any(map(is_signature, possible_posts)):
         raise NotPlainError
 
 
 def require_quiet_columns(units: pl.DataFrame, layout: Layout) -> None:
     """Require that the unread columns hold nothing that a folder looks for in each row, such as a unit of money."""
-    for number in set(range(1, units.width)) - {*layout.roles.values(), *layout.figures}:
+    read_columns = {*layout.roles.values(), *layout.figures}
+    for number in set(range(1, units.width)) - read_columns:
         label = " ".join(layout.header.labels.get(number, ()))
-        pattern = f"(?i){MONEY_UNIT}|{MONTH_FIRST.pattern}"
+        pattern = f"(?i){MONEY_UNIT}|{MONTH_FIRST.pattern}"  # "tính bằng tỷ đồng", or "03/25/2026"
         if not label:  # any cell there gets a warning, and even a space widens the table
             pattern = ""
         elif is_signature(label):  # under "Người lập" (prepared by), a number gets a warning
@@ -55,17 +61,22 @@ def require_seen_figures(
     for name in measures:
         first_number = units[ROW].filter(units[name].str.contains("[0-9]")).first()
         first_filled = rows[ROW].filter(rows[name] != "").first()
-        if first_number not in (None, first_filled) and first_number not in head_rows:
+        is_in_excerpt = first_number == first_filled or first_number in head_rows
+        if first_number is not None and not is_in_excerpt:
             raise NotPlainError
 
 
 def require_shared_figures(units: pl.DataFrame, measures: list[str], outcome: Outcome) -> None:
     """Require that any two units have a figure in common, or a folder may warn that they are one unit."""
-    refused = {name: [cell.at for cell in outcome.bad if cell.column == name] for name in measures}
-    has_figure = units.select((as_text(n) != "") & ~pl.col(ROW).is_in(refused[n]) for n in measures)
-    has_figure = has_figure.filter(pl.any_horizontal(pl.all()))
+    has_figure = units.select(_has_figure(name, outcome) for name in measures)
+    has_figure = has_figure.filter(pl.any_horizontal(pl.all()))  # of the units that have reported
     has_full_column = any(column.all() for column in has_figure)
     # If even the two emptiest rows have more figures together than there are columns, any two share a column.
     must_overlap = has_figure.sum_horizontal().bottom_k(2).sum() > len(measures)
     if not (has_full_column or must_overlap):
         raise NotPlainError
+
+
+def _has_figure(measure: str, outcome: Outcome) -> pl.Expr:
+    refused_rows = [cell.at for cell in outcome.bad if cell.column == measure]
+    return (as_text(measure) != "") & ~pl.col(ROW).is_in(refused_rows)
