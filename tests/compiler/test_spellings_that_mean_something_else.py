@@ -66,6 +66,12 @@ def barred(condition, section="vetoes"):
     return terms | {"unclassified": [m.Unclassified("bar", "Bar", [condition])]}
 
 
+def classed(condition, points, *, awarded):
+    """Return the terms of an award for one class. The *first* has *condition*, and all others are in the *rest*."""
+    first = m.ClassRule("first", "First", points, when=[condition], otherwise="next")
+    return {"classes": [first, m.ClassRule("rest", "Rest", ">= 0")], **merit(m.Marked("class", awarded))}
+
+
 def winners(bloc):
     return {award.unit for award in cr.conclude(cr.score(bloc)).awards}
 
@@ -79,6 +85,7 @@ def winners(bloc):
         barred(grade("< B")),
         barred(m.Not(grade(">= B"))),
         barred(grade("< B"), "unclassified"),
+        classed(grade(">= B"), ">= 5", awarded="first"),
     ],
 )
 def test_at_least_b_is_told_if_the_best_level_is_written_first(load, terms):
@@ -107,6 +114,7 @@ def test_a_tie_that_goes_to_the_level_of_the_fewest_points_is_told(load, levels,
         (RISKS, merit(m.Not(grade(">= medium"))), {"low"}),
         (RISKS, barred(grade(">= medium")), {"low"}),
         (RISKS, barred(grade(">= medium"), "unclassified"), {"low"}),
+        (RISKS, classed(grade(">= medium"), ">= 0", awarded="rest"), {"low"}),
         ({"unrated": 7} | WORST_FIRST, merit(grade(">= B")), {"A", "B"}),
     ],
 )
