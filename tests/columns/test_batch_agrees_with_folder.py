@@ -306,3 +306,29 @@ def test_a_refused_cell_of_a_large_table_has_its_own_column(tmp_path):
     places = {(problem.span.line, problem.span.column) for problem in error.value.diagnostics}
     assert (3, 3) in places
     assert places <= {(3, 3), (4, 2)}
+
+
+@pytest.mark.parametrize(("name", "usual", "slip"), [("rate", 90, 1), ("budget", 2400, 2.5)])
+@pytest.mark.parametrize("slips", [1, 100, 101, 150, 400, 401])
+@pytest.mark.parametrize("slips_come_first", [False, True])
+def test_every_figure_in_a_wrong_scale_is_named_or_counted(name, usual, slip, slips, slips_come_first, monkeypatch):
+    monkeypatch.setattr(tables, "CHUNK", 128)
+    figures = sorted([usual] * 400 + [slip] * slips, reverse=not slips_come_first)
+    frame = pl.DataFrame({"unit": [f"u{number}" for number in range(len(figures))], name: figures}, strict=False)
+
+    warnings = cr.score(load(None), frame).warnings
+
+    named = codes(warnings).count("W655")
+    counted = sum(int(warning.values["count"].en) for warning in warnings if warning.code == "W772")
+    assert named + counted == (slips if slips <= 400 else 0)  # if most figures are small, that is their scale
+    assert named < 110
+
+
+@pytest.mark.parametrize("footer", ["Nơi nhận:,Sở Nội vụ,", "Ghi chú:,Số liệu đến tháng 11,"])
+def test_the_footer_of_a_long_file_is_no_unit(run_batch, footer):
+    rows = [f"M{number},Xã Tân Hòa {number},{80 + number % 20}" for number in range(3000)]
+
+    scores, _ = run_batch(load(None), "\n".join(["Mã,Đơn vị,Tỷ lệ giải quyết (%)", *rows, footer]))
+
+    assert len(scores) == len(rows)
+    assert all(rank for _, _, rank in scores)
