@@ -37,6 +37,7 @@ AS_IF_LARGE = {
     "columns.tables.MAX_EXAMINED_ROWS": 0,
     "columns.reading.titles.MANY_ROWS": 0,
     "columns.like_folder.FEWEST_ROWS": 0,
+    "columns.reading.oddities.LAST_ROWS": 3,
     "columns.reading.sources.MANY_ROWS": 3,
     "columns.tables.CHUNK": 20,
     "columns.exact.plan.FEW_ROWS": 0,
