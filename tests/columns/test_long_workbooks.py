@@ -64,6 +64,7 @@ PROVEN = [
     {"solved": Cell(9000, "0.00")},
     {"solved": Cell(3, '0 "vụ"')},
     {"solved": Cell(0, '0;-0;"-"')},
+    {"solved": Cell(3, '0 "đ"')},
     {"budget": Cell(7, '[>5]0 "tỷ";0')},
     {"solved": -1},
     {"solved": True},
@@ -221,7 +222,7 @@ def test_what_stands_around_the_table(title, sheets, way, tmp_path):
         (3, {"unit": "Các xã miền núi", "merge": ("unit", 1, 3)}, QUICK),
         (LATE, {"unit": "Các xã miền núi", "merge": ("unit", 1, 3)}, SLOW),
         (LATE, {"bloc": "Khối Trường học", "unit": "Trường Phong Châu", "rate": 0.9, "cases": 60}, QUICK),
-        (UNITS, {"bloc": "Nơi nhận:", "unit": "Sở Nội vụ"}, SLOW),
+        (UNITS, {"bloc": "Nơi nhận:", "unit": "Sở Nội vụ"}, QUICK),
     ],
     ids=ascii,
 )
@@ -229,6 +230,12 @@ def test_headings_and_signatures_where_rows_have_no_numbers(place, row, way, tmp
     rows = clean_rows(Random(0))
     rows.insert(place, row)
     assert way_taken(bloc(), write(tmp_path / "in.xlsx", [LABELS, *rows], ["bloc", "unit", *MEASURES])) == way
+
+
+def test_texts_that_stand_in_their_cells_are_read_as_columns(tmp_path):
+    """Some programs share no texts between cells, so a column of names then has no stored value at all."""
+    path = office_book(tmp_path, clean_rows(Random(0)), constant_memory=True)
+    assert way_taken(bloc(), path) == QUICK
 
 
 def test_every_hidden_row_is_counted(tmp_path):
@@ -291,6 +298,10 @@ XML = {
     "a shared formula": (late(CELL, '<c r="D25"><f t="shared" si="0"/><v>7</v></c>'), QUICK),
     "cells out of order": (late(f"({CELL})(.*?)</row>", r"\2\1</row>"), QUICK),
     "an empty row": (late("</sheetData>", '<row r="99" ht="9"/></sheetData>'), QUICK),
+    "a coloured cell far right": (late("</row>", '<c r="AMJ25" s="1"/></row>'), QUICK),
+    "an empty cell after a filled one": (late(CELL, r'\g<0><c r="D25" s="1"/>'), QUICK),
+    "an empty cell of another row": (late("</row>", '<c r="Z26" s="1"/></row>'), SLOW),
+    "an empty cell without a reference": (late(CELL, r'\g<0><c s="1"/>'), SLOW),
     "a cell without a reference": (late('<c r="D25"', "<c"), SLOW),
     "a cell of another row": (late('<c r="D25"', '<c r="D26"'), SLOW),
     "a cell twice": (late(CELL, r'\g<0><c r="D25"><v>7</v></c>'), SLOW),
@@ -327,17 +338,33 @@ def test_the_limits_count_the_rows_that_the_reader_does_not_see(limit, tmp_path)
     assert not (tmp_path / "out.parquet").exists()
 
 
-def test_the_progress_follows_the_columns(tmp_path):
+def test_the_progress_follows_the_filled_columns(tmp_path):
     loops = []
-    path = office_book(tmp_path, clean_rows(Random(0)))
+    rows = with_slip({"clerk": "Lan"})
+    path = rewrite(office_book(tmp_path, rows), XML["a coloured cell far right"][0])
     with shortcuts_at_once(), reporting_progress_to(lambda items, *loop: loops.append(loop) or items):
         cr.batch(bloc(), path, tmp_path / "out.csv")
     assert ("file", len(LABELS) - 1) in loops
 
 
+# The formats that an office may give a whole column. Some get a warning in each cell, or have it refused.
+AMOUNT_FORMATS = ["General", "0.0", "#,##0.00", "0.000", r"_-* #,##0\ _₫_-;\-* #,##0\ _₫_-", '#,##0 "đ"', '0 "vụ"']
+COLUMN_FORMATS = {
+    "solved": AMOUNT_FORMATS,
+    "cases": AMOUNT_FORMATS,
+    "budget": [*AMOUNT_FORMATS, "#,##0.00 [$₫-42A]", '0.00 "triệu"'],
+    "rate": ["0%", "0.0%", "0.00%", "0.000%"],
+}
+
+
+def with_drawn_formats(dice, rows):
+    codes = {name: dice.choice(choices) for name, choices in COLUMN_FORMATS.items() if dice.random() < 0.6}
+    return [row | {name: Cell(row[name], code) for name, code in codes.items()} for row in rows]
+
+
 def drawn_book(dice, folder, *, is_registered):
     """Write a table with proven slips in any layout, and perhaps one that is not; return its way."""
-    rows = clean_rows(dice)
+    rows = with_drawn_formats(dice, clean_rows(dice))
     slipping = dice.sample([row for number, row in enumerate(rows) if number % 6], 7)  # none begins a bloc
     slips = dice.sample(PROVEN, 5) + ([] if is_registered else dice.sample(PROVEN_NAMES[:-3], 1))
     is_proven = dice.random() < 0.8

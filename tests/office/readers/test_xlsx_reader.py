@@ -1,17 +1,21 @@
 """An ordinary workbook is read rightly without the imports that take long: openpyxl, and the reader of forms."""
 
+from unittest.mock import patch
+
 import openpyxl
 import pytest
 from openpyxl.styles.numbers import BUILTIN_FORMATS
 from openpyxl.utils import get_column_letter
 from tests.support.imports import loaded_by
 
+import covenant_rules as cr
 from covenant_rules.files.reports.readers import _has_mark_of_form
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.office.forms.filled_forms import COLUMN_NAME_PREFIX, MAX_ROWS_ABOVE, PASSPORT_TITLE
+from covenant_rules.office.readers import ooxml
 from covenant_rules.office.readers.format_codes import parse_format
 from covenant_rules.office.readers.ooxml import read_package
-from covenant_rules.office.readers.xlsx_reader import _area, _column_number
+from covenant_rules.office.readers.xlsx_reader import Workbook, _area, _column_number
 from covenant_rules.office.readers.xlsx_styles import Styles
 
 
@@ -59,3 +63,30 @@ def test_the_quick_look_for_a_form_sees_as_far_as_its_reader(mark):
     titles = {row: ["Biểu 1"] for row in range(1, MAX_ROWS_ABOVE)}
     assert _has_mark_of_form(Grid("in.xlsx", titles | {MAX_ROWS_ABOVE: [None, mark]}))
     assert not _has_mark_of_form(Grid("in.xlsx", titles))
+
+
+def read_rows(tmp_path, last_row):
+    """Return the filled rows of a worksheet that has three of them, and *last_row* in the last row that Excel has."""
+    book = openpyxl.Workbook()
+    for number in range(3):
+        book.active.append([number])
+    book.active.cell(1_048_576, 2, last_row).number_format = "0.0"
+    book.save(tmp_path / "in.xlsx")
+    (grid,) = read_package((tmp_path / "in.xlsx").read_bytes(), "in.xlsx", lambda package: [*Workbook(package).grids()])
+    return list(grid.values)
+
+
+@pytest.mark.parametrize(("last_row", "most_cells", "code", "rows_read"), [(5, 99, "E904", 1), (None, 2, "E611", 0)])
+def test_a_worksheet_past_a_limit_is_refused_before_its_rows_are_read(
+    tmp_path, monkeypatch, last_row, most_cells, code, rows_read
+):
+    monkeypatch.setattr(ooxml, "MAX_CELLS", most_cells)
+    with patch.object(Workbook, "_row", autospec=True, side_effect=Workbook._row) as read_row:
+        with pytest.raises(cr.CovenantError, match=code):
+            read_rows(tmp_path, last_row)
+        assert read_row.call_count == rows_read
+
+
+@pytest.mark.parametrize("last_row", [None, ""])
+def test_a_last_row_that_is_only_formatted_is_no_fault(tmp_path, last_row):
+    assert read_rows(tmp_path, last_row) == [1, 2, 3]
