@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from covenant_rules.files.tabular.cells import plain_cell
 from covenant_rules.files.tabular.grid import CellNumber
 from covenant_rules.files.tabular.special_answers import row_holds
-from covenant_rules.files.tabular.values import parse_value, plain_number_parser, reading_warning
+from covenant_rules.files.tabular.values import _PLAIN_ANSWERS, parse_value, plain_number_parser, reading_warning
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
 
@@ -91,6 +91,21 @@ def test_the_quick_parser_agrees_on_what_a_database_gives(quantity):
     decimals = [Decimal(text) for text in ("0", "1", "1.0", "95.50", "1.500", "1E+2", "-0", "NaN")]
     for value in [True, False, "True", "False", *decimals]:
         assert plain_number_parser(quantity)(plain_cell(value)) in (None, read(value, quantity))
+
+
+def test_the_quick_parser_agrees_on_every_answer_that_it_knows():
+    parse = plain_number_parser(Quantity("yes_no"))
+    assert [parse(text) for text in ("1.0", "Có", "true", "KHÔNG", "1.000", "1,0", "x")] == [
+        1,
+        1,
+        1,
+        0,
+        None,
+        None,
+        None,
+    ]
+    for text in _PLAIN_ANSWERS:
+        assert parse(text) == read(text, Quantity("yes_no")), text
 
 
 LEVELS = Quantity("level", names=("1.1", "1.10", "1", "Loại 1"))
