@@ -1,6 +1,10 @@
 """A unit that adds fields to its form, or columns to its file, cannot overrule its figures."""
 
+import json
+
+import covenant_rules as cr
 import pytest
+from covenant_rules import model as m
 
 from covenant_rules_server.models import Figure
 
@@ -71,3 +75,37 @@ def test_a_file_cannot_choose_its_stage(bloc):
 
     assert bloc.total("xa-c", "self") == TOTAL + 5
     assert not Figure.objects.filter(stage="final").exists()
+
+
+def named_agreed(page):
+    """Return the numbers of the rows that say that a meeting's points count."""
+    headings = page.main.xpath(".//*[self::h2 or self::h3][span[contains(., 'hội nghị thống nhất')]]")
+    return [heading.xpath("string(.//output/@data-node)") for heading in headings]
+
+
+def test_a_row_says_that_a_meetings_points_count_until_they_are_withdrawn(bloc):
+    appraiser = bloc.enter("@appraiser")
+    assert named_agreed(appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")) == ["1.1"]
+    assert named_agreed(appraiser.fill("xa-c", {"agreed:1.1": ""}, "rút lại")) == []
+
+
+def test_a_unit_that_still_writes_does_not_see_its_own_points_called_agreed(bloc):
+    bloc.enter("@appraiser").fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+    bloc.enter("@head").post("units/xa-c/send-back", {"reason": "Bổ sung minh chứng"})
+    page = bloc.enter("xa-c").get("units/xa-c")
+    assert page.main.xpath("string(.//output[@data-node='1.1'])") == "35"
+    assert named_agreed(page) == []
+
+
+def test_the_list_of_changes_leaves_out_points_that_a_meeting_overruled(database, tmp_path):
+    graded = [m.Criterion(number, f"Việc {number}", 10, graded=1) for number in ("1.1", "1.2")]
+    covenant = m.to_dict(cr.covenant_of("Khối", graded))
+    units = {"covenant": covenant["covenant"], "units": [{"unit": "a", "title": "Sở A"}]}
+    (tmp_path / "covenant.yaml").write_text(json.dumps(covenant))
+    (tmp_path / "registrations.yaml").write_text(json.dumps(units))
+    (tmp_path / "reports.csv").write_text("unit,stage,1.1,1.2\na,self,9,9")
+    appraiser = Bloc.from_folder(tmp_path).enter("@appraiser")
+
+    page = appraiser.fill("a", {"1.1": "4", "1.2": "4", "agreed:1.1": "7"}, "họp khối")
+
+    assert page.main.xpath(".//ul[@id='marked']//a/@href") == ["#1.2"]
