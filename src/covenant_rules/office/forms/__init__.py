@@ -10,8 +10,9 @@ A `Grid` is a worksheet or a Word table, counted from 1. A *node* is a content, 
 A form's *passport* is a hidden sheet that says for which covenant, edition and stage it was made. The form is
 *outdated* if the covenant or the registrations have changed since, and else *current*. Each *page* is a sheet with a
 hidden row that names its columns. A row's hidden *key* is what a report has as its `measure`, such as `late`; it begins
-with `#` if the row asks for nothing. An `Outline` has one unit's rows by key. There the `owners` of a question are its
-criteria, and the *referent* of a special row, such as an exemption, is the row that it is about.
+with `#` if the row asks for nothing. Keys make inserted rows harmless. An `Outline` has one unit's rows by key. There
+the `owners` of a question are its criteria, and the *referent* of a special row, such as an exemption, is the row that
+it is about.
 
 In a scoring table, a `Matching` has the row of each node, and the *details* under a criterion: rows for its levels,
 bonuses and penalties. `table.columns` has the columns of the covenant itself, such as `text` for the titles and

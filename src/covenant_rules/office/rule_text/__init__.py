@@ -1,5 +1,6 @@
 """Rules as offices word them in Vietnamese, read into the lines of a criterion.
 
+They are free text around a few fixed phrases, so they are scanned for those phrases.
 Start at `typed.py`, which chooses between two ways in. The *grammar* reads an office's own words:
 
 1. `sentences.py` cuts them into pieces, and `parser.py` reads those into `statements.py`, through `clauses.py`,
