@@ -153,7 +153,7 @@ def test_no_ready_criterion_logs_advice_that_its_user_cannot_follow():
     assert texts == []
 
 
-def test_the_filter_of_the_manual_silences_one_criterion():
+def test_a_filter_silences_the_advice_on_one_criterion():
     second = evolve(ONLY_PENALTY, id="errors")
     with logged_texts() as texts:
         logging.getLogger("covenant_rules.warnings").addFilter(lambda record: "`late`" not in record.getMessage())
