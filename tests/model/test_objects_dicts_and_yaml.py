@@ -62,8 +62,10 @@ def test_json_text_may_hold_any_character(covenant):
 def test_json_text_gets_the_diagnostics_of_its_dict():
     values = m.to_dict(m.read(m.Covenant, ROOT / "specs/rule-forms/R01/covenant.yaml"))
 
-    of_text = [one.code for one in cr.check(json.dumps(values).encode(), reports=[])]
-    assert of_text == [one.code for one in cr.check(values, reports=[])]
+    of_text = cr.check(json.dumps(values).encode(), reports=[])
+    of_dict = cr.check(values, reports=[])
+
+    assert [problem.code for problem in of_text] == [problem.code for problem in of_dict]
 
 
 @pytest.mark.slow
