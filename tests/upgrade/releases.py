@@ -33,6 +33,7 @@ RELEASES = {
     "2b927030": 18,
     "d7b763b3": 19,
     "e2c566d4": 20,
+    "9c4d5c5e": 20,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
