@@ -1,0 +1,152 @@
+"""The law that no decision is ignored in silence.
+
+A *decision* is a row of agreed points, a waiver or an exemption. It moves the unit's result when it is changed or
+removed, or is absorbed, or is named in a warning. The rows that might count in its place are its *rivals*.
+"""
+
+from tests.properties.act_laws import Verdict
+from tests.properties.colliding_rows import kind_of, lines_in, name_of, period_of, place_of
+from tests.properties.written_years import parts_of
+
+import covenant_rules as cr
+
+DECISIONS = ("agreed", "waiver", "not_applicable")
+FAR_POINTS = (-50, 150)
+
+
+def judge_decisions(year, unit):
+    """Yield a verdict on each decision about a unit."""
+    own = [row for row in year.rows if row["unit"] == unit and row["stage"] == year.standings.stage]
+    entered = [row for row in own if kind_of(row) in (*DECISIONS, "points") and row["value"] != "no"]
+    listed = ", ".join(f"{row['measure']} {row['value']}" for row in entered)
+    for row in entered:
+        if kind_of(row) in DECISIONS:
+            rivals = [other for other in entered if other is not row and _is_rival(year, other, row)]
+            yield Verdict(*_judge(year, row, rivals), f"{unit}, {row['measure']} among {listed}")
+
+
+def _is_rival(year, row, decision):
+    """Say whether *row* is for the same time as a *decision*, and about its part or the content around that."""
+    if period_of(decision) and period_of(row) not in ("", period_of(decision)):
+        return False
+    is_around = name_of(row) in _parts_around(year, decision)
+    if kind_of(decision) != "agreed":
+        # An exemption or leave is no rival of a waiver or another exemption, since nothing is then taken or assessed.
+        return is_around and kind_of(row) in ("agreed", "points")
+    if name_of(row) == name_of(decision):
+        # Points for a part are stronger than its own exemption, and those for a period than those for the year.
+        return kind_of(row) in ("agreed", "points") and bool(period_of(row))
+    is_leave = not name_of(row)
+    return (is_around or is_leave) and kind_of(row) != "waiver"
+
+
+def _parts_around(year, decision):
+    """Return the ids of the criterion and the content that a decision is about, or lies in."""
+    covenant, _ = year.signed_by(decision["unit"])
+    around = set()
+    for part in parts_of(covenant):
+        inside = lines_in(year, part) if kind_of(decision) == "waiver" else []
+        names = [line.id for line in inside] or [each["id"] for each in (part, *part.get("criteria", []))]
+        if name_of(decision) in names:
+            around.add(part["id"])
+    return around
+
+
+def _judge(year, decision, rivals):
+    """Return the outcome and its reason. A decision is ignored if it would move more periods without its rivals."""
+    unit = decision["unit"]
+    moved = _periods_moved(year, year.rows, decision)
+    ignoring = _ignoring_rows(year, decision, rivals, moved)
+    if not ignoring:
+        return "held", "moves the result" if moved else "is absorbed by a limit, or changes nothing anyway"
+    if _equals_its_periods(year, decision, ignoring):
+        return "held", "is absorbed by its periods, whose mean is equal"
+    counted = year.standings[unit].card.total
+    if freed := _cards(year, _without(year.rows, ignoring), unit).get(""):
+        # Points may stand for figures that are missing, but an exemption may not.
+        are_points = all(kind_of(row) != "not_applicable" for row in ignoring)
+        if counted == freed.total or (are_points and counted.within(freed.total)):
+            return "held", "is absorbed by rows that give an equal total"
+    above = " and ".join(sorted({_describe(year, row) for row in ignoring}))
+    reason = f"{_describe(year, decision)}, {'in part ' if moved else ''}under {above}"
+    return "warned of" if _is_named(year, [decision, *ignoring]) else "broken", reason
+
+
+def _ignoring_rows(year, decision, rivals, moved):
+    """Return the rivals without which a decision would move more periods than it has *moved*.
+
+    A decision that counts at all may have exceptions, by a meeting or an exemption. Stated points make none.
+    """
+    attempts = [("points",)] if moved else [("points", "agreed"), ("points", *DECISIONS)]
+    for kinds in attempts:
+        dropped = [row for row in rivals if kind_of(row) in kinds]
+        if dropped and _periods_moved(year, _without(year.rows, dropped), decision) - moved:
+            return dropped
+    return []
+
+
+def _equals_its_periods(year, decision, ignoring):
+    """Say whether points for the year lie only under the same part's points for periods, and the part has as many."""
+    name = name_of(decision)
+    if kind_of(decision) != "agreed" or any(name_of(row) != name for row in ignoring):
+        return False
+    return year.standings[decision["unit"]].card.score(name).points.exact == decision["value"]
+
+
+def _without(rows, dropped):
+    return [row for row in rows if row not in dropped]
+
+
+def _describe(year, row):
+    if kind_of(row) == "waiver":
+        return "a waiver"
+    if not name_of(row):
+        return "leave"
+    is_content = any(content["id"] == name_of(row) for content in year.covenant["contents"])
+    return f"{kind_of(row)}:{'CONTENT' if is_content else 'CRITERION'}"
+
+
+def _cards(year, rows, unit):
+    """Return the unit's card for the year, called "", and for each period; none if these rows are refused."""
+    try:
+        bloc = year.read(rows)
+    except cr.CovenantError:
+        return {}
+    periods = ["", *(period["id"] for period in year.covenant.get("periods", []))]
+    return {period: cr.score(bloc, period=period or None)[unit].card for period in periods}
+
+
+def _periods_moved(year, rows, decision):
+    """Return the periods whose result changes with the decision. Agreed points are cut and raised far."""
+
+    def results(changed):
+        cards = _cards(year, changed, decision["unit"])
+        return {period: (card.unrounded, card.vetoes) for period, card in cards.items() if card.is_classified}
+
+    others = [row for row in rows if row is not decision]
+    if kind_of(decision) == "agreed":
+        first, second = (results([*others, decision | {"value": points}]) for points in FAR_POINTS)
+    else:
+        first, second = results(rows), results(others)
+    return {period for period in first | second if first.get(period) != second.get(period)}
+
+
+def _is_named(year, rows):
+    """Say whether a warning names the unit, and one of the *rows* as lost, or as counting in place of another."""
+    places = set(map(place_of, rows))
+    has_leave = not all(map(name_of, rows))
+    has_exemption = any(kind_of(row) == "not_applicable" for row in rows)
+    for warning in year.bloc.warnings:
+        values = {name: text.en for name, text in warning.values.items()}
+        if values.get("unit") != rows[0]["unit"]:
+            continue
+        if warning.code == "W646" and has_leave:
+            return True
+        if warning.code == "W649" and has_exemption and values["node"] in places:
+            return True
+        if warning.code == "W645":
+            # A doubt reads like "in 1.1, 1.2, the stated points count as written, so a waiver … change nothing".
+            for doubt in values["counted"].split("; "):
+                if "change nothing" in doubt and places.intersection(doubt.replace(",", "").split()):
+                    return True
+    return False
