@@ -125,6 +125,40 @@ def test_no_veto_stays_open_in_a_period_of_absence():
     assert score(sheet, {"a": {"cases@t2": 0}}, {"a": SINCE_FEBRUARY})["a"].card.open_vetoes == ()
 
 
+STRUCK, OPEN, CLEAR = (True, False), (False, True), (False, False)
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize("kind", ["agreed", "points"])
+@pytest.mark.parametrize(
+    ("exempt", "part", "figures", "expected"),
+    [
+        ("1.1@t1", "1.1", {"cases@t1": 1, "cases@t2": 0}, STRUCK),
+        ("1.1", "1.1", {"cases@t1": 1}, STRUCK),
+        ("1", "1", {"cases@t1": 1}, STRUCK),
+        ("1.1@t1", "1.1", {"cases@t2": 0}, CLEAR),
+        ("1", "1", {}, CLEAR),
+        ("1.1@t1", "1.1", {"cases@t1": 0}, OPEN),
+        ("1.1@t2", "1.1", {}, OPEN),
+        ("1.1", "1.1", {"cases@t1": 0, "cases@t2": 1}, CLEAR),
+        ("1.1", "1", {"cases@t1": 1}, CLEAR),
+        ("1.1", "1.1", {"cases@t1": 1, "waiver:1.1/2@t1": "Hội đồng"}, CLEAR),
+    ],
+)
+def test_a_months_points_restore_a_reported_veto_and_await_no_other(kind, exempt, part, figures, expected):
+    vetoed = criterion(lines=[FULL, {"veto": "core.per_case", **PER_CASE}], not_applicable="full")
+    sheet = covenant(vetoed, periods=TWO_MONTHS)
+    sheet["contents"][0]["not_applicable"] = "full"
+    sheet["contents"].append({"id": "2", "title": "Khác", "points": 100, "criteria": [criterion("2.1", lines=[FULL])]})
+    rows = figures | {f"not_applicable:{exempt}": "yes", f"{kind}:{part}@t1": 100}
+
+    card = score(sheet, {"a": rows})["a"].card
+    frame = pl.DataFrame([{"unit": f"u{number}", "note": "Hội nghị", **rows} for number in range(20)])
+
+    assert (bool(card.vetoes), bool(card.open_vetoes)) == expected
+    assert set(cr.score(cr.load(sheet), frame).table["vetoes"].fill_null("")) == {" ".join(card.vetoes)}
+
+
 @pytest.mark.parametrize(
     ("post", "total"),
     [

@@ -9,7 +9,7 @@ from fractions import Fraction
 import openpyxl
 from tests.upgrade import routes
 from tests.upgrade.combined_keys import STORED_BY_0_17
-from tests.upgrade.entered_and_exempt import STORED_BY_0_18, STORED_BY_0_19
+from tests.upgrade.entered_and_exempt import STORED_BY_0_18, STORED_BY_0_19, STORED_BY_0_21
 
 EXEMPT = "exempt-points-are-rounded"
 HEADER = "name-is-no-header"
@@ -211,6 +211,7 @@ YEARS = {
     "406e1a5a": STORED_BY_0_17,
     "2b927030": STORED_BY_0_18,
     "d7b763b3": STORED_BY_0_19,
+    "9c4d5c5e": STORED_BY_0_21,
 }
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {

@@ -1,6 +1,6 @@
-"""Years that 0.18.0 or 0.19.0 scored wrongly, most for entered points or exemptions, and their right neighbours."""
+"""Years that 0.18.0 to 0.21.0 scored wrongly, most for entered points or exemptions, and their right neighbours."""
 
-from tests.scoring.years import covenant, criterion
+from tests.scoring.years import TWO_MONTHS, covenant, criterion
 from tests.upgrade.combined_keys import year
 
 ENTERED = "entered-points-keep-caps"
@@ -58,6 +58,16 @@ def unused_flag(class_id):
     return parts | {"awards": {"covenant": "cum", "compare": "rounded", "classes": classes, "awards": awards}}, rows
 
 
+def vetoed(rows):
+    """An is exempt from a criterion with a veto in the first month, and would get the flag without a veto."""
+    lines = [{"award": "core.full"}, {"veto": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}]
+    other = criterion("1.2", lines=[{"award": "core.full"}])
+    terms = covenant(criterion(lines=lines, not_applicable="full"), other, periods=TWO_MONTHS)
+    parts, table = year(terms, {"an": {"not_applicable:1.1@t1": "yes", "cases@t2": 0, **rows}})
+    flag = {"id": "flag", "title": "Cờ", "when": [{"rank": 1}], "quota": {"at_most": "none"}}
+    return parts | {"awards": {"covenant": "cum", "compare": "rounded", "awards": [flag]}}, table
+
+
 BONUS_ROW = criterion("1.2", points=0, lines=[per_case("bonus")])
 UNASSESSED = {"not_applicable:2.1": "yes"}
 # Each year with the correction that changes it, if any.
@@ -90,4 +100,11 @@ STORED_BY_0_19 = {
     "bonus-beside-a-figure": (None, with_blanks("bonus", {"rate": 100, "points:1.1": 105})),
     "raise-beside-a-zero": (None, with_blanks("bonus", {"cases": 0, "agreed:1.1": 105})),
     "content-alone": (None, with_blanks("bonus", {"agreed:1": 105})),
+}
+STORED_BY_0_21 = {
+    "veto-under-a-months-points": ("points-restore-vetoes", vetoed({"cases@t1": 1, "agreed:1.1@t1": 80})),
+    "blank-under-a-months-points": (None, vetoed({"agreed:1.1@t1": 80})),
+    "veto-under-the-years-points": (None, vetoed({"cases@t1": 1, "agreed:1.1": 80})),
+    "veto-under-a-months-subtotal": (None, vetoed({"cases@t1": 1, "agreed:1@t1": 180})),
+    "veto-in-an-exempt-month": (None, vetoed({"cases@t1": 1})),
 }
