@@ -92,6 +92,11 @@ def test_every_enum_takes_exactly_its_words():
     assert m.Rounding(2, "half_up", "total").at is m.Stage.TOTAL
 
 
+def test_limits_and_their_nets_can_be_sorted():
+    assert [limits.bonus for limits in sorted(m.Limits(bonus=cap) for cap in (5, 2, 3))] == [2, 3, 5]
+    assert max(m.Limits(net=m.Net(high=high)) for high in (1, 4, 2)).net.high == 4
+
+
 def test_a_wrong_word_is_named_by_load():
     (problem,) = cr.check(covenant(attrs.evolve(ON_TIME, when_missing="pendng")))
 
