@@ -4,6 +4,9 @@ import logging
 import re
 import subprocess
 import sys
+import threading
+import tomllib
+from importlib.resources import files
 
 import pytest
 from attrs import evolve
@@ -14,6 +17,7 @@ from covenant_rules import model as m
 from covenant_rules.cli import run
 from covenant_rules.rules.ready import Kind
 from covenant_rules.testing import invariants
+from covenant_rules.text.warning_log import muted
 
 FILES = m.Criterion("files", "Files", 60, rule="core.percentage")
 LATE = m.Criterion("late", "Late", 40, rule="core.declining", with_={"each": 2})
@@ -98,6 +102,60 @@ def test_a_doubt_about_the_covenant_is_logged_and_its_note_can_be_pasted(route, 
     assert "asks for 0.9 %, not 90 %" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("route", ROUTES)
+def test_a_doubt_about_a_rule_is_logged_once_with_its_line(route, tmp_path):
+    with logged_texts() as texts:
+        for rate in (95, 85):
+            ROUTES[route](DOUBTFUL, rate, tmp_path)
+
+    (text,) = [text for text in texts if "W319" in text]
+    assert re.search(r"line `files\S*` asks for 0.9 %, not 90 %", text)
+    assert not re.search(r"(?i)person|seven|[89]5", "".join(texts))
+
+
+def test_the_second_of_two_like_mistakes_is_logged_once_the_first_is_mended():
+    def score(**targets):
+        criteria = [evolve(BY_TARGET, id=name, with_={"target": target}) for name, target in targets.items()]
+        measures = dict.fromkeys(targets, IN_PERCENT["files"])
+        cr.score(cr.load(cr.covenant_of("Covenant", criteria, measures=measures)))
+
+    with logged_texts() as texts:
+        score(left=0.9, right=0.9)
+        score(left=0.9, right=90)
+
+    assert re.findall(r"line `(\w+)`", "".join(texts)) == ["right", "left"]
+
+
+def test_no_message_that_is_logged_with_its_values_has_a_place_for_a_unit():
+    """A new placeholder must be added here, once it is sure that no unit or report fills it."""
+    of_rules = {
+        *("at_high", "at_low", "band", "counted", "day", "description", "first", "high", "last", "line", "low"),
+        *("mean", "meant", "moved", "name", "names", "node", "percent", "periods", "point", "points", "rule"),
+        *("shared", "used", "value"),
+    }
+    placeholders = set()
+    for page in files("covenant_rules.text").joinpath("catalogue/messages").iterdir():
+        for code, entry in tomllib.loads(page.read_text("utf-8")).items():
+            if code.startswith(("W165", "W3")) and entry["affects_results"]:
+                placeholders.update(re.findall(r"\{(\w+)", f"{entry['en']} {entry.get('detailed', '')}"))
+
+    assert placeholders == of_rules
+
+
+def test_a_line_that_a_unit_named_after_itself_is_logged_without_its_id():
+    slot = m.Criterion("own", "Own", 100, registered=m.Slot("pending"))
+    table = {">= 0.9": 100, "< 0.9": 0}
+    line = m.Line(id="seven", award="core.banded", with_={"table": table}, from_={"value": "files"})
+    units = [m.Registration("seven", PERSON, slots={"own": m.Filling(title=PERSON, lines=[line])})]
+    with logged_texts() as texts:
+        bloc = cr.load(cr.covenant_of("Slot", [slot], measures=IN_PERCENT), registrations=units)
+        cr.score(bloc)
+
+    assert "W319: line `seven` asks for 0.9 %" in "".join(map(str, bloc.warnings))
+    assert codes_in(texts) == ["W319"]
+    assert "seven" not in texts[0].lower()
+
+
 def test_a_frame_logs_nothing_about_the_reports_and_units_that_it_replaces():
     with_a_slip = cr.load(RIGHT, reports=rows(0.95))
     without_units = cr.load(m.to_yaml(RIGHT).encode())
@@ -173,6 +231,27 @@ def test_a_command_shows_a_warning_and_does_not_log_it_too(tmp_path, capsys):
     assert code == 0
     assert capsys.readouterr().err.count("W504") == 1
     assert codes_in(texts) == ["W304"]
+
+
+def test_a_command_in_another_thread_mutes_only_itself():
+    has_begun, may_end = threading.Event(), threading.Event()
+
+    def command():
+        with muted():
+            has_begun.set()
+            may_end.wait(20)
+
+    thread = threading.Thread(target=command)
+    with logged_texts() as texts:
+        thread.start()
+        has_begun.wait(20)
+        cr.score(cr.load(RIGHT, reports=rows(0.95)))
+        with muted():  # a second command, which begins later and ends later
+            may_end.set()
+            thread.join()
+        cr.score(cr.load(DOUBTFUL, reports=rows(95)))
+
+    assert codes_in(texts) == ["W504", "W319"]
 
 
 @pytest.mark.slow
