@@ -122,3 +122,37 @@ def test_a_typed_weight_is_a_fraction_but_typed_points_may_be_a_score():
 
     first["points"] = "9/10"
     assert told("E161", cr.check(written))
+
+
+def of_marks(*criteria):
+    return covenant(criteria, measures=dict.fromkeys("xy", m.Measure("Mark", "number", low=0, high=100, decimals=1)))
+
+
+def banded(points, source="x"):
+    table = {">= 9": 10, "5 ..< 9": points, "< 5": 0}
+    return cr.Criterion("1", "Row", 10, rule="core.banded", with_={"table": table}, from_={"value": source})
+
+
+@pytest.mark.parametrize("points", [Fraction(2, 3), Fraction(100, 21)], ids=str)
+def test_a_table_a_sum_and_a_step_may_hold_fractions(points):
+    thirds = {"sum": {"x": Fraction(1, 3), "y": Fraction(2, 3)}}
+    written = of_marks(banded(points, thirds), cr.Criterion("2", "Mark", 10, graded=Fraction(2, 3)))
+
+    bloc = cr.load(m.to_yaml(written).encode(), reports=[{"unit": "an", "x": 3, "y": 6, "2": 2}])
+
+    assert cr.verify(cr.record(bloc)).standings["an"].card.unrounded.low == points + 2
+    assert f"5 to less than 9: {points} points" in cr.rule_in_words(bloc, "1", language="en")
+
+
+def test_a_copy_adds_the_fractions_of_a_figure_that_it_reads_twice():
+    original = banded(4, {"sum": {"x": Fraction(1, 3), "y": Fraction(1, 3)}})
+    bloc = cr.load(of_marks(original, cr.Criterion("2", "Copy", 10, like="1", from_={"y": "x"})))
+
+    assert cr.evaluate(bloc, {"x": "13.5", "y": 0}).points == 0 + 10  # a third is 4.5, and two thirds are 9
+
+
+@pytest.mark.parametrize(
+    ("criterion", "code"), [(banded("9/10"), "E161"), (banded(4, {"sum": {"x": "1.500"}}), "E160")]
+)
+def test_a_cell_or_a_factor_with_two_readings_is_refused(criterion, code):
+    assert told(code, cr.check(of_marks(criterion)))
