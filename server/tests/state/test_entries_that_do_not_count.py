@@ -135,10 +135,20 @@ def test_the_advice_for_a_content_that_differs_from_its_criteria_works(database)
     form = Form()
     form.enter("a", OWN_POINTS)
     page = form.enter("appraiser", {"points:1": "70"})
-    assert "Thường trực ghi điểm đúng của mục ấy" in page.text
+    assert "Nếu điểm đã đúng thì để nguyên; nếu chưa, thường trực ghi điểm đúng của mục ấy" in page.text
 
     page = form.enter("appraiser", {"agreed:1": "70"})
     assert (form.points(), page.main.find_class("warning")) == (70, [])
+
+
+def test_agreed_points_over_a_waiver_are_named_until_they_allow_for_it(database):
+    form = Form()
+    form.enter("a", {"rate": "90", "late": "2", "extra": "0", "points:1.3": "10"})
+    page = form.enter("appraiser", {"agreed:1": "70", "waiver:fine": "Trưởng khối"})
+    assert "Nếu số điểm ấy đã tính đến các quyết định đó thì để nguyên" in page.text
+
+    page = form.enter("appraiser", {"agreed:1": "74"})
+    assert (form.points(), page.main.find_class("warning")) == (74, [])
 
 
 def add_rows_without_points(parts):
