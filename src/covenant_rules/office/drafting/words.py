@@ -15,6 +15,10 @@ from covenant_rules.text.frozen import FrozenDict
 N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
 # `điểm` (points) after a number, but not in `1/2 điểm chuẩn` (half of the standard points).
 _OF_POINTS = r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"
+# After the words of a heading, `(tối đa 10 điểm)` (at most 10 points) and `(nếu có)` (if any) name no cause.
+_NO_CAUSE = r"(?:[\W\d]|tối đa|không quá|trừ|cộng|điểm|đ|nếu có)*"
+# `như sau:` (as follows), or `đối với các trường hợp sau đây` (for the following cases), perhaps before a bracket.
+_LIST_FOLLOWS = r"(?:.*(?:như|trường hợp))? sau(?: đây)?(?: ?\(.*)?\W*"
 
 Effect = Literal["bonus", "penalty"]
 
@@ -157,6 +161,16 @@ def sign_of(title: str) -> Effect | None:
     if takes == gives:
         return None
     return "penalty" if takes else "bonus"
+
+
+def is_bare_heading(title: str) -> bool:
+    """Say whether a title only announces bonuses, or only penalties, and names no cause such as a late report.
+
+    >>> is_bare_heading("Điểm trừ (tối đa 5 điểm):"), is_bare_heading("Trừ điểm nếu nộp chậm")
+    (True, False)
+    """
+    bare_heading = f"(?:{PATTERNS['adjustments'].expression})(?:{_NO_CAUSE}|{_LIST_FOLLOWS})"
+    return bool(sign_of(title) and re.fullmatch(bare_heading, title.casefold()))
 
 
 def names_both_signs(title: str) -> bool:

@@ -3,7 +3,8 @@
 For a form, start at `form_reader.py`, which checks what `filled_forms.py` has opened. `carrying.py` takes old answers
 over to today's rows, which `row_pairs.py` finds. `stored_forms.py` says whether a form on disk has entries.
 For a scoring table, start at `scoring_table.py`. `scoring_rows.py` matches its rows to the covenant,
-`scoring_columns.py` finds whose scores each column holds, and `scoring_points.py` reads them.
+`scoring_columns.py` finds whose scores each column holds, and `scoring_points.py` reads them, with the lists of
+bonuses and penalties that `scoring_lists.py` finds.
 
 A `Grid` is a worksheet or a Word table, counted from 1. A *node* is a content, heading or criterion.
 
