@@ -378,6 +378,74 @@ def test_no_list_caps_penalties_for_each_case(rows, is_open):
     assert open_titles(draft) == ["Kỷ luật"] * is_open
 
 
+def marks(rows, head="TT|Nội dung|Điểm chuẩn\n"):
+    return " ".join(question.en for row in draft_of(rows, head=head).rows for question in row.questions)
+
+
+IN_CELLS = "a|Mỗi báo cáo chậm|-1\nb|Mỗi lần vắng|-2"
+IN_WORDS = "a|Mỗi báo cáo chậm trừ 1 điểm|\nb|Mỗi lần vắng trừ 2 điểm|"
+DASHED = "-|Mỗi báo cáo chậm|-1\n-|Mỗi lần vắng|-2"
+
+
+@pytest.mark.parametrize(
+    ("rows", "is_marked"),
+    [
+        (f"2.1|Điểm trừ|-10\n{IN_CELLS}", True),
+        (f"2.1|Điểm trừ|10\n{IN_CELLS}", True),
+        (f"2.1|Điểm trừ|10\n{IN_WORDS}", True),
+        ("2.1|Điểm thưởng|10\na|Sáng kiến|+3\nb|Mô hình mới|+1", True),
+        (f"|Điểm trừ:|-10\n{DASHED}", True),
+        (f"|Điểm trừ về hội họp:|-10\n{DASHED}", True),
+        (f"-|Điểm trừ|-10\n{DASHED}", True),
+        (f"2.1|Điểm trừ|\n{IN_CELLS}", False),
+        ("2.1|Điểm trừ|10\na|Mỗi báo cáo chậm|1\nb|Mỗi lần vắng|2", False),
+        ("2.1|Bị trừ điểm khi nộp chậm:|-2\n2.2|Sai mẫu|-1", False),
+        (f"-|Nộp chậm|-2\n{DASHED}", False),
+        (f"{DASHED}\n-|Điểm trừ|-2", False),
+    ],
+)
+def test_a_heading_whose_number_does_not_cap_its_list_is_marked(rows, is_marked):
+    reasons = marks(f"1|Thu ngân sách|70\n2|Kỷ luật|30\n{rows}")
+
+    assert "not applied as their cap" in reasons if is_marked else not reasons
+
+
+@pytest.mark.parametrize(
+    ("rows", "is_marked"),
+    [
+        ("2|Giải ngân|30\n|Báo cáo|30", True),
+        ("2|Giải ngân|30\nBáo cáo|<|30", True),
+        ("2|Giải ngân|30\n-|Báo cáo|30", False),
+        ("2|Giải ngân|\n|Báo cáo|30", False),
+        ("2|Giải ngân|30\n|Báo cáo|30\n|Tổng cộng|70", False),
+    ],
+)
+def test_a_description_that_may_be_a_criterion_without_its_number_is_marked(rows, is_marked):
+    reasons = marks(f"1|Thu ngân sách|40\n{rows}")
+
+    assert "“Báo cáo [30 điểm]” was taken to describe" in reasons if is_marked else not reasons
+
+
+@pytest.mark.parametrize(
+    ("words", "mark"),
+    [
+        ("{a}, {b}, {total} 10 điểm", "10 was applied only to the clause just before it"),
+        ("{a}; {b} ({total} 10 điểm)", "10 was applied only to the clause just before it"),
+        ("{a}. {total} 10 điểm. {b}. {total} 4 điểm", "(4) was applied to all clauses"),
+        ("{a}; {b}; {total} 10 điểm", ""),
+        ("{a}, {total} 10 điểm. {b}", ""),
+        ("{a}, {total} 10 điểm. {b}, {total} 4 điểm", ""),
+        ("{a}, {b}, tối đa 10 điểm", ""),
+        ("Có kế hoạch: 20 điểm; mỗi mô hình được 2 điểm, tổng điểm không quá 10 điểm", ""),
+    ],
+)
+def test_a_total_that_may_cap_the_wrong_clauses_is_marked(words, mark):
+    rule = words.format(a="Mỗi báo cáo chậm trừ 1 điểm", b="Mỗi lần vắng trừ 2 điểm", total="Tổng điểm trừ không quá")
+    reasons = marks(f"1|Kỷ luật|30|{rule}", HEAD)
+
+    assert mark in reasons if mark else not reasons
+
+
 LATE = "Mỗi văn bản trễ trừ 5 điểm. "
 
 
