@@ -51,6 +51,14 @@ PROVEN = [
     {"rate": 1.5},
     {"rate": 2 / 3},
     {"rate": 0.00666},
+    {"rate": 1.0004},
+    {"rate": 1.5004},
+    {"rate": -0.0001},
+    {"rate": Cell(2 / 3, '"Đạt" 0.0%')},
+    {"budget": Cell(2 / 3, "0.000%")},
+    {"budget": Cell(-1000 / 3, "0.000")},
+    {"budget": Cell(1000 / 3, '0.000 "tỷ"')},
+    {"budget": Cell(10**7 / 3, '0.000,," triệu"')},
     {"rate": Cell(500 / 7, "0.0")},
     {"rate": Cell(71.25, "0.0")},
     {"rate": Cell(71.25)},
@@ -236,6 +244,17 @@ def test_texts_that_stand_in_their_cells_are_read_as_columns(tmp_path):
     """Some programs share no texts between cells, so a column of names then has no stored value at all."""
     path = office_book(tmp_path, clean_rows(Random(0)), constant_memory=True)
     assert way_taken(bloc(), path) == QUICK
+
+
+@pytest.mark.parametrize(
+    "cell", [Cell(1500, "$#,##0"), Cell(1500, '"Tỷ đồng" #,##0'), Cell(10_000 / 3, "$0.000")], ids=ascii
+)
+def test_a_currency_or_scale_before_the_digits_is_named(cell, tmp_path):
+    path = office_book(tmp_path, with_slip({"budget": cell}))
+
+    assert way_taken(bloc(), path) == QUICK
+    with shortcuts_at_once():
+        assert "W169" in {warning.code for warning in cr.batch(bloc(), path, tmp_path / "out.csv").warnings}
 
 
 def test_every_hidden_row_is_counted(tmp_path):
