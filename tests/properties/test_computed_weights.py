@@ -153,6 +153,31 @@ def test_a_replay_adds_the_factors_of_a_copy_as_its_release_did():
     assert card.score("2").points.exact == 7
 
 
+def divided(shares, figure):
+    """Return what each successor of a divided unit gets of its *figure*, which scores as it is."""
+    measures = {"rate": m.Measure("Cases", "percent", low=0, high=100, decimals=2, merge="sum")}
+    units = [m.Registration(name, name, merged_from=["old"], shares={"old": share}) for name, share in shares.items()]
+    covenant = cr.covenant_of("Covenant", [rate("rate")], measures=measures)
+    standings = cr.score(cr.load(covenant, registrations=units, reports=[{"unit": "old", "rate": figure}]))
+    return [standings[name].card.unrounded.low for name in shares]
+
+
+@settings(max_examples=5, deadline=None)
+@given(PARTS)
+@example((1, 1, 1))
+@example((1, 1, 4))
+def test_computed_shares_of_a_divided_unit_are_their_fractions(parts):
+    shares = {name: 100 * weight for name, weight in weights_of(parts, float).items()}
+
+    assert divided(shares, 90) == [Fraction(90 * part, sum(parts)) for part in parts]
+
+
+def test_shares_that_fit_only_as_written_stay():
+    shares = {"x": Fraction("33.3333333333325"), "y": Fraction("16.666666666669"), "z": Fraction("49.9999999999984")}
+
+    assert divided(shares, 100) == list(shares.values())
+
+
 def year(awards, units=9):
     rows = [{"unit": f"u{number}", "rate": 100 - number} for number in range(units)]
     return cr.load(cr.covenant_of("Covenant", [rate("rate")]), reports=rows, awards=awards)
@@ -207,7 +232,7 @@ def test_votes_reach_their_computed_share_and_do_not_pass_it(share):
     assert winners(vote(f"> {percent}", part, whole)) == 0
 
 
-@pytest.mark.parametrize("typed", ["66.666666667", "51.000004", "99.9999999999999"])
+@pytest.mark.parametrize("typed", ["66.666666667", "51.123456993", "99.9999999999999"])
 def test_a_typed_majority_is_never_moved(typed):
     (ballot,) = year(vote(f"> {typed} %", 6, 9)).awards.ballots
 
