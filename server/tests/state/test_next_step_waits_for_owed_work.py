@@ -7,6 +7,11 @@ from random import Random
 import pytest
 
 from covenant_rules_server.models import Figure, Membership, Publication, Round, Signature
+from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state import results
+from covenant_rules_server.state.debts import awaited_marks
+from covenant_rules_server.state.keys import in_period
+from covenant_rules_server.state.snapshots import Snapshot
 
 from ..followers import advice, assert_decided, do_next_thing, finish
 from ..sample_years import UNITS, awards, covenant, open_sample
@@ -214,3 +219,78 @@ def test_jurors_are_waited_for_where_a_missing_mark_would_count_as_zero(database
     assert words(people["appraiser"]).endswith("chờ điểm chấm chéo của Tên-Chi.")
     people["c"].submit("cross-scores", {"value:a/mark-c": "30"})
     assert words(people["appraiser"]) == "Thẩm định 1 phiếu"
+
+
+def with_own_entry(kind, key, value):
+    """Return a year in which `a` has an entry of its own that its form does not offer, as a folder may bring one."""
+
+    def allow_exemption(parts):
+        parts["covenant"]["contents"][1]["not_applicable"] = "full"
+
+    sample = open_sample(kind, adapt=allow_exemption)
+    own = {"unit": "a", "stage": "self", "measure": key, "value": value, "note": "tự chấm"}
+    Figure.objects.create(**Actor().stamp(), round=sample.rounds[""], **own)
+    return sample
+
+
+def awaited(sample, period=""):
+    return set(awaited_marks(Snapshot.of(sample.rounds[period]), "a"))
+
+
+OWN_ENTRIES = [("points:2.1", "40"), ("points:2", "40"), ("not_applicable:2.1", "có"), ("not_applicable:2", "có")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("key", "value"), OWN_ENTRIES)
+@pytest.mark.parametrize(("kind", "period"), [("bloc", ""), ("bloc with months", "t1")])
+def test_the_head_is_asked_before_a_units_own_entry_is_approved_in_place_of_marks(database, kind, period, key, value):
+    sample = with_own_entry(kind, in_period(key, period), value)
+    sample.people["a"].at(sample.rounds[period]).fill("a", {in_period("rate", period): "90"}, then="hand-in")
+    head = sample.people["head"].at(sample.rounds[period])
+    asked = head.submit("", {"unit": "a", "pressed": ""}, having="approve")
+    assert "Tên-Anh: chờ điểm chấm chéo của Tên-Bình; Tên-Chi" in asked.text
+    assert not Signature.objects.filter(kind="approve").exists()
+    head.submit(asked, {"unit": "a"}, having="asked")
+    assert Signature.objects.filter(kind="approve").exists()
+    assert awaited(sample, period) == set()  # a signed form waits for nobody
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("key", "value"), OWN_ENTRIES)
+def test_an_own_entry_for_the_year_awaits_the_marks_of_every_month(database, key, value):
+    sample = with_own_entry("bloc with months", key, value)
+    assert awaited(sample, "t2") == {"mark-b@t2", "mark-c@t2"}
+    assert awaited(sample) == {"mark-b@t1", "mark-c@t1", "mark-b@t2", "mark-c@t2"}
+
+
+@pytest.mark.slow
+def test_an_own_entry_for_one_month_awaits_no_marks_of_another(database):
+    sample = with_own_entry("bloc with months", "points:2.1@t1", "40")
+    sample.people["appraiser"].at(sample.rounds["t2"]).fill("a", {"points:2.1@t2": "30"}, "theo biên bản")
+    assert awaited(sample) == {"mark-b@t1", "mark-c@t1"}
+
+
+@pytest.mark.slow
+def test_marks_are_awaited_where_own_exemptions_leave_nothing_of_a_month(database):
+    sample = with_own_entry("bloc with months", "not_applicable:2.1@t1", "có")
+    sample.people["a"].at(sample.rounds["t1"]).fill("a", {"not_applicable:1.1@t1": "có"}, "mới về")
+    assert not results.scorecard(Snapshot.of(sample.rounds["t1"]), "a").is_classified
+    assert awaited(sample, "t1") == {"mark-b@t1", "mark-c@t1"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("decision", ["points:2.1", "agreed:2.1"])
+def test_no_marks_are_awaited_once_others_have_decided_in_place_of_the_units_own_points(database, decision):
+    sample = with_own_entry("bloc", "points:2.1", "40")
+    sample.people["appraiser"].fill("a", {decision: "32"}, "theo biên bản")
+    assert awaited(sample) == set()
+
+
+@pytest.mark.slow
+def test_the_awaited_marks_replace_a_units_own_points(database):
+    sample = with_own_entry("bloc", "points:2.1", "40")
+    sample.people["a"].fill("a", {"rate": "90"}, then="hand-in")
+    assert words(sample.people["appraiser"]).endswith("chờ điểm chấm chéo của Tên-Bình; Tên-Chi.")
+    give_marks(sample)
+    assert words(sample.people["appraiser"]) == "Thẩm định 1 phiếu"
+    assert results.scorecard(Snapshot.of(sample.rounds[""]), "a").total.exact == 54 + 30
