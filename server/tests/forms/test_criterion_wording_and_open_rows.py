@@ -51,6 +51,16 @@ def codes(bloc):
 
 
 @pytest.mark.parametrize("wording", [WORDS, UNREADABLE])
+def test_only_a_first_floor_that_is_changed_alone_needs_no_new_words(head, wording):
+    bloc = open_worded(head, wording)
+    assert "Viết lại lời ấy" in head.submit(PAGE, {"floor": "0", "line-0-with:each": "3"}).text
+    head.change(PAGE, {"floor": "0"})
+    for floor in ("5", ""):
+        assert "Viết lại lời ấy" in head.submit(PAGE, {"floor": floor}).text, floor
+    assert draft_of(bloc.year).rules.bloc.covenant.nodes["2.1"].limits.floor == 0
+
+
+@pytest.mark.parametrize("wording", [WORDS, UNREADABLE])
 def test_a_changed_rule_waits_for_its_words(head, wording):
     bloc = open_worded(head, wording)
     before = draft_of(bloc.year).version
