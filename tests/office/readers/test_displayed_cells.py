@@ -38,6 +38,7 @@ IN_MILLIONS = {"": 1, "nghìn": Fraction(1, 1000), "triệu": 1, "tỷ": 1000, "
 MINUTES = "title: Thời gian, unit: min, low: 0, high: 99999, decimals: 1"
 HOURS = "title: Thời gian, unit: hour, low: 0, high: 99999, decimals: 1"
 DONG = "title: Thu, unit: money, low: 0, high: 999999999999"
+DOLLARS = "title: Thu (USD), unit: money, low: 0, high: 99999"
 NUMBER = "title: Thu, unit: number, low: 0, high: 99999"
 COUNT = "title: Số vụ, unit: count, low: 0, high: 99999"
 
@@ -105,6 +106,19 @@ def test_the_displayed_figure_is_read_or_the_cell_is_named(kind, data):
         (1500, '0.0,"K"', COUNT, 1500, ""),
         (1500, "#,##0 [$₫-42A]", MILLIONS, 1500, "W169"),
         (1500, "#,##0 [$₫-42A]", "title: Thu, unit: money, low: 0, high: 9999", 1500, ""),
+        (1500, '"$"#,##0.00', DONG, 1500, "W169"),
+        (1500, "[$£-809]* #,##0", MILLIONS, 1500, "W169"),
+        (1500, "[$USD] #,##0", MILLIONS, 1500, "W169"),
+        (1500, '"$"0" triệu"', MILLIONS, 1500, "W169"),
+        (1500, '"$"#,##0.00', DOLLARS, 1500, ""),
+        (1500, '"Triệu USD "0', DOLLARS, 1500, "W169"),
+        (1500, '"Triệu đồng "#,##0', DONG, 1500, "W169"),
+        (1500, '"Thu: tỷ đồng "0', MILLIONS, 1500, "W169"),
+        (1500, '"đồng "0', MILLIONS, 1500, "W169"),
+        (1500, '"Triệu đồng "#,##0', MILLIONS, 1500, ""),
+        (1_500_000_000, '"Triệu đồng "#,##0,,', DONG, 1_500_000_000, "W627"),
+        (1500, '"Đạt "0', MILLIONS, 1500, ""),
+        (1500, '"Tỷ lệ "0', NUMBER, 1500, ""),
         (12, '0" vụ"', COUNT, 12, ""),
         (12, '0" tấn"', COUNT, 12, "W169"),
         (12, '0"%"', COUNT, None, "E922"),
