@@ -241,6 +241,18 @@ def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monk
     assert verdicts(bloc, tmp_path, 7, lines) == (warnings, statuses)
 
 
+@pytest.mark.parametrize(("figures", "warnings"), [(",,,,", {"W777"}), (",,Có,,", set())])
+def test_a_name_with_a_colon_is_a_note_only_if_alone(bloc, figures, warnings, tmp_path, monkeypatch):
+    header = "unit,rate,late,plan,level,budget"
+    lines = "\n".join([f"Thời điểm: cuối năm,{figures}", *(f"xa-{number},50,0,1,1,9" for number in range(30))])
+    short = verdicts(bloc, tmp_path, 3, lines, header)
+    assert short[0] == warnings
+
+    lower_thresholds(monkeypatch)
+    monkeypatch.setattr(batch, "score_by_unit", None)
+    assert verdicts(bloc, tmp_path, 7, lines, header) == short
+
+
 @pytest.mark.slow
 def test_odd_rows_among_the_officials_of_a_province_are_found(bloc, tmp_path):
     lines = "Xã Hòa,50,0,1,1,9\nxã Hoà,50,0,1,1,9\nnt,50,0,1,1,9\nTổng cộng,99,9,1,1,9\nGhi chú: đơn vị tỷ đồng\nNgười lập biểu,,,,,"

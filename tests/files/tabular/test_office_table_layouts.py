@@ -1,5 +1,6 @@
 """Tables of reports as offices make them. Inputs are made up, and expected values are model-labelled."""
 
+import struct
 from datetime import date
 from fractions import Fraction
 from pathlib import Path
@@ -7,6 +8,7 @@ from pathlib import Path
 import pytest
 from tests.office.drafting.tables import as_docx, rows_of
 from tests.support.folders import CORE
+from tests.support.formatted_tables import Number, write_xls
 from tests.support.office import COVENANT, HALF_YEARS, REGISTRATIONS, TASKS, as_csv, as_xlsx, zipped
 
 import covenant_rules as cr
@@ -158,6 +160,68 @@ def test_workbooks_that_libreoffice_saved(name):
     assert [warning.code for warning in bloc.warnings] == ["W904", "W424", "W901"]
     _, other = read_grids(path.read_bytes(), name)
     assert (other.hidden, other.text(1, 1), other.at(1, 2).problem.code) == (True, "1.10", "E918")
+
+
+def old_workbook(*, runs_on=False, loops=False):
+    """Return an xls file with a 7. In those of PHPExcel, the chain of short streams *runs on* into the workbook."""
+    data = bytearray(write_xls([Number(7, own_code="0")]))
+    if runs_on:  # the root entry names the first sector of the short streams, and their size
+        struct.pack_into("<ii", data, data.index("Root Entry".encode("utf-16-le")) + 116, 0, 512)
+    if loops:  # in the table of chains, sector 1 leads back to sector 0
+        (table,) = struct.unpack_from("<i", data, 76)
+        struct.pack_into("<i", data, 512 * (table + 1) + 4, 0)
+    return bytes(data)
+
+
+def test_an_xls_file_as_phpexcel_writes_it_is_read():
+    (grid,) = read_grids(old_workbook(runs_on=True), "in.xls")
+    assert (grid.text(2, 1), grid.text(2, 2)) == ("u0", "7")
+
+
+@pytest.mark.parametrize("runs_on", [False, True])
+def test_an_xls_file_that_loops_or_is_cut_short_is_refused(runs_on):
+    assert errors(old_workbook(runs_on=runs_on, loops=True)) == ["E902 1:1"]
+    assert errors(old_workbook(runs_on=runs_on)[:2000]) == ["E902 1:1"]
+
+
+WEB_PAGE = "<div><TABLE><TR><TD>Đơn vị</TD><TD>vu</TD></TR>\n<TR><TD>a</TD><TD>3</TD></TR></TABLE></div>"
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "encoding"),
+    [
+        ("in.xls", WEB_PAGE, "utf-8"),
+        ("in.XLS", f"Biểu số 1\n{WEB_PAGE}", "utf-8"),
+        ("in.xls", f"Biểu số 1<br>{WEB_PAGE}", "utf-16"),
+        ("upload", WEB_PAGE, "utf-16"),
+        ("upload", f"\ufeff{WEB_PAGE}", "utf-16-be"),
+        ("upload", f"MIME-Version: 1.0\nContent-Type: text/html\n\n{WEB_PAGE}", "utf-8"),
+    ],
+    ids=range(6),
+)
+def test_a_web_page_is_told_what_it_is(name, text, encoding, tmp_path):
+    (tmp_path / name).write_bytes(text.encode(encoding))
+    with pytest.raises(cr.CovenantError) as caught:
+        load(tmp_path / name)
+    (error,) = caught.value.diagnostics
+    assert error.code == "E929"
+    assert "open it in a browser" in error.help("en")
+
+
+@pytest.mark.parametrize(
+    ("name", "note", "encoding"),
+    [("in.xls", "", "utf-16"), ("in.xls", "xem <table 2>", "utf-8"), ("in.csv", "<table><tr><td>1", "utf-8")],
+)
+def test_text_with_tabs_is_no_web_page(name, note, encoding, tmp_path):
+    (tmp_path / name).write_bytes(f"unit\tvu\tnote\r\na\t3\t{note}\r\n".encode(encoding))
+    assert values(load(tmp_path / name)) == {"a": {"vu": 3}}
+
+
+def test_a_note_under_ids_is_named_beside_a_ditto_mark_and_counts_above_the_table():
+    note = "Đơn vị tính: triệu đồng"
+    below = load(f"unit,thu\na,2\n{note},\nnt,3\nTổ: 1,4\n", registered=False)
+    assert {warning.span.line for warning in below.warnings if warning.code == "W777"} == {3, 4}
+    assert values(load(f"{note},\nunit,thu\na,2\n", registered=False)) == {"a": {"thu": 2 * 10**6}}
 
 
 def test_one_line_says_what_was_skipped():
