@@ -410,6 +410,13 @@ def test_a_heading_whose_number_does_not_cap_its_list_is_marked(rows, is_marked)
     assert "not applied as their cap" in reasons if is_marked else not reasons
 
 
+@pytest.mark.parametrize(("first", "second", "is_marked"), [(-2, 3, True), (-2, -3, False), (2, 3, False)])
+def test_a_plain_amount_in_a_list_of_signed_ones_is_marked(first, second, is_marked):
+    reasons = marks(f"1|Thu ngân sách|70\n2|Kỷ luật|30\n2.1|Điểm trừ|\na|Mỗi lần chậm|{first}\nb|Mỗi lần vắng|{second}")
+
+    assert "Mỗi lần vắng [3 điểm]” is not applied" in reasons if is_marked else not reasons
+
+
 @pytest.mark.parametrize(
     ("rows", "is_marked"),
     [
