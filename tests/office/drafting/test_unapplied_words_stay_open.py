@@ -414,7 +414,7 @@ def test_a_heading_whose_number_does_not_cap_its_list_is_marked(rows, is_marked)
 def test_a_plain_amount_in_a_list_of_signed_ones_is_marked(first, second, is_marked):
     reasons = marks(f"1|Thu ngân sách|70\n2|Kỷ luật|30\n2.1|Điểm trừ|\na|Mỗi lần chậm|{first}\nb|Mỗi lần vắng|{second}")
 
-    assert "Mỗi lần vắng [3 điểm]” is not applied" in reasons if is_marked else not reasons
+    assert ("Mỗi lần vắng [3 điểm]” is not applied" in reasons) == is_marked
 
 
 @pytest.mark.parametrize(

@@ -17,8 +17,10 @@ N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
 _OF_POINTS = r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"
 # After the words of a heading, `(tối đa 10 điểm)` (at most 10 points) and `(nếu có)` (if any) name no cause.
 _NO_CAUSE = r"(?:[\W\d]|tối đa|không quá|trừ|cộng|điểm|đ|nếu có)*"
-# `như sau:` (as follows), or `đối với các trường hợp sau đây` (for the following cases), perhaps before a bracket.
-_LIST_FOLLOWS = r"(?:.*(?:như|trường hợp))? sau(?: đây)?(?: ?\(.*)?\W*"
+# `như sau:` (as follows), or `trong các trường hợp` (in these cases), perhaps before a bracket or `/1 lần` (each time).
+_LIST_FOLLOWS = r"(?:(?:.*(?:như|trường hợp))? sau(?: đây)?| trong các trường hợp)(?: ?[(/].*)?\W*"
+# `Sinh viên` (students) before `bị trừ điểm` (lose points).
+_WHO_LOSES = r"^(?:\w+ ){1,4}(?=(?:bị|được) trừ)"
 
 Effect = Literal["bonus", "penalty"]
 
@@ -163,14 +165,19 @@ def sign_of(title: str) -> Effect | None:
     return "penalty" if takes else "bonus"
 
 
-def is_bare_heading(title: str) -> bool:
-    """Say whether a title only announces bonuses, or only penalties, and names no cause such as a late report.
+def sign_of_heading(title: str) -> Effect | None:
+    """Return what a title announces, if that is only bonuses or only penalties, and it names no cause of its own.
 
-    >>> is_bare_heading("Điểm trừ (tối đa 5 điểm):"), is_bare_heading("Trừ điểm nếu nộp chậm")
-    (True, False)
+    >>> sign_of_heading("Điểm trừ (tối đa 5 điểm):"), sign_of_heading("Trừ điểm nếu nộp chậm")
+    ('penalty', None)
+    >>> sign_of_heading("Đơn vị bị trừ điểm như sau:"), sign_of_heading("Nộp chậm bị trừ điểm")
+    ('penalty', None)
     """
-    bare_heading = f"(?:{PATTERNS['adjustments'].expression})(?:{_NO_CAUSE}|{_LIST_FOLLOWS})"
-    return bool(sign_of(title) and re.fullmatch(bare_heading, title.casefold()))
+    opening = f"(?:{PATTERNS['adjustments'].expression})"
+    if re.fullmatch(opening + _NO_CAUSE, title.casefold()):
+        return sign_of(title)
+    words = re.sub(_WHO_LOSES, "", title.casefold())
+    return sign_of(words) if re.fullmatch(opening + _LIST_FOLLOWS, words) else None
 
 
 def names_both_signs(title: str) -> bool:
