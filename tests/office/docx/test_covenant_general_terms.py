@@ -341,3 +341,15 @@ def test_a_line_on_a_rank_says_what_a_missing_figure_does():
     assert cr.score(bloc)["v"].total == 0
     assert "not known yet" not in cr.score(bloc)["v"].ledger.text("en")
     assert "not known yet" in cr.score(bloc)["u"].ledger.text("en")
+
+
+def test_computed_weights_and_shares_are_printed_as_the_fractions_that_count():
+    weights = {"a": 1 / 6, "b": 5 / 6}
+    criteria = [cr.Criterion(name, name, 10, rule="core.full", weight=weight) for name, weight in weights.items()]
+    periods = [terms.Period("h1", "First", 1 / 3), terms.Period("h2", "Second", 2 / 3)]
+    merged = covenant.Registration("u", "U", merged_from=["x", "y"], shares={"y": 100 / 3})
+    bloc = cr.load(cr.covenant_of("C", criteria, combine="mean", periods=periods), registrations=[merged])
+
+    text = word_text(cr.papers(cr.score(bloc), language="en", warnings=[])["giao-uoc.docx"])
+
+    assert [words for words in ("Weight 1/6", "Weight 5/6", "First (1/3)", "y (100/3 %)") if words not in text] == []

@@ -14,7 +14,7 @@ from attrs import evolve
 
 from covenant_rules.account.sums import RowKind, exact_sum
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.printed_numbers import format_number, format_points, printed_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
@@ -90,7 +90,11 @@ def _month_rows(year: Year, unit: str) -> list[Row]:
         elif points.exact is None:
             note = say("standings.status_pending", language)
         else:
-            note = year.say("weight", format_points(period.weight, language)) if is_weighted else ""
+            note = (
+                year.say("weight", format_number(period.weight, language, exactly=True))
+                if is_weighted
+                else ""
+            )
             printed = printed_points(points, card.filled.rounding)
             weighted_points.append(printed * Interval.point(period.weight))
             weights += period.weight
