@@ -32,7 +32,7 @@ from benchmarks.scale_tables import Job, as_exported, draw_table
 
 PAGE = Path(__file__).parents[1] / "docs/benchmarks.md"
 IMAGE = "![Time against rows for the library, DuckDB, polars and zen-engine](scale.svg)"
-ROUNDS = 3
+ROUNDS = 5
 SMALL = 100_000  # the most rows of `--small`, and of zen-engine
 MILLION = 1_000_000
 SIZES = (10_000, SMALL, MILLION, 2 * MILLION)
@@ -71,7 +71,6 @@ def measure(job: Job, rounds: int) -> dict[str, Result]:
         for side, worker in workers.items():
             usage, totals[side] = worker.submit(run, side, job, path, wants_totals=True).result()
             usages[side].append(usage)
-        workers.pop(ZEN, None)  # it takes seconds, so one round must do
         for _ in range(rounds - 1):
             for side, worker in workers.items():
                 usage, _ = worker.submit(run, side, job, path, wants_totals=False).result()
@@ -135,7 +134,7 @@ def main(arguments: Sequence[str] | None = None) -> None:
     results = {}
     for job in dict.fromkeys(jobs):
         print(f"{job.title}: {job.rows:,} rows", file=sys.stderr)  # noqa: T201
-        rounds = 1 if options.small or job.rows > MILLION else ROUNDS
+        rounds = 1 if options.small else ROUNDS
         results[job] = measure(job, rounds)
     print(tables(results), report.describe_machine(), sep="\n\n")  # noqa: T201
     if options.write and options.workbook:
