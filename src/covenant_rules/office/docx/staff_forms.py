@@ -90,11 +90,8 @@ def _month_rows(year: Year, unit: str) -> list[Row]:
         elif points.exact is None:
             note = say("standings.status_pending", language)
         else:
-            note = (
-                year.say("weight", format_number(period.weight, language, exactly=True))
-                if is_weighted
-                else ""
-            )
+            weight = format_number(period.weight, language, exactly=True)
+            note = year.say("weight", weight) if is_weighted else ""
             printed = printed_points(points, card.filled.rounding)
             weighted_points.append(printed * Interval.point(period.weight))
             weights += period.weight
