@@ -34,6 +34,7 @@ RELEASES = {
     "d7b763b3": 19,
     "e2c566d4": 20,
     "9c4d5c5e": 20,
+    "268ae67f": 21,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
