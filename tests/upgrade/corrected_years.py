@@ -102,6 +102,14 @@ def own_scores(owner, header):
     return parts | {"covenant": covenant(criteria)}, rows
 
 
+def parts_around(heading, *below):
+    """A filled table in which a *heading* follows the first part of a criterion of 10 points."""
+    criteria = [share("a", 10, title="Báo cáo"), share("b", 90, title="An ninh")]
+    rows = [["Đơn vị: Xã An Bình"], ["TT", "Nội dung", "Điểm chuẩn", "Tự chấm"], [1, "Báo cáo", 10, ""]]
+    rows += [["-", "Kế hoạch", 6, 6], ["", heading, "", ""], *(["-", *row] for row in below), [2, "An ninh", 90, 80]]
+    return {"covenant": covenant(criteria)}, rows
+
+
 def banded_year(points):
     """The second table is sound; without it, the release could not record the year."""
     criteria = [
@@ -204,6 +212,11 @@ STORED_BY_0_11 = {
     "heading-reworded": (None, year_with_headings()),
     "headings-both-reworded": (None, year_with_headings()),
 }
+STORED_BY_0_22 = {
+    "part-after-a-heading": ("part-is-no-penalty", parts_around("Điểm trừ:", ["Sơ kết", 4, 4])),
+    "part-after-a-list": (None, parts_around("Điểm trừ:", ["Nộp chậm", -1, 1], ["Sơ kết", 4, 4])),
+    "part-after-added-points": (None, parts_around("Điểm cộng:", ["Sơ kết", 4, 4])),
+}
 YEARS = {
     "57331fa9": STORED_BY_0_9,
     "58098b31": STORED_BY_0_10,
@@ -212,6 +225,7 @@ YEARS = {
     "2b927030": STORED_BY_0_18,
     "d7b763b3": STORED_BY_0_19,
     "9c4d5c5e": STORED_BY_0_21,
+    "268ae67f": STORED_BY_0_22,
 }
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {
