@@ -1,0 +1,94 @@
+"""Units with points for single periods share one formula, which gives each what its own formula gives."""
+
+from contextlib import contextmanager
+from random import Random
+from unittest.mock import patch
+
+import pytest
+from attrs import evolve
+from tests.properties.colliding_rows import plain_year, with_colliding_rows
+from tests.properties.effort import never_few
+from tests.properties.years_in_points import year_in_points
+from tests.support.shortcuts import shortcuts_at_once
+from tests.support.years import load_without_lints
+
+import covenant_rules as cr
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules.scoring import compiled
+from covenant_rules.scoring.assessment import standards_of
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.shared_formula import compile_shared
+
+pytestmark = pytest.mark.slow
+
+
+@contextmanager
+def own_formulas():
+    """Let each unit keep its own formula, as in a replay, and compare the whole year for each subtotal."""
+    with (
+        patch("covenant_rules.scoring.shared_formula.is_replay", lambda: True),
+        patch("covenant_rules.scoring.covered_decisions._is_sum", lambda *_: False),
+    ):
+        yield
+
+
+def outcome(load):
+    """Return the warnings, and all that follows from the formula. A card computes its fields when they are read."""
+    RECENT_DEFINITIONS.clear()
+    bloc = load()
+    results = [bloc.warnings]
+    for period in (None, bloc.covenant.period_ids[0]):
+        standings = cr.score(bloc, period=period)
+        for result in standings:
+            evidence = evidence_of(standings.bloc, standings.stage).of(result.unit)
+            formula = compile_shared(evidence.shared_covenant, evidence.participation.stated)
+            without_bonus = formula.without_bonus.evaluate(evidence).values()
+            results += [evolve(result.card), result.card.periods, result.position]
+            results += [standards_of(evidence), without_bonus]
+    return results
+
+
+def assert_shared_equals_own(load):
+    with own_formulas():
+        own = outcome(load)
+    assert outcome(load) == own
+    with shortcuts_at_once():
+        assert outcome(load) == own
+
+
+@pytest.mark.parametrize("seed", range(never_few(400)))
+def test_the_shared_formula_equals_the_units_own(seed):
+    year = year_in_points(seed)
+
+    assert_shared_equals_own(lambda: load_without_lints(year))
+
+
+@pytest.mark.parametrize("seed", range(never_few(400)))
+def test_the_shared_formula_equals_the_units_own_where_decisions_collide(seed):
+    dice = Random(seed)
+    year = plain_year(dice)
+    while "periods" not in year.covenant:
+        year = plain_year(dice)
+    year = with_colliding_rows(with_colliding_rows(year, "a", dice), "a", dice)
+
+    assert_shared_equals_own(lambda: cr.load(year.covenant, reports=year.rows))
+
+
+def test_people_with_other_blanks_need_no_further_formula():
+    months = [cr.model.Period(f"t{month}", f"Month {month}", weight=1) for month in range(1, 7)]
+    criteria = [cr.Criterion(name, "Work", 10, graded=1) for name in "ab"]
+    covenant = cr.covenant_of("Blanks", criteria, periods=months)
+    rows = [
+        {"unit": f"without {blank.id}", "measure": f"points:{name}@{month.id}", "value": 8}
+        for blank in months
+        for name in "ab"
+        for month in months
+        if (name, month) != ("a", blank)
+    ]
+
+    with patch.object(compiled, "build_whole_formula", wraps=compiled.build_whole_formula) as build:
+        totals = [result.card.unrounded for result in cr.score(cr.load(covenant, reports=rows))]
+
+    # One month of six has 8 points and a blank of 0 to 10, and the others have 16.
+    assert [(6 * total.low, 6 * total.high) for total in totals] == [(88, 98)] * 6
+    assert len([call for call in build.call_args_list if call.args[1]]) == 1

@@ -1,0 +1,76 @@
+"""Draws years whose units give points for single periods: with subtotals, blanks, leave and decisions.
+
+They are the years of the shared strategy that have periods, so they also have slots, vetoes, jurors and links.
+"""
+
+from contextlib import suppress
+from itertools import product
+from random import Random
+
+from attrs import evolve
+from tests.support.years import load_without_lints, year_of
+
+import covenant_rules as cr
+from covenant_rules.testing.years.year import report_row
+
+MAX_ATTEMPTS = 500
+CHANGES = (0,) * 14 + (-1, 1)
+
+
+def year_in_points(seed):
+    """Return a `BlocYear` that loads. One in four draws on another year, which is in points too."""
+    dice = Random(seed)
+    for attempt in range(MAX_ATTEMPTS):
+        year = year_of(f"{seed} {attempt}", complete=seed % 3 > 0, linked=seed % 4 == 3, largest=2 + seed % 2)
+        if "periods" in year.covenant:
+            with suppress(cr.CovenantError):  # such as a linked figure that the points put beyond its limits
+                return _in_points(year, dice)
+    raise AssertionError(f"the seed {seed} gives no year in points")
+
+
+def _in_points(year, dice):
+    year = evolve(year, sources={name: _in_points(source, dice) for name, source in year.sources.items()})
+    covenant = load_without_lints(year).covenant
+    year = _with_points(year, list(covenant.criteria), dice, share=dice.choice([0.3, 0.9, 1]))
+    return _with_points(year, covenant.contents, dice, share=dice.choice([0, 0.3, 0.9]))
+
+
+def _with_points(year, nodes, dice, share):
+    """Give a *share* of the *nodes* points in each period: mostly what they have, and often in place of figures."""
+    bloc = load_without_lints(year)
+    rows = {(row["unit"], row["measure"]): row for row in year.rows}
+    for period in bloc.covenant.period_ids:
+        for result, node in product(cr.score(bloc, period=period), nodes):
+            unit, place = result.unit, f"{node.id}@{period}"
+            if dice.random() < 0.5:
+                for measure in _measures_of(result.card.filled.nodes[node.id]):
+                    rows.pop((unit, f"{measure}@{period}"), None)
+            has_points = (unit, f"points:{place}") in rows or (unit, f"agreed:{place}") in rows
+            if dice.random() < share and not has_points:
+                earned = result.card.score(node.id).points
+                points = (node.points if earned.low is None else earned.low) + dice.choice(CHANGES)
+                measure = f"{'agreed' if dice.random() < 0.1 else 'points'}:{place}"
+                rows[unit, measure] = report_row(unit, measure, round(points, 2), "The meeting")
+    return _with_contradictions_agreed(evolve(year, rows=list(rows.values())))
+
+
+def _measures_of(node):
+    """Return the figures of a criterion. Those under a subtotal are left as they are."""
+    return [measure for line in getattr(node, "lines", ()) for measure in line.measures]
+
+
+def _with_contradictions_agreed(year):
+    """Return the year in which a meeting has agreed the points that the figures contradict."""
+    try:
+        load_without_lints(year)
+    except cr.CovenantError as error:
+        refused = {f"points:{problem.values['node'].en}" for problem in error.diagnostics if problem.code == "E522"}
+        rows = [
+            row | {"measure": row["measure"].replace("points:", "agreed:"), "note": "The meeting"}
+            if row["measure"] in refused
+            else row
+            for row in year.rows
+        ]
+        year = evolve(year, rows=rows)
+        load_without_lints(year)
+    return year
