@@ -4,7 +4,7 @@ For a form, start at `form_reader.py`, which checks what `filled_forms.py` has o
 over to today's rows, which `row_pairs.py` finds. `stored_forms.py` says whether a form on disk has entries.
 For a scoring table, start at `scoring_table.py`. `scoring_rows.py` matches its rows to the covenant,
 `scoring_columns.py` finds whose scores each column holds, and `scoring_points.py` reads them, with the lists of
-bonuses and penalties that `scoring_lists.py` finds.
+bonuses and penalties that `scoring_lists.py` finds. `doubtful_scores.py` finds those that may be misread.
 
 A `Grid` is a worksheet or a Word table, counted from 1. A *node* is a content, heading or criterion.
 
