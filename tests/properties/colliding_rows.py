@@ -5,7 +5,7 @@ from contextlib import suppress
 from fractions import Fraction
 from functools import partial
 
-from tests.properties.written_years import Year
+from tests.properties.written_years import Year, parts_of
 
 import covenant_rules as cr
 
@@ -132,6 +132,21 @@ def _with_row(year, unit, kind, part, period, dice):
     measure = f"{kind}:{name}@{period}".removesuffix("@")
     row = {"unit": unit, "stage": year.standings.stage, "measure": measure, "value": value, "note": "The meeting"}
     return Year(year.covenant, year.signed, [*rows, row], year.read)
+
+
+def with_blanks(year, unit, dice):
+    """Return the year without one or two figures under the unit's points, as if these were entered before they came."""
+    covenant, _ = year.signed_by(unit)
+    entered = {name_of(row) for row in year.rows if kind_of(row) in ("agreed", "points")}
+    lines = [line for part in parts_of(covenant) if part["id"] in entered for line in lines_in(year, part)]
+    figures = sorted({measure for line in lines if line.effect == "award" for measure in line.measures})
+    others = sorted({measure for line in lines for measure in line.measures})
+    blanks = [dice.choice(names) for names in (figures, others)[: dice.randint(1, 2)] if names]
+    rows = [row for row in year.rows if kind_of(row) or not _is_among(row, unit, blanks, "")]
+    try:
+        return Year(year.covenant, year.signed, rows, year.read)
+    except cr.CovenantError:  # such as a table that has no row left
+        return year
 
 
 def _is_among(row, unit, figures, period):

@@ -65,11 +65,26 @@ def _judge(year, decision, rivals):
     if freed := _cards(year, _without(year.rows, ignoring), unit).get(""):
         # Points may stand for figures that are missing, but an exemption may not.
         are_points = all(kind_of(row) != "not_applicable" for row in ignoring)
-        if counted == freed.total or (are_points and counted.within(freed.total)):
+        may_be_of_blanks = are_points and counted.within(freed.total)
+        if counted == freed.total or (may_be_of_blanks and not _fits_time_before(year, decision, ignoring, freed)):
             return "held", "is absorbed by rows that give an equal total"
     above = " and ".join(sorted({_describe(year, row) for row in ignoring}))
     reason = f"{_describe(year, decision)}, {'in part ' if moved else ''}under {above}"
     return "warned of" if _is_named(year, [decision, *ignoring]) else "broken", reason
+
+
+def _fits_time_before(year, decision, ignoring, freed):
+    """Say whether a waiver or an exemption raises the highest possible total, while the total fits the former one.
+
+    *freed* is the unit's card without the *ignoring* rows.
+    """
+    unit = decision["unit"]
+    before = _cards(year, _without(year.rows, [decision, *ignoring]), unit).get("")
+    if kind_of(decision) == "agreed" or before is None or before.total.high is None:
+        return False
+    up_to_former_highest = cr.Interval(None, before.total.high)
+    counted = year.standings[unit].card.total
+    return counted.within(up_to_former_highest) and not freed.total.within(up_to_former_highest)
 
 
 def _ignoring_rows(year, decision, rivals, moved):
