@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from covenant_rules_server.models import Figure, Membership, Publication, Round, Signature
+from covenant_rules_server.models import Figure, Membership, Publication, Round, Signature, Year
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state import results
 from covenant_rules_server.state.debts import awaited_marks
@@ -294,3 +294,74 @@ def test_the_awaited_marks_replace_a_units_own_points(database):
     give_marks(sample)
     assert words(sample.people["appraiser"]) == "Thẩm định 1 phiếu"
     assert results.scorecard(Snapshot.of(sample.rounds[""]), "a").total.exact == 54 + 30
+
+
+def end_the_marking(sample, how):
+    if how == "no locks":
+        Year.objects.update(locks=False)
+    else:
+        for round_ in sample.rounds.values():
+            round_.disputes_until = date(2020, 1, 1)
+            round_.save()
+
+
+def is_asked_about_own_entry(sample, period=""):
+    head = sample.people["head"].at(sample.rounds[period])
+    return "do đơn vị tự ghi" in head.submit("", {"unit": "a", "pressed": ""}, having="approve").text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("how", ["no locks", "last day"])
+@pytest.mark.parametrize(("key", "value"), OWN_ENTRIES[::3])
+@pytest.mark.parametrize(
+    ("kind", "entered_for", "approved"),
+    [
+        ("bloc", "", ""),
+        ("bloc with months", "t1", "t1"),
+        ("bloc with months", "t1", ""),
+        ("bloc with months", "", "t2"),
+    ],
+)
+def test_the_head_is_asked_about_an_own_entry_also_where_no_mark_is_awaited(
+    database, kind, entered_for, approved, key, value, how
+):
+    sample = with_own_entry(kind, in_period(key, entered_for), value)
+    end_the_marking(sample, how)
+    assert is_asked_about_own_entry(sample, approved)
+    assert not Signature.objects.filter(kind="approve").exists()
+    if how == "last day":
+        assert awaited(sample, approved) == set()
+
+
+@pytest.mark.slow
+def test_the_head_is_asked_about_an_own_exemption_that_sets_given_marks_aside(database):
+    sample = with_own_entry("bloc", "not_applicable:2.1", "có")
+    give_marks(sample)
+    assert is_asked_about_own_entry(sample)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("own_points", "decided"),
+    [
+        ("40", {"mark-b": "30", "mark-c": "30"}),  # the marks contradict them
+        ("30", {"mark-b": "30", "mark-c": "30"}),  # the marks give the same
+        ("30", {"mark-b": "30", "not_applicable:mark-c": "có"}),  # and one juror is absent
+        ("40", {"points:2.1": ""}),
+        ("40", {"points:2.1": "32"}),
+        ("40", {"agreed:2.1": "40"}),
+        ("40", {"agreed:2": "32"}),
+    ],
+)
+def test_nobody_is_asked_about_own_points_that_do_not_decide(database, own_points, decided):
+    sample = with_own_entry("bloc", "points:2.1", own_points)
+    end_the_marking(sample, "last day")
+    assert "Đã lưu" in sample.people["appraiser"].fill("a", {"rate": "90", **decided}, "theo biên bản").text
+    assert not is_asked_about_own_entry(sample)
+
+
+@pytest.mark.slow
+def test_nobody_is_asked_about_the_own_points_of_another_month(database):
+    sample = with_own_entry("bloc with months", "points:2.1@t1", "40")
+    end_the_marking(sample, "no locks")
+    assert not is_asked_about_own_entry(sample, "t2")
