@@ -396,3 +396,37 @@ def test_a_rule_typed_in_vietnamese_scores_and_stands_beside_its_field(database)
     *_, late = (field.name.removeprefix("value:") for field in form.main.xpath(".//section/div/div/input"))
     head.fill("xa-a", {"1.1": "40", "1.2": "30", "2.1": "20", late: "2"}, "theo sổ")
     assert bloc.total("xa-a") == 97
+
+
+def field(page, key):
+    return page.main.get_element_by_id(key)
+
+
+@pytest.mark.slow
+def test_the_field_of_a_waiver_asks_for_the_authority_and_names_what_is_waived(database):
+    form = open_sample("points").people["a"].get("units/a")
+    (words,) = field(form, "waiver:fine").find_class("how")
+    assert "cấp có thẩm quyền, không ghi số" in words.text_content()
+    assert words.text_content().endswith("miễn toàn bộ mục này: Số báo cáo trễ")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("key", "label"),
+    [("not_applicable:1.2@t1", "không áp dụng"), ("invalid:rate@t1", "bác bỏ"), ("not_applicable:@t1", "có")],
+)
+def test_a_special_row_is_chosen_and_shown_by_what_it_does(database, key, label):
+    sample = open_sample("points with months")
+    appraiser, unit = (sample.people[who].at(sample.rounds["t1"]) for who in ("appraiser", "a"))
+    options = field(appraiser.get("units/a"), key).findall(".//option")
+    assert [(option.get("value"), option.text) for option in options] == [("", None), ("có", label)]
+
+    appraiser.fill("a", {key: "có"}, "theo biên bản", then="appraise")
+    sample.people["head"].at(sample.rounds["t1"]).approve("a")
+    assert [value.text for value in field(unit.get("units/a"), key).find_class("value")] == [label]
+
+
+@pytest.mark.slow
+def test_a_juror_reads_the_rule_of_a_mark_once(database):
+    page = open_sample("bloc").people["a"].get("cross-scores")
+    assert [len(field(page, f"{unit}/mark-a").find_class("how")) for unit in "bc"] == [1, 0]

@@ -56,9 +56,19 @@ def value_text(key: str, value: str) -> str:
         return _task_list_text(value)
     if parsed.prefix == Prefix.SLOT and (cell_text := _slot_cell_text(parsed.cell, value)) is not None:
         return cell_text
+    if value == "có" and parsed.prefix in (Prefix.NOT_APPLICABLE, Prefix.INVALID):
+        return yes_label(parsed)
     text = readable_id(value) if parsed.prefix == Prefix.MEASURE else value  # a measure's value may be a level's id
     is_figure = parsed.name and parsed.prefix in (Prefix.MEASURE, Prefix.TARGET, Prefix.SLOT)  # and not points or a yes
     return printed_figure(text) if is_figure else unpadded(written(text))
+
+
+def yes_label(key: Key) -> str:
+    """Return the words for yes in a row of a rejection or exemption, where “Funds: yes” would say there are funds."""
+    if key.prefix == Prefix.INVALID:
+        return str(_("bác bỏ"))
+    # A row without a name asks whether somebody was on leave for a whole period.
+    return str(_("không áp dụng") if key.name else _("có"))
 
 
 def _slot_cell_text(cell: str, value: str) -> str | None:

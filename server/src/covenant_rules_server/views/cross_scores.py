@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from attrs import evolve
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 
 from covenant_rules_server.forms.figures import FiguresForm
 from covenant_rules_server.services.figures import save_figures
 from covenant_rules_server.state.answers import SELF, Answer
+from covenant_rules_server.state.keys import Key
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import participants
 from covenant_rules_server.state.questions import marks_of
@@ -36,10 +38,11 @@ def cross_scores(request: Request) -> HttpResponse:
             return redirect("cross_scores", request.round.pk)
     snapshot = request.access.view_of(request.round)
     groups = []  # for each unit that gets marks: the prefix of its fields, its title and its rows
+    shown_rules: set[tuple[str, str]] = set()
     for unit in participants(snapshot):
         rows = [row for juror in request.access.units for row in _mark_rows(snapshot, unit, juror, refused)]
         if rows:
-            groups.append((f"{unit}/", snapshot.rules.titles[unit], rows))
+            groups.append((f"{unit}/", snapshot.rules.titles[unit], [_rule_once(row, shown_rules) for row in rows]))
     errors = [
         (f"{prefix}{row.question.key}", f"{spoken(title)}, {row.question.title}", row.problem)
         for prefix, title, rows in groups
@@ -60,6 +63,15 @@ def _mark_rows(snapshot: Snapshot, unit: str, juror: str, refused: Refused) -> I
         if not rights.is_elsewhere(key):  # else it belongs to another round
             editable = not rights.lock
             yield FormRow(question, answer, stored.value, editable=editable, unsaved=bool(problem), problem=problem)
+
+
+def _rule_once(row: FormRow, shown_rules: set[tuple[str, str]]) -> FormRow:
+    """Return a row without its rule if the same mark has shown that further up; else add it to *shown_rules*."""
+    rule = (Key.parse(row.question.key).name, row.question.how)
+    if rule in shown_rules:
+        return evolve(row, question=evolve(row.question, how=""))
+    shown_rules.add(rule)
+    return row
 
 
 def _save(request: Request, seen: Snapshot) -> tuple[int, Refused]:
