@@ -119,3 +119,33 @@ def test_an_account_to_sign_begins_with_its_total_and_gives_a_mark_once():
 
     assert text.index("978,85, xếp thứ 2") < text.index("Tuyển chọn và gọi thanh niên")
     assert text.count("13,85") == 1
+
+
+def juried(titles):
+    """Return the covenant to sign, in which each unit gives the mark of its title in *titles*."""
+    marks = {
+        f"mark-{number}": model.Measure(title, "points", low=0, high=10, juror=f"u{number}")
+        for number, title in enumerate(titles.values())
+    }
+    settings = {"target": 10, "exceed": "stop"}
+    mean = {"actual": {"mean": list(marks)}}
+    criterion = cr.Criterion("1", "Trụ sở", 10, rule="core.proportional", with_=settings, from_=mean)
+    covenant = cr.covenant_of("Giao ước", [criterion], measures=marks)
+    units = [{"unit": f"u{number}", "title": name} for number, name in enumerate(titles)]
+    bloc = cr.load(covenant, registrations={"covenant": covenant.covenant, "units": units})
+    return word_text(write_covenant(Year(cr.score(bloc), "vi")))
+
+
+def test_a_jury_names_its_criterion_once_and_every_juror():
+    text = juried({name: f"Trụ sở: {name} chấm" for name in ("Xã An", "Xã An Lạc", "Xã Bình")})
+
+    assert "“Trụ sở: Xã An chấm”, “… Xã An Lạc chấm” và “… Xã Bình chấm”" in text
+    assert "Giám khảo: Xã An; Xã An Lạc; Xã Bình." in text
+
+
+@pytest.mark.parametrize("title", ["Trụ sở: Xã An Lạc chấm", "Trụ sở: Xã Anh chấm", "Giúp Xã An: điểm thứ nhất"])
+def test_a_mark_whose_title_does_not_name_its_juror_stands_with_that_juror(title):
+    text = juried({"Xã An": title, "Xã An Lạc": "Cổng: Xã An Lạc chấm"})
+
+    assert f"“{title}” và “Cổng: Xã An Lạc chấm”" in text
+    assert f"Giám khảo: “{title}” của Xã An; Xã An Lạc." in text

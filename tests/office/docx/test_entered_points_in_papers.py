@@ -1,5 +1,6 @@
 """Papers tell what was measured and what was decided, where points were stated or agreed."""
 
+import re
 from io import BytesIO
 
 import docx
@@ -159,3 +160,62 @@ def test_the_footnote_speaks_of_a_meeting_only_where_points_were_agreed(row, sta
 
     assert len(footnotes) == 3  # under the ranking, the content's worksheet and the minutes' table
     assert all(footnote.startswith(start) for footnote in footnotes)
+
+
+def fined(waivers, *, units=("An", "Binh", "Cam"), periods=(), period=None, **more):
+    """Return units that all have three ideas, each of which costs 2 points. Any revenue would be a veto."""
+    lines = [
+        m.Line(award="core.full"),
+        m.Line(id="fine", penalty="core.per_case", with_={"each": 2}, from_={"count": "ideas"}),
+        m.Line(id="bar", veto="core.if_any", with_={"lose": 1}, from_={"count": "revenue"}),
+    ]
+    covenant = cr.covenant_of(
+        "Cluster", [m.Criterion("1", "Meetings", 10, lines=lines)], measures=MEASURES, periods=periods
+    )
+    endings = [f"@{half.id}" for half in periods] or [""]
+    rows = [
+        {"unit": unit, "measure": key + ending, "value": value}
+        for unit in units
+        for key, value in (("ideas", 3), ("revenue", 0))
+        for ending in endings
+    ]
+    rows += [{"unit": unit, "measure": f"waiver:{key}", "value": "Head", "note": "Flood"} for unit, key in waivers]
+    return cr.score(cr.load(covenant, reports=rows, **more), period=period)
+
+
+def waivers_told(standings):
+    """Return the sentences on waivers in the report's text, and in the captions of its annex."""
+    document = docx.Document(BytesIO(paper(standings, "bao-cao-tong-ket.docx")))
+    text = "\n".join(paragraph.text for paragraph in document.paragraphs)
+    captions = "\n".join(table.cell(0, 0).text for table in document.tables)
+    return [re.findall(r"A \w+ is waived for: [^.]*", part) for part in (text, captions)]
+
+
+@pytest.mark.parametrize(
+    ("waivers", "terms", "expected"),
+    [
+        ([], {}, []),
+        ([("Binh", "fine")], {}, ["A penalty is waived for: Binh"]),
+        ([("An", "bar"), ("Cam", "fine")], {}, ["A penalty is waived for: Cam", "A veto is waived for: An"]),
+        ([("An", "fine"), ("Cam", "fine@h2")], {"periods": HALVES}, ["A penalty is waived for: An; Cam (Autumn)"]),
+    ],
+)
+def test_the_report_names_waivers_in_its_text_and_its_annex(waivers, terms, expected):
+    assert waivers_told(fined(waivers, **terms)) == [expected, expected]
+
+
+@pytest.mark.parametrize(("period", "is_named"), [("h1", False), ("h2", True)])
+def test_the_report_of_a_period_names_only_its_own_waivers(period, is_named):
+    text = report(fined([("Cam", "fine@h2")], periods=HALVES, period=period))
+    assert ("A penalty is waived for: Cam" in text) == is_named
+
+
+def test_waivers_that_are_too_many_to_name_are_counted():
+    units = [f"U{number}" for number in range(20)]
+    in_text, _ = waivers_told(fined([(unit, "fine") for unit in units[:16]], units=units))
+    assert in_text == ["A penalty is waived for: 16 units"]
+
+
+def test_a_unit_with_figures_is_not_said_to_have_reported_only_points():
+    text = report(cluster({"agreed:I": 53}))
+    assert "Units with points entered for the whole content (1) are not counted." in text
