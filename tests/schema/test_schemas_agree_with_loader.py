@@ -341,3 +341,36 @@ def test_an_editor_completes_the_settings_of_a_rule() -> None:
     assert with_["required"] == ["each"]
     assert found["$defs"]["from.core.per_case"]["required"] == ["count"]
     assert with_["description"] == Registry.of()["core.per_case"].title.vi
+
+
+NUMBERS_IN_RULES = [
+    "rule: core.banded, with: {table: {'0': NUMBER, '>= 1': 0}}, from: {value: done}",
+    "rule: core.levels, with: {levels: {good: NUMBER, poor: 0}}, from: {level: grade}",
+    "lines: [{award: core.full}, {penalty: core.per_case, with: {each: NUMBER}, from: {count: done}}]",
+    "rule: core.proportional, with: {target: 9, exceed: stop}, from: {actual: {sum: {done: NUMBER, due: 1}}}",
+    "rule: core.percentage, from: {value: {ratio: {of: done, to: due, if_zero: NUMBER}, low: 0, high: 100}}",
+]
+
+
+@pytest.mark.parametrize("rule", NUMBERS_IN_RULES)
+@pytest.mark.parametrize(("number", "is_taken"), [("10/3", True), ("third", False)])
+def test_a_fraction_that_loads_is_accepted_and_a_word_is_not(rule, number, is_taken, tmp_path):
+    sheet = f"""
+covenant: thirds
+edition: "2020"
+title: Thirds
+scale: 10/3
+year: {{from: 2020-01-01, to: 2020-12-31}}
+rounding: {{decimals: 2, mode: half_up, at: total}}
+ranking: {{method: competition, precision: rounded, ties: shared}}
+when_missing: pending
+measures:
+  done: {{title: Done, unit: count, low: 0, high: 9}}
+  due: {{title: Due, unit: count, low: 0, high: 9}}
+  grade: {{title: Grade, unit: level, names: [poor, good]}}
+contents:
+  - {{id: "1", title: All, points: 10/3, criteria: [{{id: "1.1", title: Work, points: 10/3, {rule}}}]}}
+""".replace("NUMBER", number)
+    errors = loads(tmp_path, sheet)
+    assert (not errors) == is_taken, errors
+    assert (not said("covenant", file(tmp_path / "covenant.yaml"), core=True)) == is_taken
