@@ -54,7 +54,7 @@ def points_and_warned_lines(bloc):
         ("-|Có sáng kiến cộng 2 điểm||2", 2, 4),
         (PLAIN_PENALTY, 2, 4),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm||1", 6 + 1, 7),
-        ("a|Loại tốt|9|6;b|Loại khá|6|;-|Nộp chậm|2|1", 6 + 1, 6),
+        ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm|5|1", 6 + 1, 7),
     ],
 )
 def test_a_doubtful_score_counts_and_is_named(load, details, points, line):
@@ -77,6 +77,7 @@ def test_the_standard_or_another_sum_confirms_nothing(load, sums, lines):
     [
         ("-|Nộp chậm|-2|2;+|Sai mẫu|-2|2", 6),
         ("-|Nộp chậm|-5|2;-|Sai mẫu|-5|2", 6),
+        ("-|Nộp chậm|-5|2;-|Sáng kiến|+2|2", 10),
         ("-|Nộp chậm|-2|2;-|Sai mẫu|-1|1;-|Vắng họp|-1|1", 6),
         ("-|Kế hoạch|6|4;|Điểm trừ:||;-|Sơ kết|4|4", 8),
         ("-|Kế hoạch|6|5;|Điểm trừ:||;-|Sơ kết|4|", 5),
@@ -108,6 +109,12 @@ def test_ordinary_scores_are_not_named(load, details, points):
 )
 def test_a_level_whose_points_stand_in_another_column_is_not_named(load, drawing):
     assert points_and_warned_lines(load(rows_of(drawing))) == (7, [])
+
+
+def test_a_score_is_no_subtotal_of_the_next_criterions_rows(load):
+    rows = rows_of(f"{HEADER}\n1|Báo cáo|10|\na|Nộp chậm|-5|2\n2|Dự họp|90|\n-|Vắng họp|-2|2")
+
+    assert points_and_warned_lines(load(rows)) == (10 - 2 - 2, [])
 
 
 def test_the_warning_gives_the_points_and_a_fix_that_works(load):
