@@ -94,3 +94,22 @@ def test_a_target_in_another_scale_is_not_to_be_rounded(in_slot):
     for bloc in (load([RESULT], 0.25, in_slot=in_slot, decimals=1), cr.with_frame(signed, [RESULT])):
         assert warnings(bloc, "W424")
         assert not warnings(bloc, "W425")
+
+
+def under_a_ceiling(result, decimals, target=None):
+    """Return the range of the points that `core.reduction` gives of 10, with a target or while it is missing."""
+    waiting = cr.Measure("Waiting", "number", low=0, high=10, decimals=decimals)
+    rule = {"rule": "core.reduction", "with_": {"target": "registered"}, "from_": {"actual": "waiting"}}
+    covenant = cr.covenant_of("Ceiling", [cr.Criterion("1", "Waiting", 10, **rule)], measures={"waiting": waiting})
+    unit = cr.model.Registration("an", "An", targets={"1": {"target": target}} if target else {})
+    total = cr.score(cr.load(covenant, registrations=[unit], reports=[{"unit": "an", "waiting": result}]))[
+        "an"
+    ].card.total
+    return total.low, total.high
+
+
+@pytest.mark.parametrize(("step", "decimals"), [(1, 0), (0.1, 1)])
+def test_a_result_of_one_step_waits_for_a_target_that_may_be_finer(step, decimals):
+    assert under_a_ceiling(step, decimals, target=step / 2) == (0, 0)
+    assert under_a_ceiling(step, decimals) == (0, 10)
+    assert under_a_ceiling(0, decimals) == (10, 10)

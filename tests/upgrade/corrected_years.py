@@ -110,6 +110,14 @@ def parts_around(heading, *below):
     return {"covenant": covenant(criteria)}, rows
 
 
+def without_target(result):
+    """A unit reports a result that must stay under a ceiling, which it has not registered."""
+    criterion = share("a", 10, rule="core.reduction") | {"with": {"target": "registered"}, "from": {"actual": "a"}}
+    terms = covenant([criterion])
+    terms["measures"]["a"]["decimals"] = 0
+    return {"covenant": terms}, [["unit", "a"], ["an", result]]
+
+
 def banded_year(points):
     """The second table is sound; without it, the release could not record the year."""
     criteria = [
@@ -213,6 +221,9 @@ STORED_BY_0_11 = {
     "headings-both-reworded": (None, year_with_headings()),
 }
 STORED_BY_0_22 = {
+    "one-step-without-a-target": ("target-under-one-step", without_target(1)),
+    "two-steps-without-a-target": (None, without_target(2)),
+    "nothing-without-a-target": (None, without_target(0)),
     "part-after-a-heading": ("part-is-no-penalty", parts_around("Điểm trừ:", ["Sơ kết", 4, 4])),
     "part-after-a-list": (None, parts_around("Điểm trừ:", ["Nộp chậm", -1, 1], ["Sơ kết", 4, 4])),
     "part-after-added-points": (None, parts_around("Điểm cộng:", ["Sơ kết", 4, 4])),
