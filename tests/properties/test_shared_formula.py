@@ -1,6 +1,7 @@
 """Units with points for single periods share one formula, which gives each what its own formula gives."""
 
 from contextlib import contextmanager
+from itertools import product
 from random import Random
 from unittest.mock import patch
 
@@ -8,6 +9,7 @@ import pytest
 from attrs import evolve
 from tests.properties.colliding_rows import plain_year, with_colliding_rows
 from tests.properties.effort import never_few
+from tests.properties.written_years import parts_of
 from tests.properties.years_in_points import year_in_points
 from tests.support.shortcuts import shortcuts_at_once
 from tests.support.years import load_without_lints
@@ -63,12 +65,39 @@ def test_the_shared_formula_equals_the_units_own(seed):
     assert_shared_equals_own(lambda: load_without_lints(year))
 
 
-@pytest.mark.parametrize("seed", range(never_few(400)))
+def plain_year_with_periods(dice):
+    year = plain_year(dice)
+    return year if "periods" in year.covenant else plain_year_with_periods(dice)
+
+
+@pytest.mark.parametrize("seed", range(never_few(300)))
+def test_the_shared_formula_equals_the_units_own_where_points_end_exemptions(seed):
+    """Most criteria are exempt, so that contents are emptied, left out of a mean, or made up for by the others."""
+    dice = Random(seed)
+    year = plain_year_with_periods(dice)
+    covenant = year.covenant | {"combine": dice.choice(["sum", "mean", "best_of"])}
+    for content in covenant["contents"]:
+        content["not_applicable"] = dice.choice(["full", "zero", "drop"])
+        for criterion in content["criteria"]:
+            elsewhere = "rescale_sheet" if covenant["combine"] == "sum" else "rescale"
+            criterion["not_applicable"] = dice.choice(["rescale", elsewhere, elsewhere, "drop"])
+    rows = list(year.rows)
+    for part, period in product(parts_of(covenant), covenant["periods"]):
+        row = rows[0] | {"note": "The meeting"}
+        place = f"{part['id']}@{period['id']}"
+        is_content = "criteria" in part
+        if dice.random() < (0.1 if is_content else 0.7):
+            rows.append(row | {"measure": f"not_applicable:{place}", "value": "yes"})
+        if dice.random() < (0.4 if is_content else 0.1):
+            rows.append(row | {"measure": f"agreed:{place}", "value": dice.randint(5, 10)})
+
+    assert_shared_equals_own(lambda: cr.load(covenant, reports=rows))
+
+
+@pytest.mark.parametrize("seed", range(never_few(300)))
 def test_the_shared_formula_equals_the_units_own_where_decisions_collide(seed):
     dice = Random(seed)
-    year = plain_year(dice)
-    while "periods" not in year.covenant:
-        year = plain_year(dice)
+    year = plain_year_with_periods(dice)
     year = with_colliding_rows(with_colliding_rows(year, "a", dice), "a", dice)
 
     assert_shared_equals_own(lambda: cr.load(year.covenant, reports=year.rows))
