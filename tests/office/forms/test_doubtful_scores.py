@@ -83,6 +83,10 @@ def test_the_standard_or_another_sum_confirms_nothing(load, sums, lines):
         ("-|Kế hoạch|6|5;|Điểm trừ:||;-|Sơ kết|4|", 5),
         ("-|Loại tốt: 10 điểm||;-|Loại khá: 7 điểm||7", 7),
         ("a|Loại tốt|10|;b|Loại khá|6|6;-|Nộp chậm|-2|2", 4),
+        ("-|Nộp chậm, mỗi lần trừ 0,5 điểm||1;-|Sai mẫu trừ 1 điểm||1", 8),
+        ("-|Mỗi sáng kiến được 2 điểm||4;-|Mỗi mô hình được 1 điểm||3", 7),
+        ("-|Kế hoạch|3,33|3;-|Sơ kết|3,33|3;-|Tổng kết|3,33|3", 9),
+        ("-|Đạt 100% được điểm tối đa||;-|Đạt từ 70% đến dưới 100%|7|7", 7),
     ],
 )
 def test_ordinary_scores_are_not_named(load, details, points):

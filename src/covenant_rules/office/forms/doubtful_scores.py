@@ -17,13 +17,15 @@ points, and as a penalty it would leave 8. `fit_standard` finds that.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import accumulate, pairwise
 
 from covenant_rules.compiled.covenant import Criterion
-from covenant_rules.office.drafting.words import number
+from covenant_rules.office.drafting.words import N, number, says
 from covenant_rules.office.forms.scoring_lists import (
+    Scores,
     amounts_in_words,
     kind_of_label,
     most_added,
@@ -31,8 +33,6 @@ from covenant_rules.office.forms.scoring_lists import (
 )
 from covenant_rules.office.forms.scoring_rows import Node
 from covenant_rules.office.scoring_tables.rows import PrintedRow
-
-Scores = Mapping[PrintedRow, Fraction]  # in the table's order, and negative for penalties
 
 
 def possible_subtotals(
@@ -89,7 +89,7 @@ def _explains_score(row: PrintedRow, score: Fraction) -> bool:
     """Say whether *score* is a multiple of an amount in the row's cells or words, as 4 is two cases of `-2`."""
     columns = row.table.columns
     cells = [row.points_text, row.cell(columns.bonus), row.cell(columns.penalty)]
-    amounts = [*map(number, cells), *amounts_in_words(row.text)]
+    amounts = [number(text) for text in (*cells, *(found[0] for found in re.finditer(N, row.text)))]
     return any(score % amount == 0 for amount in amounts if amount)
 
 
@@ -100,13 +100,23 @@ def fit_standard(
     criterion: Criterion,
 ) -> bool:
     """Say whether the rows read as *levels* or parts can make up the standard, and the *scored* ones go together."""
-    worth = {row: most_added(row, criterion) or _points_by_method(row) for row in levels}
+    worth = {row: _worth(row, criterion) for row in levels}
     # The best level may stand on the criterion's own row.
-    reach_standard = _points_by_method(own_row) + sum(worth.values()) >= criterion.points
-    amounts = [worth[row] for row in scored]
+    most = _points_by_method(own_row) + sum(worth.values())
+    reach_standard = max(most, round(most, 1)) >= criterion.points  # as three times 3.33 do
+    # Points for each case have no fixed worth, so such rows cannot exceed the standard.
+    amounts = [worth[row] for row in scored if not says("per", row.text)]
     is_one_level = len(scored) == 1
     are_parts = all(amounts) and sum(amounts) <= criterion.points
     return reach_standard and (is_one_level or are_parts)
+
+
+def _worth(row: PrintedRow, criterion: Criterion) -> Fraction:
+    """Return the most that a level or part prints; without a number, it may say “điểm tối đa” (full points)."""
+    printed = most_added(row, criterion) or _points_by_method(row)
+    if not printed and "điểm tối đa" in row.text.casefold():
+        return criterion.points
+    return printed
 
 
 def _points_by_method(row: PrintedRow) -> Fraction:
