@@ -1,6 +1,7 @@
 """The command line: one guard around all commands, so that no input ends in a traceback.
 
-Each command is loaded when it is called.
+Start at `app.py`, which lists the commands with their modules; each is loaded when it is called. `options.py` has the
+options that they share, `blocs.py` loads a folder for them, and `screen.py` prints.
 """
 
 from __future__ import annotations
