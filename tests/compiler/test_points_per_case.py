@@ -37,7 +37,8 @@ def test_summed_points_count_in_dicts_a_frame_a_record_and_a_proof():
 
 @pytest.mark.slow
 def test_summed_points_count_in_a_folder_and_a_workbook(tmp_path):
-    folder, workbook = tmp_path / "folder", tmp_path / "workbook"
+    folder = tmp_path / "folder"
+    workbook = tmp_path / "workbook"
     for place in (folder, workbook):
         place.mkdir()
         (place / "reports.csv").write_text("unit,minus\na,7.5\nb,240\nc,0\n", encoding="utf-8")

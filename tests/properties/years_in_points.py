@@ -41,7 +41,8 @@ def _with_points(year, nodes, dice, share):
     rows = {(row["unit"], row["measure"]): row for row in year.rows}
     for period in bloc.covenant.period_ids:
         for result, node in product(cr.score(bloc, period=period), nodes):
-            unit, place = result.unit, f"{node.id}@{period}"
+            unit = result.unit
+            place = f"{node.id}@{period}"
             if dice.random() < 0.5:
                 for measure in _measures_of(result.card.filled.nodes[node.id]):
                     rows.pop((unit, f"{measure}@{period}"), None)

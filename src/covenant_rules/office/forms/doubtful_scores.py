@@ -89,7 +89,8 @@ def _explains_score(row: PrintedRow, score: Fraction) -> bool:
     """Say whether *score* is a multiple of an amount in the row's cells or words, as 4 is two cases of `-2`."""
     columns = row.table.columns
     cells = [row.points_text, row.cell(columns.bonus), row.cell(columns.penalty)]
-    amounts = [number(text) for text in (*cells, *(found[0] for found in re.finditer(N, row.text)))]
+    in_words = re.findall(N, row.text)
+    amounts = map(number, cells + in_words)
     return any(score % amount == 0 for amount in amounts if amount)
 
 
