@@ -35,6 +35,7 @@ RELEASES = {
     "e2c566d4": 20,
     "9c4d5c5e": 20,
     "268ae67f": 21,
+    "94dae621": 22,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
