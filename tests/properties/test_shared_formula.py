@@ -10,11 +10,13 @@ from attrs import evolve
 from tests.properties.colliding_rows import plain_year, with_colliding_rows
 from tests.properties.effort import never_few
 from tests.properties.written_years import parts_of
-from tests.properties.years_in_points import year_in_points
+from tests.properties.years_in_points import year_in_points, year_with_shared_figures
 from tests.support.shortcuts import shortcuts_at_once
 from tests.support.years import load_without_lints
 
 import covenant_rules as cr
+from covenant_rules.account import ledger
+from covenant_rules.account.sums import changes_by_step
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.scoring import compiled
 from covenant_rules.scoring.assessment import standards_of
@@ -47,7 +49,14 @@ def outcome(load):
             without_bonus = formula.without_bonus.evaluate(evidence).values()
             results += [evolve(result.card), result.card.periods, result.position]
             results += [standards_of(evidence), without_bonus]
+            results += account_of(result, evidence)
     return results
+
+
+def account_of(result, evidence):
+    """Return the entries with their figures and arithmetic, the sentences with their advice, and a sheet's steps."""
+    steps = [changes_by_step(evidence, content) for content in (None, *evidence.covenant.contents)]
+    return [result.ledger.to_dict("en"), result.ledger.text("vi", arithmetic=True), steps]
 
 
 def assert_shared_equals_own(load):
@@ -63,6 +72,13 @@ def test_the_shared_formula_equals_the_units_own(seed):
     year = year_in_points(seed)
 
     assert_shared_equals_own(lambda: load_without_lints(year))
+
+
+@pytest.mark.parametrize("seed", range(never_few(200)))
+def test_the_shared_formula_equals_the_units_own_where_lines_share_figures(seed):
+    covenant, rows = year_with_shared_figures(seed)
+
+    assert_shared_equals_own(lambda: cr.load(covenant, reports=rows))
 
 
 def plain_year_with_periods(dice):
@@ -103,10 +119,11 @@ def test_the_shared_formula_equals_the_units_own_where_decisions_collide(seed):
     assert_shared_equals_own(lambda: cr.load(year.covenant, reports=year.rows))
 
 
-def test_people_with_other_blanks_need_no_further_formula():
+def people_with_other_blanks(title):
+    """Return six people who each leave another month of one criterion blank. The *title* keeps caches apart."""
     months = [cr.model.Period(f"t{month}", f"Month {month}", weight=1) for month in range(1, 7)]
     criteria = [cr.Criterion(name, "Work", 10, graded=1) for name in "ab"]
-    covenant = cr.covenant_of("Blanks", criteria, periods=months)
+    covenant = cr.covenant_of(title, criteria, periods=months)
     rows = [
         {"unit": f"without {blank.id}", "measure": f"points:{name}@{month.id}", "value": 8}
         for blank in months
@@ -114,9 +131,25 @@ def test_people_with_other_blanks_need_no_further_formula():
         for month in months
         if (name, month) != ("a", blank)
     ]
+    return cr.score(cr.load(covenant, reports=rows))
 
-    with patch.object(compiled, "build_whole_formula", wraps=compiled.build_whole_formula) as build:
-        totals = [result.card.unrounded for result in cr.score(cr.load(covenant, reports=rows))]
+
+def counting_formulas(module):
+    return patch.object(module, "build_whole_formula", wraps=module.build_whole_formula)
+
+
+def test_accounts_of_people_with_other_blanks_need_no_further_formula():
+    with counting_formulas(compiled) as for_points, counting_formulas(ledger) as for_entries:
+        for result in people_with_other_blanks("Accounts"):
+            account_of(result, evidence_of(result.ledger.bloc, result.card.stage).of(result.unit))
+
+    assert for_entries.call_count == 1
+    assert len([call for call in for_points.call_args_list if call.args[1]]) == 1
+
+
+def test_people_with_other_blanks_need_no_further_formula():
+    with counting_formulas(compiled) as build:
+        totals = [result.card.unrounded for result in people_with_other_blanks("Blanks")]
 
     # One month of six has 8 points and a blank of 0 to 10, and the others have 16.
     assert [(6 * total.low, 6 * total.high) for total in totals] == [(88, 98)] * 6

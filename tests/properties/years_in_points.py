@@ -75,3 +75,49 @@ def _with_contradictions_agreed(year):
         year = evolve(year, rows=rows)
         load_without_lints(year)
     return year
+
+
+def year_with_shared_figures(seed):
+    """Return a covenant and rows in which two criteria read each figure: the unit's own, a jury's or the bloc's.
+
+    In each month, every criterion has points, figures or neither, whatever the other one has.
+    """
+    dice = Random(seed)
+    units, months = "abc", ["t1", "t2", "t3"]
+    percent = {"title": "Rate", "unit": "percent", "low": 0, "high": 100}
+    measures = {"rate": percent} | {f"by_{unit}": percent | {"title": unit, "juror": unit} for unit in units}
+    sources = ["rate", {"bloc": "mean", "of": "rate"}, {"mean": [f"by_{unit}" for unit in units]}]
+    criterion = {"title": "Work", "points": 10, "rule": "core.percentage", "not_applicable": "drop"}
+    contents = [
+        {
+            "id": content,
+            "title": "Part",
+            "points": 30,
+            "criteria": [
+                criterion | {"id": f"{content}.{number}", "from": {"value": source}}
+                for number, source in enumerate(sources, 1)
+            ],
+        }
+        for content in "12"
+    ]
+    covenant = {
+        "covenant": "staff",
+        "edition": "2026",
+        "title": "Staff",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
+        "when_missing": dice.choice(["pending", "zero"]),
+        "measures": measures,
+        "periods": [{"id": month, "title": month, "weight": dice.randint(1, 2)} for month in months],
+        "contents": contents,
+    }
+    rows = []
+    for unit, month in product(units, months):
+        cells = {name: dice.randint(50, 100) for name in measures if dice.random() < 0.9}
+        for content in contents:
+            if dice.random() < 0.15:
+                cells[f"agreed:{content['id']}"] = dice.randint(20, 30)
+            for part in content["criteria"]:
+                cells |= dice.choice([{}, {f"agreed:{part['id']}": 7}, {f"not_applicable:{part['id']}": "yes"}, {}])
+        rows += [report_row(unit, f"{name}@{month}", value, "The meeting") for name, value in cells.items()]
+    return covenant, rows
