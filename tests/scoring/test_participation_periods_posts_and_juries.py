@@ -116,7 +116,9 @@ def test_marks_for_one_period():
     for result in standings:
         assert result.card.missing == ()
         assert sum(entry.points.exact for entry in result.ledger.entries) == result.total
-        assert f"({result.card.filled.periods[1].title.en}: " in result.ledger.text("en", arithmetic=True)
+        february = result.card.filled.periods[1].title.en
+        decision = f"{february}: 44 points agreed" if result.unit == "agreed" else f"({february}: "
+        assert decision in result.ledger.text("en", arithmetic=True)
     assert standards_of(evidence_of(standings.bloc, "final").of("exempt"))["1.2"].portion == Fraction(1, 2)
 
 

@@ -3,6 +3,7 @@
 Start at `ledger.py` for the entries. `rows.py` makes the printed rows of them, and `render.py` gives those a format.
 
 - A criterion's sentence: `outcomes.py` finds its results, `phrases.py` words them, and `sentences.py` adds the points.
+  `entered.py` words the points that are stated or agreed for a period.
 - Arithmetic: `line_workings.py` for a line, `terms.py` for a sum of lines, `means.py` for a mean,
   and `sums.py` for caps, scaling and rounding.
 - Beside the points: `advice_sentence.py`, `notes.py`, `awaited.py` and `mid_year.py`.
