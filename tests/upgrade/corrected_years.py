@@ -118,6 +118,20 @@ def without_target(result):
     return {"covenant": terms}, [["unit", "a"], ["an", result]]
 
 
+def year_with_posts(stated=70, combine="sum", treatment="drop", *, is_member=False):
+    """A content *stated* its points over 70 for each of two posts; the total makes up for a clerk's exemption."""
+    terms = covenant([share("a", 20), share("member", 10, not_applicable="rescale_sheet")])
+    own = [share(post, 70, not_applicable=treatment) for post in ("clerk", "leader")]
+    terms["measures"] |= covenant(own)["measures"]
+    terms["contents"].append({"id": "II", "title": "Kết quả", "points": stated, "combine": combine, "criteria": own})
+    terms["posts"] = {"clerk": ["clerk"], "leader": ["leader"]}
+    units = [{"unit": "an", "title": "An", "post": "clerk"}, {"unit": "binh", "title": "Bình", "post": "leader"}]
+    rows = [["unit", "measure", "value", "note"], ["an", "a", 90, ""], ["an", "clerk", 90, ""]]
+    rows.append(["an", "member", 90, ""] if is_member else ["an", "not_applicable:member", "yes", "Chưa kết nạp"])
+    rows += [["binh", name, 95, ""] for name in ("a", "member", "leader")]
+    return {"covenant": terms, "registrations": {"covenant": "cum", "units": units}}, rows
+
+
 def banded_year(points):
     """The second table is sound; without it, the release could not record the year."""
     criteria = [
@@ -228,6 +242,13 @@ STORED_BY_0_22 = {
     "part-after-a-list": (None, parts_around("Điểm trừ:", ["Nộp chậm", -1, 1], ["Sơ kết", 4, 4])),
     "part-after-added-points": (None, parts_around("Điểm cộng:", ["Sơ kết", 4, 4])),
 }
+STORED_BY_0_23 = {
+    "points-of-one-post": ("standard-of-the-post", year_with_posts()),
+    "posts-without-an-exemption": (None, year_with_posts(is_member=True)),
+    "points-of-all-posts": (None, year_with_posts(140)),
+    "mean-of-posts": (None, year_with_posts(combine="mean")),
+    "other-post-earns-zero": (None, year_with_posts(140, treatment="zero")),
+}
 YEARS = {
     "57331fa9": STORED_BY_0_9,
     "58098b31": STORED_BY_0_10,
@@ -237,6 +258,7 @@ YEARS = {
     "d7b763b3": STORED_BY_0_19,
     "9c4d5c5e": STORED_BY_0_21,
     "268ae67f": STORED_BY_0_22,
+    "94dae621": STORED_BY_0_23,
 }
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {

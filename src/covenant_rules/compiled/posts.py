@@ -1,0 +1,59 @@
+"""The standard points of a covenant with posts, in which nobody has the criteria of all posts.
+
+A content, a heading and the total state the points of the *fullest* post, the one that has the most there. Loading
+works out each content's surplus and its share in the total, in `compiler/covenant/standard_points.py`.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from fractions import Fraction
+from typing import TypeVar
+
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.model.terms import Combine, NotApplicable
+
+Posts = Mapping[str, Sequence[str]]  # the ids of each post's own contents and criteria
+_Part = TypeVar("_Part", Content, Criterion)
+
+
+def parts_of_post(parts: Sequence[_Part], post: str, posts: Posts) -> list[_Part]:
+    """Return the contents or criteria that a *post* keeps: all but those of other posts that say `drop`."""
+    of_others = set[str]().union(*posts.values()) - set(posts[post])
+    dropped = {part.id for part in parts if part.not_applicable is NotApplicable.DROP} & of_others
+    return [part for part in parts if part.id not in dropped]
+
+
+def subtotals(criteria: Iterable[Criterion]) -> defaultdict[str, Fraction]:
+    """Return the standard points that *criteria* have under each heading, by its id."""
+    points = defaultdict[str, Fraction](Fraction)
+    for criterion in criteria:
+        for heading in criterion.headings:
+            points[heading.id] += criterion.points
+    return points
+
+
+def surplus_of(content: Content) -> Fraction:
+    """Return what the criteria of all posts have together beyond those of the fullest post.
+
+    A content of 70, with 70 for a clerk and 70 for a leader, has a surplus of 70. Without posts there is none.
+    """
+    return content._surplus  # noqa: SLF001  (programs reach a content, and must not rely on this)
+
+
+def share_in_total(content: Content) -> Fraction:
+    """Return the share of a content's points that the covenant's fullest post has: 0 if it is another post's."""
+    return content._share  # noqa: SLF001
+
+
+def sum_of_criteria(content: Content) -> Fraction:
+    """Return the standard points of a content's criteria together; where it adds them up, those of the fullest post."""
+    of_all_posts = sum((criterion.points for criterion in content.criteria), Fraction(0))
+    return of_all_posts - surplus_of(content) if content.combine is Combine.SUM else of_all_posts
+
+
+def sum_of_contents(covenant: Covenant) -> Fraction:
+    """Return the standard points of the contents together; with posts, those of the fullest post."""
+    points = (content.points * share_in_total(content) for content in covenant.contents)
+    return sum(points, Fraction(0))
