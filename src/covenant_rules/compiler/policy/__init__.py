@@ -2,7 +2,8 @@
 
 Start at `builder.py`. `ready.py` writes out what sectors supply, `limits.py` turns levels and dates into numbers,
 `structuring.py` reads conditions and quotas, and `names.py` replaces titles by ids. Then come `reference_checks.py`,
-`rule_checks.py`, `quota_checks.py` and `class_checks.py`. `plausibility.py` warns of what is valid but cannot count.
+`rule_checks.py`, `quota_checks.py` and `class_checks.py`. `plausibility.py` warns of what is valid but cannot count,
+and `other_posts.py` of a condition on a part that some people's post lacks.
 
 - The *shape* is the file as it was written, and a *path* is a place in it. `Policy.year` holds the year's facts.
 - A *rule* of this file is a class, award, election, veto or named condition.

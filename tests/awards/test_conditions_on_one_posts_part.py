@@ -1,0 +1,222 @@
+"""A condition on one post's part is warned of where it is asked of other posts (W695), and each help ends that."""
+
+import re
+
+import openpyxl
+import pytest
+import yaml
+from tests.support.deciding import HALVES, award, covenant, policy, share
+
+import covenant_rules as cr
+from covenant_rules import model
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
+from covenant_rules.office.xlsx.covenant import bloc_workbook
+
+# A post, and the per cent reached in everything. Criterion 2.1 is the clerks', and 2.2 the leaders'.
+STAFF = {"an": ("clerk", 95), "binh": ("clerk", 60), "chi": ("leader", 90), "dung": ("leader", 70)}
+LEADERS = ["chi", "dung"]
+LED_WELL = {"percent": {"of": "2.2", "is": ">= 80"}}
+IS_LEADER = {"group": "leaders"}
+ONLY_LEADERS = {"chi"}
+MORE_OF_LEADERS = {"an", "binh", "chi"}
+
+
+def year(*awards, staff=STAFF, treatment="drop", facts=None, **keys):
+    """Return the parts of a year with 30 common points, and 70 for each post."""
+    own = [share("rate", 70, not_applicable=treatment)] * 2
+    definition = covenant([share("care", 30)], own) | {"posts": {"clerk": ["2.1"], "leader": ["2.2"]}}
+    definition["contents"][1]["points"] = 70
+    units = [{"unit": who, "title": who.title(), "post": post} for who, (post, _) in staff.items()]
+    return {
+        "covenant": definition,
+        "registrations": {"covenant": "k", "units": units},
+        "reports": [{"unit": who, "care": rate, "rate": rate} for who, (_, rate) in staff.items()],
+        "awards": policy(*awards, facts={"groups": {"leaders": LEADERS}} | (facts or {}), **keys),
+    }
+
+
+def warnings_of(bloc):
+    return [warning for warning in bloc.warnings if warning.code == "W695"]
+
+
+def load(parts):
+    return cr.load(parts["covenant"], **{name: part for name, part in parts.items() if name != "covenant"})
+
+
+def places(parts):
+    return [warning.span.path for warning in warnings_of(load(parts))]
+
+
+def winners(bloc):
+    return {given.unit for given in cr.conclude(cr.score(bloc)).awards}
+
+
+def test_the_warning_names_the_part_and_one_person_and_changes_no_result():
+    bloc = load(year(award("prize", {"points": ">= 50"}, LED_WELL)))
+
+    (warning,) = warnings_of(bloc)
+    assert warning.span.path == "awards[0].when[1]"
+    assert "An does not have `2.2` “Criterion 2.2”" in warning.message("en")
+    assert winners(bloc) == {"an", "chi"}
+
+
+def test_classes_elections_and_unclassified_are_warned_of_but_no_veto_or_floor():
+    weak = {"title": "Weak", "when": [{"points": {"of": "2.2", "is": "< 10"}}]}
+    top = {"id": "top", "title": "Top", "points": ">= 50", "when": [LED_WELL], "otherwise": "next"}
+    ballot = {
+        "id": "vote", "title": "Vote", "members": 4, "denominator": "members", "passes": "> 50 %",
+        "manner": "open", "written": False, "quorum": {"share": "none"},
+    }  # fmt: skip
+    election = {"id": "chair", "title": "Chair", "ballot": "vote", "seats": 1, "ties": "none", "when": [LED_WELL]}
+    parts = year(
+        classes=[top | {"floors": {"criteria": 50}}, {"id": "rest", "title": "Rest", "points": "< 50"}],
+        unclassified=[{"id": "unrated", **weak}],
+        vetoes=[{"id": "weak", **weak}],
+        vetoed="rest",
+        ballots=[ballot],
+        elections=[election],
+    )
+
+    assert sorted(places(parts)) == ["classes[0].when[0]", "elections[0].when[0]", "unclassified[0].when[0]"]
+
+
+@pytest.mark.parametrize(
+    ("when", "count"),
+    [
+        ([LED_WELL, IS_LEADER], 0),
+        ([LED_WELL, {"not": {"group": "new"}}], 1),  # Binh is still asked
+        ([LED_WELL, {"registered": "prize"}], 0),
+        ([{"any": [LED_WELL, IS_LEADER]}], 1),
+        ([{"not": LED_WELL}], 1),
+        ([{"holds": "led"}], 1),
+        ([{"holds": "led"}, {"holds": "leads"}], 0),
+        ([{"any": [LED_WELL, {"percent": {"of": "2.1", "is": ">= 80"}}]}], 2),
+        ([{"percent": {"of": part, "is": ">= 80"}} for part in ("1", "1.1", "2")], 0),
+    ],
+)
+def test_only_lists_that_decide_for_all_who_lack_the_part_end_the_warning(when, count):
+    named = [{"id": "led", "title": "Led", "when": [LED_WELL]}, {"id": "leads", "title": "Leads", "when": [IS_LEADER]}]
+    facts = {"groups": {"leaders": LEADERS, "new": ["an"]}, "registered": {"prize": LEADERS}}
+
+    assert len(places(year(award("prize", *when), conditions=named, facts=facts))) == count
+
+
+@pytest.mark.parametrize(("listed", "asked"), [("2", "2.1"), ("2.1", "2")])
+def test_a_part_is_lacking_with_its_content_and_a_content_with_all_its_criteria(listed, asked):
+    parts = year(award("prize", {"percent": {"of": asked, "is": ">= 80"}}))
+    parts["covenant"] = covenant([share("care", 30)], [share("rate", 70, not_applicable="drop")])
+    parts["covenant"]["contents"][1]["not_applicable"] = "drop"
+    parts["covenant"]["posts"] = {"clerk": [], "leader": [listed]}
+
+    assert places(parts) == ["awards[0].when[0]"]
+
+
+@pytest.mark.parametrize(("treatment", "expected"), [("zero", ONLY_LEADERS), ("full", MORE_OF_LEADERS)])
+def test_nothing_stands_in_for_a_part_that_gives_other_posts_fixed_points(treatment, expected):
+    bloc = load(year(award("prize", LED_WELL), treatment=treatment))
+
+    assert (warnings_of(bloc), winners(bloc)) == ([], expected)
+
+
+@pytest.mark.parametrize(("post", "count"), [({"h1": "clerk", "h2": "leader"}, 0), ({"h1": "clerk"}, 1)])
+def test_somebody_who_held_the_post_in_any_period_has_the_part(post, count):
+    parts = year(award("prize", LED_WELL), staff=STAFF | {"an": (post, 95), "binh": ("leader", 60)})
+    parts["covenant"]["periods"] = HALVES
+
+    assert len(places(parts | {"reports": None})) == count
+
+
+@pytest.mark.parametrize(("source_winners", "count"), [(LEADERS, 0), (["an", *LEADERS], 1)])
+def test_a_linked_group_counts_by_its_members(source_winners, count):
+    source = load(year(award("board", IS_LEADER), facts={"groups": {"leaders": source_winners}}))
+    links = {"sources": {"last": {}}, "groups": {"leaders": {"from": "last", "take": "award", "of": "board"}}}
+    parts = year(award("prize", IS_LEADER, LED_WELL), facts={"groups": {"leaders": []}})
+
+    assert len(places(parts | {"links": links, "sources": {"last": source}})) == count
+
+
+@pytest.mark.parametrize(
+    ("condition", "count", "expected"),
+    [
+        ({"unit": LED_WELL}, 1, {"em", "giang"}),
+        ({"unit": {"all": [IS_LEADER, LED_WELL]}}, 0, {"giang"}),
+        ({"all": [{"group": "aides"}, {"unit": LED_WELL}]}, 0, {"giang"}),
+        ({"any": [{"not": IS_LEADER}, {"unit": LED_WELL}]}, 0, {"em", "giang"}),  # no person is in that group
+        ({"any": [{"group": "aides"}, {"unit": LED_WELL}]}, 1, {"em", "giang"}),
+    ],
+)
+def test_an_award_to_people_tests_their_own_groups_and_the_post_of_their_unit(condition, count, expected):
+    people = [
+        {"person": "em", "title": "Em", "unit": "an", "leader": False},
+        {"person": "giang", "title": "Giang", "unit": "chi", "leader": False},
+    ]
+    groups = {"leaders": LEADERS, "aides": ["giang"]}
+    facts = {"people": people, "proposed": {"prize": ["em", "giang"]}, "groups": groups}
+    bloc = load(year(award("prize", condition) | {"to": "people"}, facts=facts))
+
+    assert (len(warnings_of(bloc)), winners(bloc)) == (count, expected)
+
+
+def filled_in(template, group, condition):
+    return re.sub("CONDITION|ĐIỀU KIỆN", condition, re.sub("GROUP|NHÓM", group, template))
+
+
+def outcomes(blocs):
+    return [(warnings_of(bloc), winners(bloc)) for bloc in blocs]
+
+
+BOTH_MEANINGS = [([], ONLY_LEADERS), ([], MORE_OF_LEADERS)]
+
+
+@pytest.mark.parametrize("language", ["vi", "en"])
+def test_the_help_for_files_serves_both_meanings(language, tmp_path):
+    def loaded(condition):
+        parts = year(award("prize", condition))
+        reports = parts.pop("reports")
+        for name, part in parts.items():
+            (tmp_path / f"{name}.yaml").write_text(to_yaml_text(part), encoding="utf-8")
+        return cr.load(tmp_path, reports=reports)
+
+    (warning,) = warnings_of(loaded(LED_WELL))
+    _key, *templates = re.findall("`(.+?)`", warning.help(language))
+    conditions = [yaml.safe_load(filled_in(template, "leaders", str(LED_WELL))) for template in templates]
+
+    assert outcomes(map(loaded, conditions)) == BOTH_MEANINGS
+
+
+@pytest.mark.parametrize("language", ["vi", "en"])
+def test_the_help_for_programs_serves_both_meanings(language):
+    def loaded(condition):
+        prize = model.AwardRule("prize", "Prize", [condition], None)
+        awards = model.Awards("k", compare="exact", awards=[prize], facts=model.Facts(groups={"leaders": LEADERS}))
+        return load(year() | {"awards": awards})
+
+    names = {"model": model, "asked": model.Measured("percent", ">= 80", "2.2")}
+    (warning,) = warnings_of(loaded(names["asked"]))
+    _facts, own, *templates = re.findall("`(.+?)`", filled_in(warning.help(language), '"leaders"', "asked"))
+    exec(own, names)  # noqa: S102
+    conditions = [eval(template, names) for template in templates]  # noqa: S307
+
+    assert outcomes(map(loaded, conditions)) == BOTH_MEANINGS
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["vi", "en"])
+def test_the_help_for_workbooks_serves_both_meanings(language, tmp_path):
+    parts = year(award("prize", LED_WELL))
+    reports = parts.pop("reports")
+    path = tmp_path / "covenant.xlsx"
+    texts = {f"{name}.yaml": part for name, part in parts.items()}
+    path.write_bytes(bloc_workbook(texts, cr.Registry.discover(), language))
+    (warning,) = warnings_of(cr.load(tmp_path, reports=reports))
+    book = openpyxl.load_workbook(path)
+    cell = book[warning.span.sheet.name].cell(warning.span.line, warning.span.column)
+    condition = cell.value
+
+    def loaded(template):
+        cell.value = filled_in(template, "leaders", condition)
+        book.save(path)
+        return cr.load(tmp_path, reports=reports)
+
+    _title, *templates = re.findall("“(.+?)”", warning.help(language))
+    assert outcomes(map(loaded, templates)) == BOTH_MEANINGS
