@@ -181,3 +181,20 @@ def test_a_list_of_registrations_may_lack_a_target(criterion, registration):
 def test_awards_that_are_not_loaded_point_to_load():
     with pytest.raises(TypeError, match="awards=…"):
         cr.conclude(cr.score(bloc_of("2026")), cr.Awards("covenant", "rounded"))
+
+
+def named_after_its_criterion(name):
+    indicator = m.Indicator(name, "higher")
+    return cr.Criterion(name, "Output", 40, indicator=indicator, with_={"target": 200, "below": "proportion"})
+
+
+@pytest.mark.parametrize("name", ["output", "1.1", "II.3.a"])
+def test_the_id_of_a_criterion_may_name_its_indicators_figure(name):
+    covenant = cr.covenant_of("Sheet", [named_after_its_criterion(name)])
+
+    assert cr.evaluate(covenant, {name: 150}).points == 40 * 150 / 200
+
+
+def test_a_misspelt_measure_of_a_sector_is_refused_although_a_criterion_has_its_name():
+    with pytest.raises(cr.CovenantError, match="E230"):
+        cr.load(cr.covenant_of("Sheet", [named_after_its_criterion("police.ofences")]))
