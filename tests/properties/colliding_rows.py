@@ -11,6 +11,7 @@ import covenant_rules as cr
 
 FIGURES = {"rate": (100, 100, 90, 60), "late": (0, 1, 2, 4), "ideas": (0, 0, 1, 3)}
 LIMITS = [{}, {}, {}, {"floor": 0}, {"penalty": 3}, {"bonus": 2}]
+PENALTY_CAPS = [{"penalty": 1}, {"penalty": 3}, {"net": {"low": -1}}, {"net": {"low": -2}}]
 EXEMPTIONS = ("full", "zero", "drop", "rescale")
 KINDS = ("agreed", "agreed", "agreed", "points", "points", "waiver", "not_applicable", "leave")
 CUTS_AND_RAISES = (0, 0, -1, -3, 1)
@@ -151,3 +152,15 @@ def with_blanks(year, unit, dice):
 
 def _is_among(row, unit, figures, period):
     return row["unit"] == unit and name_of(row) in figures and period in ("", period_of(row))
+
+
+def with_penalty_cap(year, dice):
+    """Return a plain year whose only cap is a low one on penalties, for the covenant or for each content."""
+    cap = dice.choice(PENALTY_CAPS)
+    covenant_limits, content_limits = dice.choice([(cap, {}), ({}, cap)])
+    contents = [
+        content | {"limits": content_limits, "criteria": [each | {"limits": {}} for each in content["criteria"]]}
+        for content in year.covenant["contents"]
+    ]
+    covenant = year.covenant | {"limits": covenant_limits, "contents": contents}
+    return Year(covenant, {}, year.rows, partial(cr.with_frame, cr.load(json.dumps(covenant).encode())))

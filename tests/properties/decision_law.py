@@ -6,7 +6,7 @@ removed, or is absorbed, or is named in a warning. The rows that might count in 
 
 from tests.properties.act_laws import Verdict
 from tests.properties.colliding_rows import kind_of, lines_in, name_of, period_of, place_of
-from tests.properties.written_years import parts_of
+from tests.properties.written_years import Year, parts_of
 
 import covenant_rules as cr
 
@@ -23,6 +23,31 @@ def judge_decisions(year, unit):
         if kind_of(row) in DECISIONS:
             rivals = [other for other in entered if other is not row and _is_rival(year, other, row)]
             yield Verdict(*_judge(year, row, rivals), f"{unit}, {row['measure']} among {listed}")
+
+
+def judge_late_waiver(year, part, criterion):
+    """Judge a waiver in *criterion* that comes after a meeting confirmed what *part* earns, in place of a blank rate.
+
+    The year has all its figures, so it shows the total that the unit is due.
+    """
+    (unit,) = (result.unit for result in year.standings)
+    rate, penalty, _bonus = (line["id"] for line in criterion["lines"])
+    entry = {"unit": unit, "stage": year.standings.stage, "note": "The meeting"}
+    waiver = entry | {"measure": f"waiver:{penalty}", "value": "The council"}
+    due = _cards(year, [*year.rows, waiver], unit)[""].total
+    agreed = [
+        entry
+        | {"measure": f"agreed:{part['id']}@{period}".removesuffix("@"), "value": card.score(part["id"]).points.exact}
+        for period, card in ((period, standings[unit].card) for period, standings in year.by_period.items())
+    ]
+    figures = [row for row in year.rows if name_of(row) != rate]
+    entered = Year(year.covenant, year.signed, [*figures, *agreed, waiver], year.read)
+    counted = entered.standings[unit].card.total
+    example = f"{counted} for {due}, with {waiver['measure']} under agreed:{part['id']}"
+    if counted == due:
+        return Verdict("held", "gives the total that is due", example)
+    is_named = any(warning.code == "W645" for warning in entered.bloc.warnings)
+    return Verdict("warned of" if is_named else "broken", "a waiver under confirmed points", example)
 
 
 def _is_rival(year, row, decision):
