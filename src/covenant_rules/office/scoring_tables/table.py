@@ -49,6 +49,7 @@ class ScoringTable:
         unit_names: the header cells that name units, although their words suggest something else.
         stages: the header cells that name stages, although units have such names.
         is_continuation: whether it has no header, and goes on with the table before it.
+        is_personal: whether it is filled in for one person, whose name stands above it.
     """
 
     grid: Grid
@@ -60,6 +61,7 @@ class ScoringTable:
     unit_names: frozenset[str] = frozenset()
     stages: HeaderCells = frozenset()
     is_continuation: bool = False
+    is_personal: bool = False
 
     @property
     def position(self) -> int:
