@@ -194,8 +194,8 @@ def test_the_help_for_programs_serves_both_meanings(language):
     names = {"model": model, "asked": model.Measured("percent", ">= 80", "2.2")}
     (warning,) = warnings_of(loaded(names["asked"]))
     _facts, own, *templates = re.findall("`(.+?)`", filled_in(warning.help(language), '"leaders"', "asked"))
-    exec(own, names)  # noqa: S102
-    conditions = [eval(template, names) for template in templates]  # noqa: S307
+    exec(own, names)
+    conditions = [eval(template, names) for template in templates]
 
     assert outcomes(map(loaded, conditions)) == BOTH_MEANINGS
 
