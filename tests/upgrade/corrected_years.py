@@ -110,6 +110,14 @@ def parts_around(heading, *below):
     return {"covenant": covenant(criteria)}, rows
 
 
+def form_with(caption, *names):
+    """A filled table without registrations, in which the columns of *names* follow that of self-scores."""
+    criteria = [share("a", 60, title="Quốc phòng"), share("b", 40, title="An ninh")]
+    rows = [[caption], ["TT", "Nội dung", "Điểm chuẩn", "Tự chấm", *names]]
+    rows += [[1, "Quốc phòng", 60, 54, 50, 48], [2, "An ninh", 40, 36, 35, 30], ["", "Tổng cộng", 100, 90, 85, 78]]
+    return {"covenant": covenant(criteria)}, rows
+
+
 def without_target(result):
     """A unit reports a result that must stay under a ceiling, which it has not registered."""
     criterion = share("a", 10, rule="core.reduction") | {"with": {"target": "registered"}, "from": {"actual": "a"}}
@@ -248,6 +256,8 @@ STORED_BY_0_23 = {
     "points-of-all-posts": (None, year_with_posts(140)),
     "mean-of-posts": (None, year_with_posts(combine="mean")),
     "other-post-earns-zero": (None, year_with_posts(140, treatment="zero")),
+    "appraisers-of-a-person": ("appraisers-are-no-units", form_with("Họ và tên: Lê An", "Trưởng phòng", "Giám đốc")),
+    "communes-of-a-cluster": (None, form_with("Đơn vị: Cụm 1", "Xã An Bình", "Xã Tân Hòa")),
 }
 YEARS = {
     "57331fa9": STORED_BY_0_9,
