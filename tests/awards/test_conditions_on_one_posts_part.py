@@ -118,7 +118,7 @@ def test_nothing_stands_in_for_a_part_that_gives_other_posts_fixed_points(treatm
     assert (warnings_of(bloc), winners(bloc)) == ([], expected)
 
 
-@pytest.mark.parametrize(("post", "count"), [({"h1": "clerk", "h2": "leader"}, 0), ({"h1": "clerk"}, 1)])
+@pytest.mark.parametrize(("post", "count"), [({"h1": "leader", "h2": "clerk"}, 0), ({"h1": "clerk"}, 1)])
 def test_somebody_who_held_the_post_in_any_period_has_the_part(post, count):
     parts = year(award("prize", LED_WELL), staff=STAFF | {"an": (post, 95), "binh": ("leader", 60)})
     parts["covenant"]["periods"] = HALVES
@@ -140,6 +140,7 @@ def test_a_linked_group_counts_by_its_members(source_winners, count):
     [
         ({"unit": LED_WELL}, 1, {"em", "giang"}),
         ({"unit": {"all": [IS_LEADER, LED_WELL]}}, 0, {"giang"}),
+        ({"unit": {"all": [{"group": "clerks"}, LED_WELL]}}, 1, {"em"}),
         ({"all": [{"group": "aides"}, {"unit": LED_WELL}]}, 0, {"giang"}),
         ({"any": [{"not": IS_LEADER}, {"unit": LED_WELL}]}, 0, {"em", "giang"}),  # no person is in that group
         ({"any": [{"group": "aides"}, {"unit": LED_WELL}]}, 1, {"em", "giang"}),
@@ -150,7 +151,7 @@ def test_an_award_to_people_tests_their_own_groups_and_the_post_of_their_unit(co
         {"person": "em", "title": "Em", "unit": "an", "leader": False},
         {"person": "giang", "title": "Giang", "unit": "chi", "leader": False},
     ]
-    groups = {"leaders": LEADERS, "aides": ["giang"]}
+    groups = {"leaders": LEADERS, "clerks": ["an", "binh"], "aides": ["giang"]}
     facts = {"people": people, "proposed": {"prize": ["em", "giang"]}, "groups": groups}
     bloc = load(year(award("prize", condition) | {"to": "people"}, facts=facts))
 
