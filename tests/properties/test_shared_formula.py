@@ -31,7 +31,7 @@ def own_formulas():
     """Let each unit keep its own formula, as in a replay, and compare the whole year for each subtotal."""
     with (
         patch("covenant_rules.scoring.shared_formula.is_replay", lambda: True),
-        patch("covenant_rules.scoring.covered_decisions._is_sum", lambda *_: False),
+        patch("covenant_rules.scoring.covered_decisions.is_plain_sum", lambda *_: False),
     ):
         yield
 

@@ -4,7 +4,8 @@ The formula becomes a *program* of operations on whole numbers, which numpy runs
 
 1. `plan.py`, where to start, makes the program. `inputs.py` holds the values of its symbols.
 2. `program.py` runs it. `wide_rows.py` computes the rows that outgrow 64 bits, and `estimates.py` spares most of that
-   work with floats. `trials.py` narrows a range by trying each value of a missing figure.
+   work with floats. `trials.py` narrows a range by trying each value of a missing figure, and `covered_gaps.py`
+   spares that for a figure under entered points.
 3. `results.py` writes the numbers as decimals or text.
 
 `integers.py` keeps whole numbers in polars from overflowing, and `arrays.py` names the types of numpy's arrays.

@@ -11,7 +11,7 @@ from typing import Any, cast
 import numpy as np
 import polars as pl
 
-from covenant_rules.columns.exact.arrays import Ints
+from covenant_rules.columns.exact.arrays import Ints, Mask
 from covenant_rules.columns.exact.results import MAX_INT64, only
 from covenant_rules.columns.not_plain import NotPlainError
 
@@ -39,6 +39,14 @@ def integer_column(numbers: Sequence[int | None]) -> pl.Series:
 def hex_column(numbers: Sequence[int | None]) -> pl.Series:
     """Return integers of any size as text. Rows that repeat one, as those of a bloc do, share its memory."""
     return pl.Series([None if n is None else hex(n) for n in numbers], dtype=pl.String)
+
+
+def integer_series(numbers: Ints) -> pl.Series:
+    """Return an array of integers as a column: of 64 bits, or else a `hex_column`."""
+    try:
+        return pl.Series(numbers.astype(np.int64, copy=False))
+    except OverflowError:
+        return hex_column(numbers.tolist())
 
 
 def is_hex(column: pl.Series) -> bool:
@@ -106,6 +114,22 @@ def filled_at(column: pl.Series, is_gap: pl.Series, numbers: pl.Series) -> pl.Se
     # Polars 1 cannot scatter numbers of 128 bits, so the n-th gap fetches the n-th number.
     positions = only(is_gap.cum_sum().cast(pl.Int64) - 1, is_gap)
     return column.fill_null(numbers.gather(positions))
+
+
+def distinct_rows(columns: Sequence[pl.Series | Mask], row_count: int) -> tuple[Ints, Ints]:
+    """Return where each distinct row of some *columns* first stands, and for every row the index of its own.
+
+    >>> distinct_rows([pl.Series([7, None, 7, None])], 4)
+    (array([0, 1]), array([0, 1, 0, 1]))
+    """
+    places = np.arange(row_count)
+    firsts = np.zeros(row_count, np.int64)
+    if columns:
+        keys = {str(number): column for number, column in enumerate(columns)}
+        table = pl.DataFrame({**keys, "place": places})
+        firsts = table.select(pl.col("place").first().over(list(keys))).to_series().to_numpy()
+    is_first = firsts == places
+    return np.flatnonzero(is_first), (np.cumsum(is_first) - 1)[firsts]
 
 
 def _ends(column: pl.Series) -> tuple[int, int]:

@@ -159,6 +159,8 @@ class ColumnProgram:
             column = columns[name]
             if self._sizes[number] < WIDE:
                 column = column.astype(_kind(self._sizes[number]), copy=False)
+            elif column.dtype != object:
+                column = column.astype(np.int64, copy=False)
             values[number] = partly_wide(column) if column.dtype == object else column
         for job in self._jobs:
             if job.operation.in_floats:
