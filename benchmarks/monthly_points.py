@@ -141,11 +141,12 @@ def _plain_ranges(people: list[Person]) -> Ranges:
     return ranges
 
 
-def _covenant() -> dict:
+def monthly_covenant() -> dict:
+    """Return the covenant, as a dict."""
     measures = {}
     criteria = {}
     for name in CRITERIA:
-        rate, late = _figures_of(name)
+        rate, late = figures_of(name)
         measures[rate] = {"title": f"Tỷ lệ {name}", "unit": "percent", "low": 0, "high": 100}
         lines = [{"award": "core.percentage", "from": {"value": rate}}]
         if name in FINED:
@@ -173,7 +174,8 @@ def _covenant() -> dict:
     }
 
 
-def _figures_of(criterion: str) -> tuple[str, str]:
+def figures_of(criterion: str) -> tuple[str, str]:
+    """Return the ids of the rate and of the count of late reports."""
     ending = criterion.replace(".", "_")
     return f"rate_{ending}", f"late_{ending}"
 
@@ -191,7 +193,7 @@ def _row(person: Person, way: str) -> dict:
     if person.exempt:
         row[f"not_applicable:{person.exempt}"] = "yes"
     for (criterion, month), mark in person.marks.items():
-        rate, late = _figures_of(criterion)
+        rate, late = figures_of(criterion)
         if (criterion, month) == person.agreed:
             row[f"agreed:{criterion}@t{month}"] = mark
         elif way == "points":
@@ -205,7 +207,9 @@ def _row(person: Person, way: str) -> dict:
 
 def _ranges(rows: list[dict]) -> Ranges:
     """Do the work that is timed."""
-    totals = {own.unit: own.card.unrounded for own in cr.score(cr.load(_covenant(), reports=rows))}
+    totals = {
+        own.unit: own.card.unrounded for own in cr.score(cr.load(monthly_covenant(), reports=rows))
+    }
     return {name: [str(total.low), str(total.high)] for name, total in totals.items()}
 
 

@@ -14,6 +14,8 @@ from pathlib import Path
 import polars as pl
 import pyarrow as pa
 import pytest
+from benchmarks.monthly_frame import draw_marks, wide_frame
+from benchmarks.monthly_points import monthly_covenant
 from benchmarks.sizes import write_officials
 from pyarrow import csv, parquet
 from tests.columns.frames import frame_of
@@ -155,6 +157,14 @@ def test_spark_gives_what_one_machine_gives(session, tmp_path, ranking, source, 
         spark.score(session.createDataFrame(table), covenant, decimals=decimals),
         cr.score(covenant, table, decimals=decimals),
     )
+
+
+def test_monthly_points_with_blanks_and_leave_give_what_one_machine_gives(session):
+    marks = draw_marks(seed=1, count=200)
+    table = wide_frame(marks, in_figures=False).to_arrow(compat_level=pl.CompatLevel.oldest())
+    covenant = cr.load(monthly_covenant()).covenant
+
+    same(spark.score(session.createDataFrame(table), covenant, decimals=2), cr.score(covenant, table, decimals=2))
 
 
 def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
