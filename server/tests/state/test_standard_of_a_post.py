@@ -1,9 +1,9 @@
 """The server scores a person by the standard points of their own post, as the library does."""
 
-import pytest
-
 import covenant_rules as cr
+import pytest
 from covenant_rules import model as m
+
 from covenant_rules_server.services import years
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.services.editions import Draft
