@@ -76,6 +76,6 @@ def test_a_criterion_adds_nothing_while_its_content_has_points():
 
     assert "Month 3: 40 points agreed by a meeting (Council)." in sentences(ledger, "1")
     assert sentences(ledger)[-2:] == [
-        "Month 3: 34 points, within the points of the whole content.",
+        "Month 3: 34 points, replaced by the points of the whole content.",
         "Mean of the periods' points: (35 + 1 + 0) / 3 = 12.",
     ]
