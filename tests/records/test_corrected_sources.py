@@ -7,6 +7,7 @@ from tests.upgrade.combined_keys import mean_of_rates
 from tests.upgrade.linked_years import SOURCE, drawing_on
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules.cli import run
 from covenant_rules.records import replay
 from covenant_rules.text.semantics import undoing
@@ -48,6 +49,27 @@ def test_a_folder_a_bloc_and_standings_name_the_correction(cluster, is_indirect)
         assert verification.standings["an"].total == AS_DECIDED
         assert verification.corrections == (CORRECTION,)
         assert [warning.code for warning in verification.warnings] == ["W730"]
+
+
+def test_a_record_whose_own_results_stay_names_the_correction_of_what_a_link_read():
+    own = [m.Criterion(post, post, 70, graded=1, not_applicable="drop") for post in ("clerk", "leader")]
+    posts = {"clerk": ["clerk"], "leader": ["leader"]}
+    staff = cr.covenant_of("Staff", [m.Content("1", "Results", 70, own)], posts=posts)
+    copy = m.Criterion("x", "Copy", 200, rule="core.achievement", with_={"target": 200}, from_={"actual": "taken"})
+    above = cr.covenant_of("Above", [copy], measures={"taken": m.Measure("Taken", "points", low=0, high=200)})
+    link = m.Link(from_=SOURCE, take="points", of="1", rounding="half_up")
+    links = m.Links(sources={SOURCE: m.Source()}, units=SOURCE, figures={"taken": link})
+    with pytest.MonkeyPatch.context() as patch, undoing(["standard-of-the-post"]):
+        patch.setattr(replay, "SEMANTICS", 22)
+        clerk = m.Registration("an", "An", post="clerk")
+        source = cr.record(cr.load(staff, registrations=[clerk], reports=[{"unit": "an", "clerk": 63}]))
+        record = cr.record(cr.load(above, links=links, sources={SOURCE: source}))
+
+    verification = cr.verify(record, sources={SOURCE: source})
+
+    assert cr.verify(source).corrections == ()
+    assert verification.standings["an"].total == 63 * 70 / 35  # the standard was halved
+    assert verification.corrections == ("standard-of-the-post",)
 
 
 def test_a_source_that_a_program_changed_still_fails(cluster):

@@ -13,7 +13,12 @@ from itertools import zip_longest
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
+from covenant_rules.compat.corrections import (
+    Correction,
+    all_corrections,
+    corrections_since,
+    decisive_corrections,
+)
 from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.files.loader import GivenSource
 from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
@@ -31,7 +36,7 @@ from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import Text
-from covenant_rules.text.semantics import SEMANTICS, undoing
+from covenant_rules.text.semantics import SEMANTICS, undoing, undone
 
 DOES_NOT_LOAD = "E713"
 OTHER_RULES = "E714"
@@ -178,7 +183,7 @@ class _Replay:
         """Try today's scoring, then that of the record's release. If none matches, report the closest attempt."""
         today = self._attempt(undone=[])
         if today.matches:
-            return self._with_same_results(today)
+            return self._with_same_results(self._in_running_replay() or today)
         attempts = [today]
         for earlier, corrections in self._earlier_attempts():
             if earlier.matches:
@@ -186,6 +191,18 @@ class _Replay:
             attempts.append(earlier)
         closest = min(attempts, key=self._distance)
         return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
+
+    def _in_running_replay(self) -> _Attempt | None:
+        """Return the attempt without the corrections that are undone now, if there are any and it matches.
+
+        That happens where this record is the source of an older linked one. A correction may leave its own results
+        alone and still change what a link reads, such as a total's per cent of the standard.
+        """
+        corrections = [correction for correction in all_corrections() if undone(correction.name)]
+        if not corrections:
+            return None
+        attempt = self._attempt(corrections)
+        return attempt if attempt.matches else None
 
     def with_results_today(
         self, reproduction: Reproduction, misread: Iterable[Diagnostic]
