@@ -116,6 +116,12 @@ def test_a_refused_cell_names_an_untidy_unit_as_it_came():
     assert [(cell.unit, cell.column) for cell in cr.score(marks(), given).bad] == [("An  Bình ", "points:a")]
 
 
+def test_agreed_points_without_a_note_in_a_long_table_are_asked_for_their_reason():
+    rows = [{"unit": "an", "measure": measure, "value": 8} for measure in ("agreed:a", "points:b", "c", "d")]
+
+    assert [cell.found.code for cell in cr.score(marks(), pl.DataFrame(rows)).bad] == ["E519"]
+
+
 @pytest.mark.parametrize("decimals", [1, 3])
 def test_a_typed_target_is_read_with_the_decimal_mark_of_the_table(decimals):
     revenue = m.Criterion(
