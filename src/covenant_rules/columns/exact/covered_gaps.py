@@ -7,7 +7,6 @@ second could send a row the slow way for nothing.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from math import ceil
 
 import polars as pl
 from attrs import evolve
@@ -48,7 +47,7 @@ def with_covered_gaps_filled(inputs: Inputs, switches: Mapping[Symbol, frozenset
     for symbol, names in switches.items():
         varying = names - inputs.constants.keys()
         if varying and symbol.name not in inputs.constants:
-            value = ceil((symbol.quantity.low or 0) * inputs.scales[symbol.name])
+            value = inputs.lowest(symbol)
             is_covered = pl.any_horizontal(varying)
             columns.append(pl.col(symbol.name).fill_null(pl.when(is_covered).then(value)))
     return evolve(inputs, table=inputs.table.with_columns_seq(columns))
