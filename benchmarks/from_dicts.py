@@ -10,7 +10,7 @@ from pathlib import Path
 from random import Random
 
 import covenant_rules as cr
-from benchmarks.timing import Comparison, middle, rounds_for, scaled, time_once, verdict
+from benchmarks.timing import Comparison, middles, rounds_for, scaled, time_once, verdict
 
 UNITS = 10_000
 CRITERIA_OF_A_KIND = 15
@@ -24,8 +24,7 @@ def from_dicts(_: Path, scale: float) -> Iterator[Comparison]:
     if not find_spec("zen"):
         return
     count = scaled(UNITS, scale)
-    rounds = [list(_one_round(seed, count)) for seed in range(rounds_for(scale))]
-    yield from map(middle, zip(*rounds, strict=True))
+    yield from middles(_one_round(seed, count) for seed in range(rounds_for(scale)))
 
 
 def _one_round(seed: int, count: int) -> Iterator[Comparison]:

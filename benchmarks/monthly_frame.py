@@ -33,7 +33,7 @@ from benchmarks.monthly_points import (
 )
 from benchmarks.timing import (
     Comparison,
-    middle,
+    middles,
     rounds_for,
     scaled,
     time_once,
@@ -66,8 +66,7 @@ def monthly_frame(folder: Path, scale: float) -> Iterator[Comparison]:
     """Each size in points, against each peer."""
     for size in SIZES:
         count = scaled(size, scale)
-        rounds = [list(_one_round(folder, seed, count)) for seed in range(rounds_for(scale))]
-        yield from map(middle, zip(*rounds, strict=True))
+        yield from middles(_one_round(folder, seed, count) for seed in range(rounds_for(scale)))
 
 
 def _one_round(folder: Path, seed: int, count: int) -> Iterator[Comparison]:

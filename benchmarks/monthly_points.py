@@ -21,7 +21,7 @@ from attrs import frozen
 import covenant_rules as cr
 from benchmarks.timing import (
     Comparison,
-    middle,
+    middles,
     rounds_for,
     scaled,
     time_once,
@@ -71,8 +71,7 @@ def monthly_points(folder: Path, scale: float) -> Iterator[Comparison]:
     """Each size in points and in figures."""
     for size in SIZES:
         count = scaled(size, scale)
-        rounds = [list(_one_round(folder, seed, count)) for seed in range(rounds_for(scale))]
-        yield from map(middle, zip(*rounds, strict=True))
+        yield from middles(_one_round(folder, seed, count) for seed in range(rounds_for(scale)))
 
 
 def _one_round(folder: Path, seed: int, count: int) -> Iterator[Comparison]:
