@@ -1,6 +1,7 @@
 """An account tells points that are entered for single periods as it tells figures: period by period."""
 
 import pytest
+from tests.support import small_covenants
 
 import covenant_rules as cr
 from covenant_rules.output.wording.printed_account import printed_rows
@@ -11,17 +12,12 @@ POINTS = {"points:1.1@t1": 37, "agreed:1.1@t2": 1, "points:1.1@t3": 34}
 
 
 def ledger_of(cells, stage="final", **terms):
-    covenant = {
-        "covenant": "staff",
-        "edition": "2026",
-        "title": "Staff",
-        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-        "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
-        "when_missing": "pending",
-        "measures": {"late": {"title": "Late", "unit": "count", "low": 0, "high": 10}},
-        "periods": [{"id": f"t{month}", "title": f"Month {month}", "weight": 1} for month in (1, 2, 3)],
-        "contents": [{"id": "1", "title": "Part", "points": 40, "criteria": [CRITERION | terms]}],
-    }
+    covenant = small_covenants.covenant(
+        [CRITERION | terms],
+        {"late": {"title": "Late", "unit": "count", "low": 0, "high": 10}},
+        source=None,
+        periods=[{"id": f"t{month}", "title": f"Month {month}", "weight": 1} for month in (1, 2, 3)],
+    )
     rows = [
         {"unit": "lan", "stage": stage, "measure": key, "value": value, "note": "Council" if "agreed" in key else ""}
         for key, value in cells.items()

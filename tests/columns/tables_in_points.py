@@ -13,6 +13,7 @@ from tests.columns.frames import frame_of
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.text.language import exact_text
 
 COPIES = 5
@@ -29,7 +30,8 @@ def table_in_points(seed):
     filled = dice.choice([0.5, 0.9, 0.97])
     reported = dice.choice([0, 0.5, 0.9, 1])
     originals = frame_of(bloc).to_pylist()
-    units, rows = [], []
+    units = []
+    rows = []
     for copy, (signed, original) in product(range(COPIES), zip(year.registrations["units"], originals, strict=True)):
         name = signed["unit"] + (f"-{copy}" if copy else "")
         units.append(signed | {"unit": name, "title": name})
@@ -64,7 +66,9 @@ def _earned_points(bloc):
     for period in (None, *(period.id for period in bloc.covenant.periods)):
         for result, node in product(cr.score(bloc, period=period), bloc.covenant.nodes.values()):
             low = result.card.score(node.id).points.low
-            earned[result.unit, f"{node.id}@{period}" if period else node.id] = node.points if low is None else low
+            if low is None:
+                low = node.points
+            earned[result.unit, id_at_period(node.id, period)] = low
     return earned
 
 

@@ -8,6 +8,7 @@ from itertools import product
 from random import Random
 
 from attrs import evolve
+from tests.support import small_covenants
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
@@ -83,7 +84,8 @@ def year_with_shared_figures(seed):
     In each month, every criterion has points, figures or neither, whatever the other one has.
     """
     dice = Random(seed)
-    units, months = "abc", ["t1", "t2", "t3"]
+    units = ["a", "b", "c"]
+    months = ["t1", "t2", "t3"]
     percent = {"title": "Rate", "unit": "percent", "low": 0, "high": 100}
     measures = {"rate": percent} | {f"by_{unit}": percent | {"title": unit, "juror": unit} for unit in units}
     sources = ["rate", {"bloc": "mean", "of": "rate"}, {"mean": [f"by_{unit}" for unit in units]}]
@@ -100,17 +102,13 @@ def year_with_shared_figures(seed):
         }
         for content in "12"
     ]
-    covenant = {
-        "covenant": "staff",
-        "edition": "2026",
-        "title": "Staff",
-        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-        "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
-        "when_missing": dice.choice(["pending", "zero"]),
-        "measures": measures,
-        "periods": [{"id": month, "title": month, "weight": dice.randint(1, 2)} for month in months],
-        "contents": contents,
-    }
+    covenant = small_covenants.covenant(
+        [],
+        measures,
+        when_missing=dice.choice(["pending", "zero"]),
+        periods=[{"id": month, "title": month, "weight": dice.randint(1, 2)} for month in months],
+        contents=contents,
+    )
     rows = []
     for unit, month in product(units, months):
         cells = {name: dice.randint(50, 100) for name in measures if dice.random() < 0.9}

@@ -8,6 +8,7 @@ import polars as pl
 import pytest
 from tests.columns.dirty_tables import ONLY_COLUMNS
 from tests.properties.effort import never_few
+from tests.support import small_covenants
 from tests.support.shortcuts import replaced
 
 import covenant_rules as cr
@@ -17,26 +18,16 @@ CRITERIA = [*CONTENTS["1"], *CONTENTS["2"]]
 MONTHS = ("t1", "t2")
 LATE = {"id": "late", "penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "late"}}
 RULES = {node: {"graded": 1} for node in CRITERIA} | {"1.1": {"lines": [{"award": "core.full"}, LATE]}}
-COVENANT = {
-    "covenant": "staff",
-    "edition": "2026",
-    "title": "Staff",
-    "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-    "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
-    "when_missing": "pending",
-    "corrects": {"final": "self"},
-    "measures": {"late": {"title": "Late", "unit": "count", "low": 0, "high": 10, "merge": "sum"}},
-    "periods": [{"id": month, "title": month, "weight": 1} for month in MONTHS],
-    "contents": [
-        {
-            "id": content,
-            "title": "Part",
-            "points": 20,
-            "criteria": [{"id": node, "title": "Row", "points": 10} | RULES[node] for node in criteria],
-        }
+COVENANT = small_covenants.covenant(
+    [],
+    {"late": {"title": "Late", "unit": "count", "low": 0, "high": 10, "merge": "sum"}},
+    corrects={"final": "self"},
+    periods=[{"id": month, "title": month, "weight": 1} for month in MONTHS],
+    contents=[
+        small_covenants.content(content, [{"points": 10} | RULES[node] for node in criteria])
         for content, criteria in CONTENTS.items()
     ],
-}
+)
 MONTHLY = [f"points:{node}@{month}" for node, month in product(CRITERIA, MONTHS)]
 
 
@@ -105,7 +96,7 @@ def test_one_corrected_cell_names_only_the_kept_decisions():
 
 
 def test_a_corrected_figure_of_a_predecessor_concerns_the_points_of_the_merged_unit():
-    units = {"covenant": "staff", "units": [{"unit": "new", "title": "New", "merged_from": ["x", "y"]}]}
+    units = {"covenant": COVENANT["covenant"], "units": [{"unit": "new", "title": "New", "merged_from": ["x", "y"]}]}
     rows = rows_of("new", "self", ["points:1.1@t1", "points:1.1@t2"]) + rows_of("new", "final", ["points:2.1@t2"])
     rows += rows_of("x", "self", ["late@t1"]) + rows_of("x", "final", ["late@t1"])
 
