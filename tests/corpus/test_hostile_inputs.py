@@ -1,8 +1,10 @@
 """Hostile input: what campaigns found stays mended, and a short campaign of every kind finds nothing."""
 
 import tomllib
+from itertools import count
 from pathlib import Path
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -71,7 +73,6 @@ def test_hypothesis_draws_the_same_inputs(executor, draw, kind):
         ("open('evil', 'w').close(); print('{}'); return 0", "wrote"),
         ("open('/tmp/evil-fuzz', 'w').close(); print('{}'); return 0", "outside"),
         ("import os; os.system('true'); print('{}'); return 0", "os.system"),
-        ("print('{}'); sum(range(10**7)); return 1", "seconds"),
         ("print('{}'); x = bytearray(600_000_000); return 0", "MB"),
     ],
 )
@@ -82,8 +83,25 @@ def test_the_executor_notices(program, fault, executor, monkeypatch):
     names = {}
     exec(f"def run(arguments):\n    {program}", names)
     monkeypatch.setattr(executor.cli, "run", names["run"])
-    monkeypatch.setattr("tests.fuzz.execute.SECONDS", 0.05)
     assert fault in executor.run("reports.csv", 0, b"").fault
+
+
+@pytest.mark.parametrize(
+    ("code", "seconds", "fault"), [(1, 2, ""), (1, 3, "3.0 seconds"), (0, 10, ""), (0, 11, "11.0 seconds")]
+)
+def test_a_refusal_may_take_two_seconds_and_a_result_ten(code, seconds, fault, executor, monkeypatch):
+    """The clock is made up, so the speed of the machine does not matter."""
+
+    def run(arguments):
+        print("{}")
+        return code
+
+    clock = count(step=seconds)
+    monkeypatch.setattr(executor.cli, "run", run)
+    monkeypatch.setattr("tests.fuzz.execute.time", SimpleNamespace(process_time=lambda: next(clock)))
+    monkeypatch.setattr("tests.fuzz.execute.SECONDS", 2)
+
+    assert executor.run("reports.csv", 0, b"").fault == fault
 
 
 def test_the_watch_is_off_outside_of_inputs(tmp_path):
