@@ -183,6 +183,7 @@ def test_ctrl_c_at_any_moment(tmp_path):
     assert program("score", bloc, "--out", str(out))[0] == 0
     new, codes = out.read_bytes(), set()
     command = [sys.executable, "-c", READY, "score", bloc, "--out", str(out), "--format", "csv"]
+    longest_wait = 0.4
     for _ in range(8):
         out.write_bytes(b"old")
         running = subprocess.Popen(
@@ -190,11 +191,14 @@ def test_ctrl_c_at_any_moment(tmp_path):
             env={**os.environ, "COVENANT_RULES_PLUGINS": "core"},
         )  # fmt: skip
         assert running.stdout.readline() == b"ready\n"
-        time.sleep(0.05 + draw.random() * 0.4)  # once it runs, and not before
+        wait = longest_wait * draw.uniform(0.25, 1)  # once it runs, and not before
+        time.sleep(wait)
         running.send_signal(signal.SIGINT)
         err = running.communicate(timeout=60)[1]
         codes.add(running.returncode)
-        if not err.startswith(b"Exception ignored in: <function _get_module_lock"):  # Python's own import lost it
+        if running.returncode != 130:  # its work was done by then, so this machine needs shorter waits
+            longest_wait = wait
+        if b"Exception ignored" not in err:  # Python's own words for a signal in its callbacks or its shutdown
             assert b"Traceback" not in err
         assert running.returncode in (0, 130, -signal.SIGINT)
         assert out.read_bytes() in (b"old", new)
