@@ -15,6 +15,7 @@ import pytest
 from tests.fuzz.blocs import ILLUSTRATION, ROOT, put_bloc
 
 from covenant_rules.files.loader import load
+from covenant_rules.output.atomic_write import write_atomically
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 
@@ -163,6 +164,23 @@ def test_ctrl_c_stops_the_program_while_a_plugin_loads(install):
             Registry.discover().sectors
     finally:
         signal.signal(signal.SIGINT, before)
+
+
+def test_ctrl_c_while_the_temporary_file_is_made_leaves_nothing(tmp_path, monkeypatch):
+    """Python raises a signal that came during a system call as soon as that call has returned."""
+    out = tmp_path / "scores.csv"
+    out.write_bytes(b"old")
+    real_open = os.open
+
+    def interrupted_open(*arguments):
+        os.close(real_open(*arguments))
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(os, "open", interrupted_open)
+    with pytest.raises(KeyboardInterrupt):
+        write_atomically(out, b"new")
+
+    assert {path.name: path.read_bytes() for path in tmp_path.iterdir()} == {"scores.csv": b"old"}
 
 
 READY = """

@@ -31,8 +31,9 @@ def temporary_name(path: Path) -> Path:
 def temporary_folder(beside: Path) -> Iterator[Path]:
     """Yield a private folder beside a path; it is gone afterwards."""
     folder = temporary_name(beside)
-    folder.mkdir(0o700 if os.name == "posix" else 0o777)  # on Windows its files would stay private
     try:
+        # On Windows, the files of a private folder would stay private.
+        folder.mkdir(0o700 if os.name == "posix" else 0o777)
         yield folder
     finally:
         shutil.rmtree(folder, ignore_errors=True)
