@@ -1,4 +1,7 @@
-"""Load a year although a source has *failed*, that is, no longer verifies: as if the links to it were not there."""
+"""Load a year although a source has *failed*: as if the links to it were not there.
+
+A source fails if it no longer verifies, or if a correction has changed a result so that it no longer fits its measure.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +16,12 @@ from covenant_rules import model
 from covenant_rules_server.wording import both_languages
 
 NOT_INTACT = frozenset({"E701", "E702", "E703", "E704"})  # the record itself is unreadable or was changed
+DOES_NOT_FIT = "E463"  # a linked result is too large, too small or too fine for its measure
 
 
 @frozen
 class FailedRecord:
-    """A record that does not verify. Only names are read from it, and no figure or result."""
+    """A record that has failed. Only names are read from it, and no figure or result."""
 
     label: cr.Text
     units: Mapping[str, cr.Text]
@@ -34,6 +38,22 @@ class FailedRecord:
         except (cr.CovenantError, AttributeError, LookupError, TypeError, ValueError):
             return cls(label=cr.Text.same(name), units={}, reason=reason)  # too damaged to give even its names
         return cls(cr.Text.same("{}, {}").filled(covenant.title, covenant.edition), units, reason)
+
+
+def misfitting_sources(
+    error: cr.CovenantError, parts: Mapping[str, Any], records: Mapping[str, str]
+) -> dict[str, FailedRecord]:
+    """Return the sources to leave out if *error* says that a linked result does not fit its measure; else none.
+
+    The error names no source, so these are all *records* from which the year takes figures.
+    """
+    misfits = [problem for problem in error.diagnostics if problem.code == DOES_NOT_FIT]
+    if not misfits:
+        return {}
+    links = model.read(model.Links, parts["links"])
+    names = {name for link in links.figures.values() for name in link.from_}
+    reason = cr.CovenantError(misfits)
+    return {name: FailedRecord.of(name, record, reason) for name, record in records.items() if name in names}
 
 
 def is_intact(record: bytes) -> bool:

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Member, Publication, Round, Sheet, Year
+from covenant_rules_server.state.failed_records import DOES_NOT_FIT
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.results import latest_publication
 from covenant_rules_server.state.rules import Rules, recorded_standings
@@ -135,12 +136,25 @@ def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
     notice = _("Hồ sơ kết quả “{}” không kiểm chứng được. Kết quả từ đó chưa được tính, nên năm này chưa công bố được.")
     remedy = _("Hãy công bố lại năm ấy rồi chọn bản mới ở “Kết quả lấy từ nơi khác”, hoặc thôi lấy kết quả ấy.")
     lines = award_failures(rules, for_head=for_head)
+    if rules.misfit:
+        lines.append(_misfit_notice(rules.misfit, for_head=for_head))
     for record in rules.failed.values():
+        if record.reason.code == DOES_NOT_FIT:  # it verifies
+            continue
         line = notice.format(spoken(record.label))
         if for_head:
             line = f"{line} {remedy} ({record.reason.code}: {record.reason.message(language())})"
         lines.append(line)
     return lines
+
+
+def _misfit_notice(reason: cr.Diagnostic, *, for_head: bool) -> str:
+    notice = _(
+        "Phiên bản này tính lại một kết quả lấy từ nơi khác, và kết quả ấy không còn vừa số liệu của năm này. "
+        "Các số liệu lấy từ nơi khác chưa được tính, nên năm này chưa công bố được."
+    )
+    remedy = _("Trưởng khối sửa phần ấy ở “Thiết lập”, mục “Toàn văn (YAML)”.")
+    return f"{notice} {remedy} {explain([reason], located=True)}" if for_head else f"{notice} {remedy}"
 
 
 def award_failures(rules: Rules, *, for_head: bool = False) -> list[str]:
@@ -160,7 +174,7 @@ def check_awards(rules: Rules) -> None:
 
 
 def check_sources(rules: Rules) -> None:
-    """Refuse to give out results while a source does not verify, or the awards are refused."""
+    """Refuse to give out results while a source has failed, or the awards are refused."""
     if rules.failed or rules.award_errors:
         raise RefusedError("\n".join(failures(rules)))
 
