@@ -116,8 +116,10 @@ def test_a_refused_cell_names_an_untidy_unit_as_it_came():
     assert [(cell.unit, cell.column) for cell in cr.score(marks(), given).bad] == [("An  Bình ", "points:a")]
 
 
-def test_agreed_points_without_a_note_in_a_long_table_are_asked_for_their_reason():
+@pytest.mark.parametrize("others", [0, 2000])
+def test_agreed_points_without_a_note_in_a_long_table_are_asked_for_their_reason(others):
     rows = [{"unit": "an", "measure": measure, "value": 8} for measure in ("agreed:a", "points:b", "c", "d")]
+    rows += [{"unit": f"unit-{number}", "measure": "points:b", "value": 8} for number in range(others)]
 
     assert [cell.found.code for cell in cr.score(marks(), pl.DataFrame(rows)).bad] == ["E519"]
 
