@@ -7,7 +7,7 @@ import covenant_rules as cr
 PERIODS = [{"id": name, "title": name, "weight": 1} for name in ("p1", "p2", "p3")]
 
 
-def account(policy, post, *, periods=None):
+def account(policy, post, *, periods=None, duties=80):
     """Return the account of somebody with 50 of 60 common points, and 32 of the 40 of each post."""
     of_posts = [
         {"id": "1.2.1", "title": "Managing", "points": 40, "graded": 1, "not_applicable": policy},
@@ -15,7 +15,7 @@ def account(policy, post, *, periods=None):
     ]
     criteria = [
         {"id": "1.1", "title": "Conduct", "points": 60, "graded": 1},
-        {"id": "1.2", "title": "Duties", "points": 80, "criteria": of_posts},
+        {"id": "1.2", "title": "Duties", "points": duties, "criteria": of_posts},
     ]
     covenant = {
         "covenant": "staff",
@@ -25,7 +25,7 @@ def account(policy, post, *, periods=None):
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "posts": {"manager": ["1.2.1"], "clerk": ["1.2.2"]},
-        "contents": [{"id": "1", "title": "Work", "points": 140, "criteria": criteria}],
+        "contents": [{"id": "1", "title": "Work", "points": 60 + duties, "criteria": criteria}],
     }
     figures = {"1.1": 50, "1.2.1" if post == "manager" else "1.2.2": 32}
     if periods:
@@ -54,6 +54,12 @@ def test_the_printed_standards_add_up_and_the_exact_data_stay():
 
     assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "40", "1.2.2": None}
     assert ledger.to_dict()["nodes"][0]["standard"] == "140"
+
+
+def test_another_posts_criterion_has_no_standard_where_the_content_states_one_posts_points():
+    ledger = account("drop", "manager", duties=40)
+
+    assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "40", "1.2.2": None}
 
 
 def test_a_promotion_divides_the_standard_by_the_periods_in_each_post():
