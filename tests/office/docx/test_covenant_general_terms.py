@@ -13,6 +13,7 @@ import pytest
 import yaml
 from tests.output.reading import word_text
 from tests.output.small_year import per_case, small_year
+from tests.properties import post_years
 from tests.properties.effort import examples
 from tests.properties.key_changes import REMOVED, all_changes, changed, paper
 
@@ -353,3 +354,15 @@ def test_computed_weights_and_shares_are_printed_as_the_fractions_that_count():
     text = word_text(cr.papers(cr.score(bloc), language="en", warnings=[])["giao-uoc.docx"])
 
     assert [words for words in ("Weight 1/6", "Weight 5/6", "First (1/3)", "y (100/3 %)") if words not in text] == []
+
+
+@pytest.mark.parametrize("layout", ["content", "own_content", "apart"])
+def test_the_contents_add_up_to_the_points_of_one_post(layout):
+    year = post_years.draw(1, [layout])
+    standings = cr.score(post_years.bloc_of(year))
+
+    to_sign = docx.Document(BytesIO(cr.papers(standings, warnings=[])["giao-uoc.docx"]))
+
+    rows = [[cell.text for cell in row.cells] for table in to_sign.tables for row in table.rows]
+    sums = [row[2] for row in rows if "Cộng" in row]
+    assert sums == [str(post_years.COMMON + year.worth("clerk"))]
