@@ -123,7 +123,7 @@ def test_a_key_finds_its_form(year, tmp_path):
 
 
 def public_functions():
-    for name in set(cr.__all__) - {"Watch"}:  # It is kept for released programs only.
+    for name in cr.__all__:
         value = getattr(cr, name)
         if inspect.isfunction(value):
             yield name, value

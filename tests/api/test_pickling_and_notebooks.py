@@ -57,7 +57,7 @@ def detailed_values(tmp_path):
 def test_public_values_travel(values, detailed_values):
     """They are the same behind a queue, in a cache and as a copy, and short in a console."""
     classes = {name for name in cr.__all__ if isinstance(getattr(cr, name), type)}
-    classes -= {"Watch", "ScoredFrame", "Scenarios"}  # a session and tables, which are not compared
+    classes -= {"ScoredFrame", "Scenarios"}  # tables, which are not compared
     assert {getattr(cr, name) for name in classes} <= {type(value) for value in values + detailed_values}
     for value in values + detailed_values:
         for other in (pickle.loads(pickle.dumps(value)), copy.deepcopy(value), copy.copy(value)):

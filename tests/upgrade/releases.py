@@ -36,6 +36,7 @@ RELEASES = {
     "9c4d5c5e": 20,
     "268ae67f": 21,
     "94dae621": 22,
+    "8d142081": 23,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")

@@ -1,3 +1,0 @@
-source: bao-cao.txt
-title: {vi: Số liệu công bố, en: Published figures}
-figures: []

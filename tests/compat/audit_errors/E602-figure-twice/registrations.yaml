@@ -1,2 +1,0 @@
-covenant: vi-du
-units: [{unit: a, title: {vi: A, en: A}}]
