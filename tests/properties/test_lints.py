@@ -279,7 +279,7 @@ def days_between_two_lines(sheet: Sheet, data: st.DataObject) -> str:
     return f"on {last + timedelta(days=1)} no"
 
 
-@plants("W313")
+@plants("E300")
 def year_backwards(sheet: Sheet, data: st.DataObject) -> str:
     sheet["year"] = {"from": "2026-12-31", "to": str(data.draw(st.dates(date(2026, 1, 1), date(2026, 12, 30))))}
     return f"ends on {sheet['year']['to']}"

@@ -55,6 +55,19 @@ def scorable_bloc(loaded: Loaded, language: Language) -> Bloc:
     return loaded.bloc
 
 
+def bloc_to_mend(loaded: Loaded, language: Language) -> Bloc:
+    """Return the bloc of *loaded* for a command that needs no results, and show its refusals and warnings.
+
+    Raises:
+        SpecError: with everything that was found, where an error stopped the reading.
+    """
+    bloc = loaded.whole_bloc
+    if bloc is None:
+        raise SpecError(loaded.diagnostics)
+    show_warnings(loaded.diagnostics, language)
+    return bloc
+
+
 def show_warnings(warnings: Iterable[Diagnostic], language: Language) -> None:
     """Write to stderr those of *warnings* that can affect a result; advice is left to `check`."""
     affecting = [warning for warning in dict.fromkeys(warnings) if warning.affects_results]

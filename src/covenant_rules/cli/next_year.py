@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from covenant_rules.awards.officers import offices
-from covenant_rules.cli.blocs import installed_rules, opened
+from covenant_rules.cli.blocs import bloc_to_mend, installed_rules
 from covenant_rules.cli.next_year_review import review_lines
 from covenant_rules.cli.options import Folder, Lang, Stage
 from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, show, write
@@ -20,10 +20,12 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES
+from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.conversion import read
 from covenant_rules.files.links.movements import running_movements
 from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.links.structuring import LAST_YEAR
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.next_office import elects_other_officers, without_signers
 from covenant_rules.files.next_values import next_path
 from covenant_rules.files.next_year import next_year
@@ -61,8 +63,10 @@ def next_year_command(
     files = Files.of(path)
     folder = path if path.is_dir() else path.parent
     warnings: list[Diagnostic] = []
-    with opened(files, language=language) as bloc:
-        parts = next_year(bloc, edition, warnings=warnings)
+    hashes = FileHashes.of(files)
+    bloc = bloc_to_mend(inspect_files(files, installed_rules(), wants_advice=False), language)
+    parts = next_year(bloc, edition, warnings=warnings)
+    hashes.check()
     # The new year takes results from other years, its sources. Each needs a path from the new folder, first the old
     # year.
     sources = parts["links"]["sources"] if parts["links"] else {}
@@ -126,7 +130,7 @@ def _next_office(
     wrong, and are emptied.
     """
     content = read_data(office, str(office))
-    if not offices(bloc):  # the bloc elects nobody
+    if not offices(bloc) or bloc.refusals:  # the bloc elects nobody, or has no results yet
         return content, []
     if not elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
         return content, []

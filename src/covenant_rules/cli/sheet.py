@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from covenant_rules.cli.blocs import installed_rules, scorable_bloc, show_warnings
+from covenant_rules.cli.blocs import bloc_to_mend, installed_rules, show_warnings
 from covenant_rules.cli.codes import FILE_EXISTS, UNSUPPORTED_FILE_TYPE
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
@@ -66,7 +66,7 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     files = _files_or_scorecard(path, registry)
     hashes = FileHashes.of(files)
     loaded = inspect_files(files, registry, wants_advice=False)
-    bloc = scorable_bloc(loaded, language)
+    bloc = bloc_to_mend(loaded, language)
     # Criteria were renumbered in the workbook, while the reports may still use the old numbers.
     if loaded.places is not None and loaded.places.moved:
         _warn_of_moved_numbers(path, registry, loaded, language)

@@ -33,7 +33,7 @@ from covenant_rules.files.year_parts import open_workbook, read_document
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.covenant import Registrations
 from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import Diagnostic, errors_among
+from covenant_rules.text.diagnostics import Diagnostic, stops_reading
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.semantics import is_replay
 
@@ -113,7 +113,7 @@ def recent_definition(
 ) -> CompiledDefinition | None:
     """Return the compiled covenant and registrations, from the cache if the same texts were compiled lately."""
     # A replay recomputes a record as its release did, so it must share no formulas with other loads.
-    may_use_cache = not is_replay() and not errors_among(diagnostics)
+    may_use_cache = not is_replay() and not stops_reading(diagnostics)
     key = _key_of_definition(files) if may_use_cache else None
     if key is None:
         return _compile_definition(files, registry, diagnostics)
@@ -123,8 +123,8 @@ def recent_definition(
         return definition
 
     definition = _compile_definition(files, registry, diagnostics)
-    # Only a definition without errors is cached.
-    if definition is None or errors_among(diagnostics):
+    # Only a definition that was read to its end is cached.
+    if definition is None or stops_reading(diagnostics):
         return definition
     if key == _key_of_definition(files):  # else a file changed while it was read
         definition = evolve(definition, covenant=_with_known_formulas(definition, registry))
@@ -198,7 +198,7 @@ def _compile_definition(
 
     covenant, scope = covenant_and_scope
     # The awards are compiled later, but parsed now, since their conditions may declare further measures.
-    awards_part = None if errors_among(diagnostics) else parts.awards
+    awards_part = None if stops_reading(diagnostics) else parts.awards
     awards = ParsedAwards.of(awards_part, scope, diagnostics)
     # These files may still name criteria by numbers that have since changed in the workbook.
     for other_document in (units_document, awards.document):
@@ -210,8 +210,8 @@ def _compile_definition(
     covenant = _with_later_measures(covenant, scope, _digest(*hashed_texts))
 
     check_standard_points(covenant, problems)
-    # The remaining checks need a covenant without errors.
-    if not errors_among(diagnostics):
+    # The remaining checks need a covenant that was read to its end.
+    if not stops_reading(diagnostics):
         # A sector may have changed a definition in use, or the whole covenant if it ships that as a scorecard.
         check_plugins(scope, files.scorecard)
         diagnostics += check_targets(covenant, units, document, units_document)

@@ -7,7 +7,7 @@ from math import ceil, floor
 
 from attrs import evolve
 
-from covenant_rules.compiled.bloc import Bloc, is_checked
+from covenant_rules.compiled.bloc import Bloc, is_checked, require_accepted
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.quantity import Quantity
@@ -30,6 +30,7 @@ UNKNOWN_STAGE = "E541"
 @once_per_value
 def checked_stage(bloc: Bloc, stage: str | None) -> str:
     """Return the stage to score, after checking that its values are within their limits."""
+    require_accepted(bloc)
     chosen = choose_stage(bloc, stage)
     problems = list(_beyond_limits(bloc, chosen))
     if not problems:

@@ -71,10 +71,12 @@ __all__ = [
     "importing_extra",
     "in_file_order",
     "install_extra_advice",
+    "is_refusal",
     "is_remark",
     "render",
     "render_diagnostics",
     "render_remark",
+    "stops_reading",
     "system_reason",
     "template_of",
     "truncated_list",
@@ -307,7 +309,7 @@ def _as_text(value: object) -> Text:
 class Findings(list[Diagnostic]):
     """The diagnostics of a bloc-year's files: the one list that every reader adds to.
 
-    It stops the reading after `MAX_PROBLEMS` errors, by raising all that it holds.
+    It stops the reading after `MAX_PROBLEMS` errors, by raising all that it holds. Refusals do not count.
     """
 
     def __init__(self, found: Iterable[Diagnostic] = ()) -> None:
@@ -321,7 +323,7 @@ class Findings(list[Diagnostic]):
         Raises:
             TooManyError: it is an error beyond the limit. The first such is replaced by one that names the limit.
         """
-        if found.severity is Severity.ERROR:
+        if found.severity is Severity.ERROR and not is_refusal(found):
             self.errors += 1
             if self.errors == MAX_PROBLEMS + 1:
                 super().append(diagnostic(_TOO_MANY_ERRORS, found.span, limit=MAX_PROBLEMS))
@@ -358,11 +360,22 @@ def errors_among(found: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
     return tuple(problem for problem in found if problem.severity is Severity.ERROR)
 
 
+def is_refusal(problem: Diagnostic) -> bool:
+    """Say whether *problem* is an error that withholds results, but lets the year be read to its end."""
+    return problem.severity is Severity.ERROR and not template_of(problem.code).stops_reading
+
+
+def stops_reading(problems: Iterable[Diagnostic]) -> bool:
+    """Say whether any of *problems* leaves something unread, so that the later steps cannot run."""
+    return any(not is_refusal(error) for error in errors_among(problems))
+
+
 class CovenantError(Exception):
     """The base class of errors in the user's input; each carries one or more diagnostics.
 
     Attributes:
         diagnostics: everything that is wrong, in the order of the files.
+        bloc: the year as it was read, if all of it could be. It can be shown and mended, but not scored.
 
     >>> import covenant_rules as cr
     >>> try:
@@ -372,7 +385,8 @@ class CovenantError(Exception):
     E202
     """
 
-    def __init__(self, diagnostics: Sequence[Diagnostic] | Diagnostic) -> None:
+    def __init__(self, diagnostics: Sequence[Diagnostic] | Diagnostic, *, bloc: Any = None) -> None:
+        self.bloc = bloc  # a `Bloc` or None; this layer lies below that class
         problems = (diagnostics,) if isinstance(diagnostics, Diagnostic) else diagnostics
         self.diagnostics = in_file_order(problems)
         super().__init__(self.diagnostics)

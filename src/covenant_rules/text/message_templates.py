@@ -21,6 +21,8 @@ class Template:
         in_values: another help, for a program's dicts and objects.
         affects_results: every warning states it; an error always does affect them.
         detailed: a message with more placeholders. A diagnostic in an old pickle lacks their values.
+        stops_reading: false for a *refusal*: an error beside which the year is still read, so that it can be mended.
+        holds_in_records: false for a reader's refusal, since the texts of a record were accepted once.
     """
 
     message: Text
@@ -29,6 +31,8 @@ class Template:
     in_values: Text | None = None
     affects_results: bool = True
     detailed: Text | None = None
+    stops_reading: bool = True
+    holds_in_records: bool = True
 
 
 @cache
@@ -51,6 +55,8 @@ def _template(entry: Mapping[str, Any]) -> Template:
         in_values=Text(**entry["in_values"]) if "in_values" in entry else None,
         affects_results=entry.get("affects_results", True),
         detailed=Text(**entry["detailed"]) if "detailed" in entry else None,
+        stops_reading=entry.get("stops_reading", True),
+        holds_in_records=entry.get("holds_in_records", True),
     )
 
 

@@ -24,6 +24,7 @@ from covenant_rules.formula.reading import Shape
 from covenant_rules.formula.table import EVERYTHING, MOST_PROBES, Band, Row, Table, Values, coverage
 from covenant_rules.formula.typed_numbers import READ_AS_DECIMAL
 from covenant_rules.model.values import Scalar
+from covenant_rules.text.diagnostics import stops_reading
 from covenant_rules.text.language import Language, Text
 from covenant_rules.text.semantics import undone
 
@@ -83,9 +84,7 @@ def compile_table(
             _warn_of_contradiction(rows, result.doubled, columns, problems)
         elif result.doubled:  # some value lies in two bands, and nothing says which of them counts
             _report_overlap(rows, result.doubled[0], columns, problems)
-    has_error = any(
-        problem.code.startswith("E") for problem in problems.diagnostics[problems_before:]
-    )
+    has_error = stops_reading(problems.diagnostics[problems_before:])
     return None if has_error else table
 
 

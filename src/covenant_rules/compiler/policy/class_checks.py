@@ -19,6 +19,7 @@ from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.model.conditions import AllOf
 from covenant_rules.model.policy import ClassRule
 from covenant_rules.scoring.possible_points import can_exceed
+from covenant_rules.text.diagnostics import stops_reading
 from covenant_rules.text.language import exact_text
 
 if TYPE_CHECKING:
@@ -53,7 +54,7 @@ def check_classes(context: Context) -> None:
         problems.add(ABOVE_EVERY_CLASS, top.path, points=top.limit)
 
     # The search for units without a class needs a policy without errors, such as a cycle.
-    if any(problem.code.startswith("E") for problem in problems.diagnostics):
+    if stops_reading(problems.diagnostics):
         return
     ranked = sum(registration.ranked for registration in context.bloc.registrations)
     for gap in find_gaps(policy, ranked):

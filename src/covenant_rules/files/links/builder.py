@@ -33,7 +33,7 @@ from covenant_rules.files.links.vetoes import Vetoes
 from covenant_rules.model import links as shapes
 from covenant_rules.model.values import python_values
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import Severity
+from covenant_rules.text.diagnostics import stops_reading
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.unit_names import UnitNames
 
@@ -158,8 +158,8 @@ def text_without_awards(document: Document) -> str:
 
 
 def has_errors(problems: Problems) -> bool:
-    """Say whether any of *problems* stops scoring."""
-    return any(problem.severity is Severity.ERROR for problem in problems.diagnostics)
+    """Say whether any of *problems* stops the reading."""
+    return stops_reading(problems.diagnostics)
 
 
 def with_ids_in_match_values(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shapes.Links:

@@ -28,7 +28,7 @@ from covenant_rules.formula.tree import Calculation, Node, Symbol
 from covenant_rules.model.covenant import Covenant as WrittenCovenant
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.whole import build_whole_formula
-from covenant_rules.text.diagnostics import CovenantError, Severity
+from covenant_rules.text.diagnostics import CovenantError, stops_reading
 from covenant_rules.text.language import Text
 
 Answers = tuple[Fraction, ...]
@@ -140,7 +140,7 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
         covenant = build_covenant(written, scope)
     except CovenantError:
         return None
-    if any(problem.severity is Severity.ERROR for problem in problems.diagnostics):
+    if stops_reading(problems.diagnostics):
         return None
     return covenant
 

@@ -55,7 +55,7 @@ from covenant_rules.office.xlsx.covenant_book import (
     expand_title,
 )
 from covenant_rules.office.xlsx.review import take_review_rows, write_review
-from covenant_rules.text.diagnostics import SpecError, errors_among
+from covenant_rules.text.diagnostics import SpecError, stops_reading
 from covenant_rules.text.language import Language, Text, id_of, say
 from covenant_rules.wording.targets import describe_target
 
@@ -179,7 +179,7 @@ def _compile(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
         compiled = read_covenant(document, registry, problems)
     except SpecError:
         return None
-    if compiled is None or errors_among(problems.diagnostics):
+    if compiled is None or stops_reading(problems.diagnostics):
         return None
     covenant, _ = compiled
     return covenant

@@ -1,0 +1,84 @@
+"""A year with refused input opens to be mended, and gives no results until then."""
+
+from datetime import date
+
+import polars as pl
+import pytest
+from attrs import evolve
+from tests.support.diagnostic_cases import CASES
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules.cli import run
+from covenant_rules.compiler.covenant.lints import YEAR_REVERSED
+from covenant_rules.records.texts import load_texts
+from covenant_rules.text import refusals
+from covenant_rules.text.diagnostics import MAX_PROBLEMS, Findings, catalogue, diagnostic
+
+ROWS = [{"unit": "a", "c": 90}, {"unit": "b", "c": 80}]
+RATE = m.Criterion("c", "Files on time", 100, rule="core.percentage")
+
+
+def reversed_year():
+    return cr.covenant_of("Covenant of 2026", [RATE], year=m.Dates(date(2026, 12, 31), date(2026, 1, 1)))
+
+
+@pytest.fixture
+def refused():
+    with pytest.raises(cr.SpecError, match=YEAR_REVERSED) as caught:
+        cr.load(reversed_year(), reports=ROWS)
+    return caught.value.bloc
+
+
+def test_the_error_carries_the_year_as_it_was_read(refused):
+    assert refused.at("final")["b"].values == {"c": 80}
+    assert [refusal.code for refusal in refused.refusals] == [YEAR_REVERSED]
+
+    covenant = cr.definition(refused)["covenant"] | {"year": {"from": "2026-01-01", "to": "2026-12-31"}}
+    assert cr.score(cr.load(covenant, reports=ROWS))["b"].total == 80
+
+
+def test_a_year_that_could_not_be_read_is_not_carried():
+    with pytest.raises(cr.SpecError) as caught:
+        cr.load(reversed_year(), reports=[{"unit": "a", "c": "many"}])
+    assert caught.value.bloc is None
+
+
+@pytest.mark.parametrize(
+    "result_of",
+    [
+        cr.score,
+        cr.record,
+        lambda bloc: cr.score_unit(bloc, "a"),
+        lambda bloc: cr.evaluate(bloc, {"c": 50}, unit="a"),
+        lambda bloc: cr.score(bloc, pl.DataFrame(ROWS)),
+        lambda bloc: cr.score(cr.with_frame(bloc, ROWS)),
+    ],
+    ids=["score", "record", "score_unit", "evaluate", "frame", "with_frame"],
+)
+def test_a_refused_year_has_no_results(refused, result_of):
+    with pytest.raises(cr.SpecError, match=YEAR_REVERSED):
+        result_of(refused)
+
+
+def test_many_refusals_do_not_end_the_reading():
+    assert len(Findings([diagnostic(YEAR_REVERSED)] * 2 * MAX_PROBLEMS)) == 2 * MAX_PROBLEMS
+
+
+def test_the_texts_of_a_record_pass_only_the_refusals_of_readers(refused, monkeypatch):
+    with pytest.raises(cr.SpecError, match=YEAR_REVERSED):
+        load_texts(refused.texts, cr.Registry.of())
+
+    monkeypatch.setattr(refusals, "template_of", lambda code: evolve(catalogue()[code], holds_in_records=False))
+    assert load_texts(refused.texts, cr.Registry.of()).refusals == ()
+    assert YEAR_REVERSED in [problem.code for problem in cr.check(reversed_year())]
+
+
+@pytest.mark.parametrize(("command", "out"), [("sheet", "covenant.xlsx"), ("next-year", "2027")])
+def test_commands_without_results_open_the_year_and_say_what_to_mend(command, out, tmp_path, capsys):
+    folder = CASES["E300-year-reversed"].write(tmp_path)
+
+    assert run([command, str(folder), "--out", str(tmp_path / out)]) == 0
+    assert YEAR_REVERSED in capsys.readouterr().err
+    assert (tmp_path / out).exists()
+    assert run(["score", str(folder)]) == 1
