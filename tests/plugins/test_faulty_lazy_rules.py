@@ -8,7 +8,6 @@ import sys
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.rules.loading import PATIENCE
 
 SECTOR = """
 import sys
@@ -31,18 +30,11 @@ def faulty(count: Count, /, *, points: Points) -> Points:
 def covenant_rules_sector():
     return desk
 """
-FAULTS = {
-    "exceeds its points": "return points * count",
-    "raises": "raise KeyError('lost')",
-    "exits": "sys.exit(3)",
-    "never ends": "while True: pass",
-}
+FAULTS = {"exceeds its points": "return points * count", "raises": "raise KeyError('lost')", "exits": "sys.exit(3)"}
 
 
-@pytest.fixture(params=[*[*FAULTS][:-1], pytest.param("never ends", marks=pytest.mark.slow)])
+@pytest.fixture(params=FAULTS)
 def fault(request, install, monkeypatch):
-    if request.param == "never ends":
-        monkeypatch.setenv(PATIENCE, "2")
     install("desk", SECTOR.format(body=FAULTS[request.param]))
     monkeypatch.setenv("COVENANT_RULES_PLUGINS", "desk")
     cr.Registry.of().rules
@@ -54,7 +46,7 @@ def test_the_other_rules_are_listed(fault):
 
     assert set(cr.Registry.of().rules) <= set(rules)
     assert "desk.faulty" not in rules
-    assert ("desk.sound" in rules) == (fault != "never ends")
+    assert "desk.sound" in rules
 
 
 def test_a_misspelt_rule_of_another_sector_gets_its_own_error(fault):

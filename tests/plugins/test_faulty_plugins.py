@@ -46,7 +46,7 @@ def test_what_cannot_be_loaded_is_named_and_harms_nobody(environment, undisturbe
     """Each plugin that the loader refuses is told with its own code, to its sheets and to its author too."""
     for name in REFUSED:
         installed(environment, name)
-    found = environment.probe(*REFUSED, COVENANT_RULES_PLUGIN_SECONDS="3")
+    found = environment.probe(*REFUSED)
     assert found.pop("neighbour") == undisturbed
     told = {name: {code for code, _ in one["reasons"]} for name, one in found.items()}
     assert told == {name: {*CODES[name]} for name in REFUSED}

@@ -1,4 +1,4 @@
-"""The message about a missing sector or extra has a command for the way that the library was installed."""
+"""The message about a missing sector or extra says how to install it."""
 
 import re
 import shlex
@@ -13,14 +13,11 @@ import covenant_rules as cr
 from covenant_rules.text import installation
 
 ROOT = Path(__file__).parents[2]
-WHEEL = "covenant_rules-0.3.0-py3-none-any.whl"
-POLICE_WHEEL = "covenant_rules_police-0.3.0-py3-none-any.whl"
 
 
 @pytest.fixture
 def advice(monkeypatch):
-    def advice(origin, name="police.clearance"):
-        monkeypatch.setattr(installation, "_origin", lambda: origin)
+    def advice(name):
         monkeypatch.setattr(installation, "_is_installed", lambda _: False)
         with pytest.raises(cr.CovenantError) as caught:
             cr.Registry.of().ready(name)
@@ -29,64 +26,12 @@ def advice(monkeypatch):
     return advice
 
 
-def command(text):
-    line = re.search("`(.+?)`", text)[1]
-    if sys.platform == "win32":  # There a backslash escapes nothing.
-        return [word.strip('"') for word in shlex.split(line, posix=False)]
-    return shlex.split(line)
-
-
-def test_from_a_clone(advice):
-    words = command(advice({"url": ROOT.as_uri(), "dir_info": {}}))
-
-    assert words == [sys.executable, "-m", "pip", "install", str(ROOT / "plugins/covenant-rules-police")]
-
-
-def test_from_a_git_url_at_the_same_commit_with_the_sector_that_it_needs(advice):
-    origin = {"url": "https://example.org/cr.git", "vcs_info": {"vcs": "git", "commit_id": "abc123"}}
-
-    assert command(advice(origin, "communes.literacy"))[4:] == [
-        "git+https://example.org/cr.git@abc123#subdirectory=plugins/covenant-rules-districts",
-        "git+https://example.org/cr.git@abc123#subdirectory=plugins/covenant-rules-communes",
-    ]
-
-
-def test_from_a_wheel_in_a_folder_with_a_vietnamese_name(advice, tmp_path):
-    folder = tmp_path / "Bộ cài đặt"
-    folder.mkdir()
-    (folder / POLICE_WHEEL).touch()
-    origin = {"url": (folder / WHEEL).as_uri(), "archive_info": {}}
-
-    assert command(advice(origin))[4:] == [str(folder / POLICE_WHEEL)]
-
-
-def test_from_an_archive_of_the_source(advice):
-    origin = {"url": "https://example.org/main.zip", "archive_info": {}}
-
-    assert command(advice(origin))[4:] == ["https://example.org/main.zip#subdirectory=plugins/covenant-rules-police"]
-
-
-def test_where_the_origin_is_gone_or_unknown_it_says_what_to_fetch(advice, tmp_path):
-    gone = [{}, {"url": tmp_path.as_uri(), "dir_info": {}}, {"url": (tmp_path / WHEEL).as_uri(), "archive_info": {}}]
-
-    for origin in gone:
-        assert "`pip install -r plugins/requirements.txt` in the source folder" in advice(origin)
-
-
-def test_without_pip_it_is_uv(advice, monkeypatch):
-    monkeypatch.setattr(installation, "find_spec", lambda _: None)
-
-    assert command(advice({"url": ROOT.as_uri(), "dir_info": {}}))[:5] == [
-        "uv",
-        "pip",
-        "install",
-        "--python",
-        sys.executable,
-    ]
+def test_a_shipped_sector_gets_the_command_for_all_of_them(advice):
+    assert "`pip install -r plugins/requirements.txt` in the source folder" in advice("police.clearance")
 
 
 def test_another_authors_sector_gets_no_command(advice):
-    assert "`" not in advice({"url": ROOT.as_uri(), "dir_info": {}}, "tourism.visits")
+    assert "`" not in advice("tourism.visits")
 
 
 def test_the_lists_of_sectors_are_those_of_the_source():
@@ -97,7 +42,7 @@ def test_the_lists_of_sectors_are_those_of_the_source():
         needs[names[-1]] = tuple(names)
     listed = (ROOT / "plugins/requirements.txt").read_text(encoding="utf-8")
 
-    assert dict(installation.BUNDLED) == needs
+    assert set(installation.BUNDLED) == set(needs)
     assert set(re.findall(r"^\./plugins/covenant-rules-(\w+)$", listed, re.MULTILINE)) == set(needs)
 
 

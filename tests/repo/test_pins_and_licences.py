@@ -1,7 +1,9 @@
 """What is installed to work on the library: exactly what was tested, under licences that leave an office free."""
 
 import re
-import runpy
+import shlex
+import subprocess
+import sys
 import tomllib
 from pathlib import Path
 
@@ -11,7 +13,6 @@ from packaging.utils import canonicalize_name
 
 ROOT = Path(__file__).parents[2]
 OURS = {"covenant-rules", "covenant-rules-server"}
-SBOM = runpy.run_path(str(ROOT / ".ci" / "sbom"))
 
 
 def pins():
@@ -49,14 +50,20 @@ def test_every_requirement_is_pinned_at_a_version_that_it_takes(folder):
         assert takes(requirement.specifier.contains(version) for version in versions), name
 
 
-def test_a_licence_that_is_not_free_is_noticed(monkeypatch, capsys):
-    """`.ci/sbom` fails on a dependency whose licence is not on the list, or that states none, and names it."""
-    main = SBOM["main"]
-    monkeypatch.setattr("sys.argv", ["sbom", "--extra", ""])
-    assert main() == 0
-    for stated in ("Proprietary", ""):
-        monkeypatch.setitem(
-            main.__globals__, "licence", lambda package, stated=stated: stated if package.name == "attrs" else "MIT"
-        )
-        assert main() == 1
-        assert f"attrs: licence `{stated}` is not on the list" in capsys.readouterr().err
+@pytest.mark.slow
+@pytest.mark.parametrize(("licence", "is_free"), [("MIT", True), ("Proprietary", False), ("UNKNOWN", False)])
+def test_a_licence_that_is_not_free_is_noticed(licence, is_free, tmp_path):
+    """The check of `.ci/sbom`, with its own options, on a made-up package."""
+    pytest.importorskip("piplicenses")
+    script = (ROOT / ".ci/sbom").read_text("utf-8")
+    free = re.search(r'FREE="(.+)"', script)[1]
+    options = shlex.split(re.search(r"pip-licenses --python \S+ (.+)", script)[1].replace("$FREE", free))
+    package = tmp_path / "made_up-1.dist-info"
+    package.mkdir()
+    (package / "METADATA").write_text(f"Metadata-Version: 2.1\nName: made-up\nVersion: 1\nLicense: {licence}\n")
+
+    command = [sys.executable, "-m", "piplicenses", *options, "--packages", "made-up"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+
+    assert (done.returncode == 0) == is_free
+    assert ("made-up" in done.stderr) != is_free

@@ -4,7 +4,6 @@ The earlier release runs `write FOLDER`. Today's code runs `check FOLDER`, which
 """
 
 import gc
-import os
 import shutil
 import sys
 from pathlib import Path
@@ -72,6 +71,5 @@ def _print(diagnostics):
 
 if __name__ == "__main__":
     gc.set_threshold(100_000)
-    os.environ["COVENANT_RULES_PLUGIN_SECONDS"] = "60"  # its hook traces all of our rules
     action = {"write": write, "check": check}[sys.argv[1]]
     action(Path(sys.argv[2]))
