@@ -101,6 +101,11 @@ def faults(folder, bloc, text):
     return [(found.code, str(found.span).removeprefix(f"{folder}{os.sep}")) for found in caught.value.diagnostics]
 
 
+def test_limits_of_weights_are_refused_at_their_key(tmp_path, demo):
+    text = "covenant: kien-giang-khoi-1\nweights: {same_maximum: false, limits: {}}\n"
+    assert faults(tmp_path, demo, text) == [("E845", "what-if.yaml:2:1")]
+
+
 def test_a_file_that_asks_nothing_is_refused(tmp_path, demo):
     """Without assumptions there is nothing to do, and that is said."""
     ((code, _),) = faults(tmp_path, demo, "covenant: kien-giang-khoi-1\nassume: []\n")

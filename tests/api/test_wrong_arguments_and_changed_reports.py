@@ -116,16 +116,18 @@ def test_a_changed_sheet_takes_effect_or_is_refused(bloc):
             evolve(part, **change)
 
 
-def test_former_names_still_work(bloc):
-    """They say what to write instead, until they go."""
-    result = cr.score(bloc)["cong-an-tinh"]
-    for former, now in (
-        (lambda: cr.Standing, cr.Position),
-        (lambda: result.standing, result.position),
-        (lambda: result.card.exact, result.card.unrounded),
-    ):
-        with pytest.warns(DeprecationWarning, match="is now called"):
-            assert former() == now
+@pytest.mark.parametrize(
+    "call",
+    [
+        lambda: cr.Covenant(covenant="a", edition="2026", title="A", contents=[]),
+        lambda: cr.Covenant("a", "2026", "A", []),
+        lambda: cr.Registration("a", "A", ranked=False, because="new"),
+    ],
+    ids=["keywords", "positions", "registration"],
+)
+def test_a_loaded_class_points_to_its_namesake_in_the_model(call):
+    with pytest.raises(TypeError, match=r"use `covenant_rules\.model\."):
+        call()
 
 
 def test_an_error_is_told_in_either_language():

@@ -146,6 +146,13 @@ def test_check_of_a_file_beside_the_sheet(folder, capsys):
     assert "mdoe" in capsys.readouterr().err
 
 
+def test_check_takes_no_audit_for_a_covenant(tmp_path, capsys):
+    (tmp_path / "audit.yaml").write_text("source: Minutes\nfigures: []\n")
+
+    assert run(["check", str(tmp_path / "audit.yaml"), "--format", "json"]) == 1
+    assert "E601" in capsys.readouterr().out
+
+
 def test_check_without_a_path(folder, capsys, monkeypatch):
     """Without a path the current folder is checked."""
     monkeypatch.chdir(folder)

@@ -225,7 +225,7 @@ def test_progress_reaches_watchers_of_both_kinds_and_a_pipe(run_batch, tmp_path,
     monkeypatch.setattr(tables, "CHUNK", 1)
     seen = []
     for watch in (lambda done, total: seen.append((done, total)), lambda now: seen.append((now.done, now.total))):
-        run_batch(load(), "unit,rate\na,9\nb,8", watch=watch, executor="numpy")
+        run_batch(load(), "unit,rate\na,9\nb,8", watch=watch)
     assert seen == [(1, 2), (2, 2)] * 2
     (tmp_path / "covenant.yaml").write_text(COVENANT, encoding="utf-8")
     for flag, is_shown in (("--progress", True), ("--no-progress", False)):

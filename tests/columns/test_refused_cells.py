@@ -1,14 +1,10 @@
 """A refused cell names its unit, and a reason in place of a yes is not refused."""
 
-import copyreg
-import pickle
-
 import polars as pl
 import pytest
 from tests.columns.frames import sheet
 
 import covenant_rules as cr
-from covenant_rules.columns.reading.cells import BadCell
 from covenant_rules.plugin import Quantity, Sector
 
 
@@ -27,16 +23,9 @@ def test_the_unit_is_the_last_column_of_refused_cells(tmp_path, text):
     assert cells["unit"].to_list() == ["binh"]
 
 
-def test_a_cell_without_a_unit_is_still_made_and_unpickled(tmp_path):
+def test_a_cell_names_its_numbered_unit_by_a_text(tmp_path):
     (cell,) = cr.score(sheet(tmp_path), {"unit": [7, 8], "rate": [90, 150]}).bad
     assert cell.unit == "8"
-    state = {"row": 2, "column": "rate", "value": 150, "found": cell.found}
-
-    class Released:
-        def __reduce__(self):
-            return copyreg._reconstructor, (BadCell, object, None), state
-
-    assert pickle.loads(pickle.dumps(Released())) == BadCell(*state.values())
 
 
 @pytest.mark.parametrize("extra", [{}, {"self_score:1.1": [20]}], ids=["columns", "unit by unit"])

@@ -1,6 +1,5 @@
 """The table of many folders says what it holds: copies, years, and what gave nothing."""
 
-import pickle
 from shutil import copytree
 from unicodedata import normalize
 
@@ -9,7 +8,6 @@ from tests.support.percent_years import write_year
 
 import covenant_rules as cr
 from covenant_rules.files.folder_search import folders_under
-from covenant_rules.types import FolderRow
 
 FIRST = "unit,done\nan,80\nbinh,90\n"
 CHANGED = "unit,done\nbinh,90\nan,95\n"
@@ -66,13 +64,6 @@ def test_a_row_tells_its_covenant(tmp_path):
     [scored] = cr.score_folders(tmp_path)
 
     assert {(row.edition, row.covenant_title) for row in scored.rows} == {("2027", "Cụm Bắc")}
-
-
-def test_a_row_that_was_pickled_without_its_covenant_opens():
-    row = FolderRow.__new__(FolderRow)
-    row.__setstate__(("a", None, "an", "An", "final", "final", *[None] * 5, (), (), (), False))
-
-    assert pickle.loads(pickle.dumps(row)).to_dict()["edition"] == ""
 
 
 def test_what_gave_nothing_is_named(tmp_path):

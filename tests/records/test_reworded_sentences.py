@@ -1,7 +1,6 @@
-"""A better sentence makes no stored record look forged, and no pickled bloc unfit for a record."""
+"""A better sentence makes no stored record look forged."""
 
 import json
-import lzma
 import pickle
 import re
 import shutil
@@ -22,7 +21,7 @@ UNRANKED = ROOT / "specs/tien-giang/moi-truong/mau"
 # Files whose words are also read, such as the heads of a workbook, cannot be reworded freely.
 SENTENCES = ("awards", "files", "ledger", "links", "sentences", "standings", "clauses")
 PROGRAM = """
-import lzma, pickle, sys
+import sys
 from pathlib import Path
 from covenant_rules.text import language
 language.CATALOGUE = Path(sys.argv[1])
@@ -30,27 +29,22 @@ import covenant_rules as cr
 
 assert language.word("standings.unclassified").en.endswith("~")
 for path in map(Path, sys.argv[2:]):
-    stored = path.read_bytes()
-    if path.suffix == ".xz":
-        stored = cr.record(pickle.loads(lzma.decompress(stored)))
-    cr.verify(stored)
+    cr.verify(path.read_bytes())
 """
 
 
 @pytest.mark.slow
-def test_records_and_pickles_outlive_a_rewording(tmp_path):
+def test_records_outlive_a_rewording(tmp_path):
     catalogue = shutil.copytree(CATALOGUE, tmp_path / "catalogue")
     for subject in SENTENCES:
         path = catalogue / f"{subject}.toml"
         path.write_text(re.sub(r'(?m)^((?:vi|en) = ".*)"$', r'\1~"', path.read_text("utf-8")), "utf-8")
-    stored = sorted((ROOT / "tests/released/1f958e1/pickles").glob("bloc*.xz"))
+    stored = []
     for number, folder in enumerate(
         [UNRANKED, ROOT / "specs/nghi-dinh-335/2026/cong-chuc", ROOT / "specs/kien-giang/tinh/2018-illustration"]
     ):
-        bloc = cr.load(folder)
-        stored += [tmp_path / f"{number}.json", tmp_path / f"{number}.xz"]
-        stored[-2].write_bytes(cr.record(bloc))
-        stored[-1].write_bytes(lzma.compress(pickle.dumps(bloc), preset=0))
+        stored.append(tmp_path / f"{number}.json")
+        stored[-1].write_bytes(cr.record(cr.load(folder)))
 
     process = subprocess.run(
         [sys.executable, "-c", PROGRAM, catalogue, *stored], capture_output=True, encoding="utf-8", check=False

@@ -2,6 +2,9 @@
 
 import json
 import pickle
+from contextlib import redirect_stdout
+from importlib.util import find_spec
+from io import StringIO
 
 import covenant_rules as cr
 
@@ -37,7 +40,16 @@ def from_workbook(case, registry=None):
 
 
 def from_pickle(case, registry=None):
-    return pickle.loads((case / PICKLE).read_bytes())
+    """Open the pickle in the release that wrote it, and through `unpickle` in a later one."""
+    if not find_spec("covenant_rules.cli.unpickle"):
+        return pickle.loads((case / PICKLE).read_bytes())
+    from covenant_rules.cli import run
+
+    out = case / "unpickled"
+    if not out.exists():
+        with redirect_stdout(StringIO()):
+            assert run(["unpickle", str(case / PICKLE), "--out", str(out)]) == 0
+    return cr.load(out / "bloc-1", registry=registry)
 
 
 def from_next_year(case, registry=None):
@@ -73,7 +85,7 @@ def decisions(standings):
         units[card.unit] = {
             "criteria": {name: _ends(score.points) for name, score in card.criteria.items()},
             "total": _ends(card.total),
-            "rank": result.standing.rank,
+            "rank": position_of(result).rank,
         }
     if standings.bloc.awards is not None:
         conclusions = cr.conclude(standings)
@@ -81,6 +93,10 @@ def decisions(standings):
             unit["class"] = conclusions.classes.get(name)
             unit["awards"] = sorted(conclusions.of(name))
     return units
+
+
+def position_of(result):
+    return result.position if hasattr(result, "position") else result.standing  # as the first release calls it
 
 
 def _ends(points):

@@ -1,4 +1,4 @@
-"""The ready criteria that programs import from here. Each is declared in the file of its subject."""
+"""The ready criteria that the profiles are made of. Each is declared in the file of its subject."""
 
 from __future__ import annotations
 

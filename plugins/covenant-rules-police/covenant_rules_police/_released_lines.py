@@ -1,6 +1,6 @@
 """The lines with which the indicators of the profiles were released. Do not copy or change them.
 
-A new indicator needs none. These stay because stored records, forms and pickles name their rules and settings.
+A new indicator needs none. These stay because stored records and forms name their rules and settings.
 """
 
 from __future__ import annotations

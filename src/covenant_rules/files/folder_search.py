@@ -50,15 +50,6 @@ class Folder:
     obstacle: Diagnostic | None = None
 
 
-def find_files_named(folder: Path, name: str) -> list[Path]:
-    """Return the files *name* in *folder* and in those inside, in order.
-
-    A folder that may not be read, or that is gone when it is reached, holds nothing.
-    """
-    paths = [place / name for place, _, files in _walk(folder) if name in files]
-    return sorted(path for path in paths if not path.is_symlink())
-
-
 def folders_under(root: Path) -> list[Folder]:
     """Return the folders of bloc-years in *root*, by path, and the places where one may have been missed.
 

@@ -1,7 +1,6 @@
 """Diagnostics: what is wrong, where, and how to fix it; and the exceptions that carry them.
 
-The classes are defined here, because stored pickles name this module. It also exports the functions beside it that
-look up, sort and print diagnostics.
+It also exports the functions beside it that look up, sort and print diagnostics.
 """
 
 from __future__ import annotations
@@ -216,7 +215,7 @@ class Diagnostic:
         """Return what is wrong, in *language*."""
         template = template_of(self.code)
         if template.detailed is not None:
-            # A diagnostic from an old pickle lacks some values of the detailed message.
+            # It serves the cases of its code that bring all its values.
             with suppress(KeyError):
                 return self._filled(template.detailed, language)
         return self._filled(template.message, language)

@@ -20,7 +20,7 @@ class Template:
         in_cells: another help, for those who write into a workbook.
         in_values: another help, for a program's dicts and objects.
         affects_results: every warning states it; an error always does affect them.
-        detailed: a message with more placeholders. A diagnostic in an old pickle lacks their values.
+        detailed: a second message, for a diagnostic that has the values of its further placeholders.
         stops_reading: false for a *refusal*: an error beside which the year is still read, so that it can be mended.
         holds_in_records: false for a reader's refusal, since the texts of a record were accepted once.
     """

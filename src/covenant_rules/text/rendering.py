@@ -144,8 +144,8 @@ def _missing_target_lines(warnings: Sequence[Diagnostic], language: Language) ->
 
 
 def _criterion_number(missing_target: Diagnostic) -> Text:
-    """Return `2.1` for a warning about criterion `2.1 “New jobs”`; an old pickle names only the line."""
-    criterion = missing_target.values.get("criterion", missing_target.values["line"])
+    """Return `2.1` for a warning about criterion `2.1 “New jobs”`."""
+    criterion = missing_target.values["criterion"]
     return Text.same(criterion.vi.partition(" “")[0])
 
 

@@ -49,15 +49,14 @@ def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
         least, greatest = figures[0], figures[-1]
         for (value, unit), others in ((least, values[1:]), (greatest, values[:-1])):
             if _is_slip(value, others, quantity):
-                # Pickled warnings fix the names of these values: `most` is the unit that stands apart.
                 problems.add(
                     SLIP_OF_SCALE,
                     (*problems.places.nodes[criterion], "id"),
                     node=key,
-                    most=unit,
-                    at_most=value,
-                    least=median_unit,
-                    at_least=median,
+                    unit=unit,
+                    value=value,
+                    other=median_unit,
+                    median=median,
                 )
 
 
