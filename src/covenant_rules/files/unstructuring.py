@@ -15,6 +15,7 @@ from covenant_rules.compiler.structuring import fields_by_key
 from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model.plain_converters import to_plain, to_rule_name
+from covenant_rules.model.terms import Period
 from covenant_rules.model.values import Scalar, python_values
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
@@ -99,5 +100,9 @@ def _fields_of(shape: type) -> list[_Field]:
         default: Any = field.default
         if hasattr(default, "factory"):
             default = default.factory()
+        if (
+            shape is Period and key == "weight"
+        ):  # stored digests are of texts that hold every weight
+            default = attrs.NOTHING
         fields.append(_Field(key, field.name, default, is_free_form="Free" in str(field.type)))
     return fields

@@ -32,6 +32,7 @@ from covenant_rules.model.covenant import (
     Registrations,
     Review,
 )
+from covenant_rules.model.periods import periods_of
 from covenant_rules.model.presets import USUAL
 from covenant_rules.model.terms import (
     Combine,
@@ -152,6 +153,7 @@ __all__ = [
     "Unit",
     "Unknown",
     "Violation",
+    "periods_of",
     "read",
     "to_dict",
     "to_yaml",

@@ -5,7 +5,6 @@ A period's `valid` are its dates. One without `weight` lies outside the part of 
 
 from __future__ import annotations
 
-from calendar import monthrange
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
@@ -13,6 +12,7 @@ from fractions import Fraction
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.model.periods import QUARTERS, days_of_months
 from covenant_rules.model.terms import Dates, Period
 from covenant_rules.text.diagnostics import ReportError, unknown_name_diagnostic
 from covenant_rules.text.language import Text, word
@@ -20,7 +20,7 @@ from covenant_rules.text.memo import once_per_value
 
 UNKNOWN_PERIOD = "E640"
 # The first and the last month.
-CALENDAR = {"q1": (1, 3), "q2": (4, 6), "q3": (7, 9), "q4": (10, 12), "h1": (1, 6), "h2": (7, 12)}
+CALENDAR = {**QUARTERS, "h1": (1, 6), "h2": (7, 12)}
 
 
 @frozen
@@ -48,7 +48,7 @@ def _periods_spanning(
 ) -> Iterator[tuple[str, ...]]:
     """Yield, for each year, the ids of two or more periods that together span just the months *first* to *last*."""
     for year in {period.valid.first.year for period in periods if period.valid.first}:
-        days = Dates(date(year, first, 1), date(year, last, monthrange(year, last)[1]))
+        days = days_of_months(year, first, last)
         inside = [period for period in periods if period.valid.meets(days)]
         if len(inside) > 1:
             start = min(period.valid.first or date.min for period in inside)

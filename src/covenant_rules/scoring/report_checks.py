@@ -21,7 +21,13 @@ from covenant_rules.text.diagnostics import (
     did_you_mean,
 )
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.stages import FINAL, corrected_stages, deciding_stage, find_stage
+from covenant_rules.text.stages import (
+    FINAL,
+    corrected_stages,
+    deciding_stage,
+    find_stage,
+    stage_key,
+)
 
 UNCLEAR_STAGE = "E540"
 UNKNOWN_STAGE = "E541"
@@ -44,7 +50,7 @@ def choose_stage(bloc: Bloc, stage: str | None) -> str:
     """Return the stage to score: the named one, or else the deciding one.
 
     Raises:
-        ReportError: no report has the stage, or it must be named, as among several without `final`.
+        ReportError: no report has the stage, or it must be named, as among several that no `corrects` ties.
     """
     return choose_stage_among(bloc.stages, stage, bloc.covenant.corrects)
 
@@ -72,9 +78,10 @@ def choose_stage_among(
         return FINAL if stage is None else stage
     if stage is None:
         deciding = deciding_stage(stages, corrects)
-        # While several stages have reports and none is final, the caller must say which is meant.
-        is_in_progress = len(stages) > 1 and find_stage(FINAL, stages) is None
-        if deciding is None or is_in_progress:
+        # Before the final stage, the caller must say which is meant, unless one builds on all others.
+        if deciding is None or not (
+            find_stage(FINAL, stages) or _builds_on_all(deciding, stages, corrects)
+        ):
             raise ReportError(diagnostic(UNCLEAR_STAGE, stages=", ".join(stages)))
         return deciding
     named = find_stage(stage, stages)
@@ -84,6 +91,12 @@ def choose_stage_among(
             diagnostic(UNKNOWN_STAGE, stage=stage, stages=", ".join(stages), suggestion=near)
         )
     return named
+
+
+def _builds_on_all(stage: str, stages: Sequence[str], corrects: Mapping[str, str]) -> bool:
+    """Say whether *stage* corrects every other one of *stages*, directly or through others."""
+    included = {stage_key(stage), *corrected_stages(stage, corrects)}
+    return included.issuperset(map(stage_key, stages))
 
 
 def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:

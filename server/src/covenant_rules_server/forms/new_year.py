@@ -7,12 +7,12 @@ months (tháng), or nothing for only a mid-year review and a year-end.
 from __future__ import annotations
 
 import re
-from calendar import monthrange
 from datetime import date
 from importlib.resources import files
-from typing import Any
+from typing import Any, Literal
 
 import covenant_rules as cr
+from covenant_rules import model
 from django import forms
 from django.utils.timezone import localdate
 from django.utils.translation import gettext_lazy as _
@@ -28,7 +28,7 @@ from covenant_rules_server.state.rules import load_rules
 PROVINCE = "toan-tinh"
 STARTERS = {"nghi-dinh-335": _("Đánh giá công chức theo Nghị định 335"), PROVINCE: _("Xét chung các khối")}
 RHYTHMS = {"": _("Sơ kết và tổng kết"), "q": _("Từng quý"), "t": _("Từng tháng")}
-PERIODS = {"q": (3, "Quý", "Quarter"), "t": (1, "Tháng", "Month")}  # by rhythm: months in a period, and its titles
+PERIODS: dict[str, Literal["quarter", "month"]] = {"q": "quarter", "t": "month"}  # by rhythm
 
 
 class NewYearForm(forms.Form):
@@ -60,11 +60,11 @@ class NewYearForm(forms.Form):
             title = {"vi": f"{title} năm {edition}", "en": f"{title}, {edition}"}
         identity: dict[str, Any] = {"edition": edition, "title": title}
         if re.fullmatch("(19|20)[0-9]{2}", edition):  # a calendar year, so its dates are known
-            identity["year"] = _months(int(edition), 1, 12)
+            identity["year"] = {"from": date(int(edition), 1, 1), "to": date(int(edition), 12, 31)}
         elif rhythm:  # months and quarters need dates, which only a year of four digits gives
             raise forms.ValidationError({"edition": _("Chấm theo tháng, quý thì ghi năm bằng bốn chữ số.")})
         if rhythm:
-            identity["periods"] = _periods(int(edition), rhythm)
+            identity["periods"] = list(map(model.to_dict, model.periods_of(int(edition), PERIODS[rhythm])))
         return identity
 
 
@@ -129,22 +129,3 @@ class StarterYearForm(NewYearForm):
         # A starter with periods is scored by month.
         identity = self.identity("t" if rules.bloc.covenant.periods else "")
         return Draft(rules.replace(covenant=rules.definition("covenant") | identity), [])
-
-
-def _periods(year: int, rhythm: str) -> list[dict[str, Any]]:
-    """Return the quarters `q1` to `q4`, or the months `t1` to `t12`, as a covenant writes them."""
-    length, vietnamese, english = PERIODS[rhythm]
-    return [
-        {
-            "id": f"{rhythm}{number}",
-            "title": {"vi": f"{vietnamese} {number}", "en": f"{english} {number}"},
-            "weight": 1,
-            "valid": _months(year, first_month, first_month + length - 1),
-        }
-        for number, first_month in enumerate(range(1, 13, length), start=1)
-    ]
-
-
-def _months(year: int, first: int, last: int) -> dict[str, date]:
-    """Return the dates from the start of the *first* month to the end of the *last*."""
-    return {"from": date(year, first, 1), "to": date(year, last, monthrange(year, last)[1])}

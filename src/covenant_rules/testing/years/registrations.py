@@ -27,6 +27,9 @@ def draw_registrations(drawing: Drawing, covenant: Document, count: int) -> Docu
     """Return *count* units that have filled every slot and registered every target."""
     slots = [node for node in nodes_of(covenant) if "registered" in node]
     units = [_draw_unit(drawing, f"unit-{number + 1}", slots) for number in range(count)]
+    if any("valid" not in period for period in covenant.get("periods", ())):
+        for unit in units:  # its days would be refused, since nothing tells which periods they meet
+            unit.pop("active", None)
     if "posts" in covenant:
         posts: list[str | Document] = list(covenant["posts"])
         if "periods" in covenant:  # somebody may change their post at mid-year
