@@ -92,7 +92,9 @@ class OpenRanges:
             remaining = self.calculation.remaining(loose, numbers)
             tight = tight_ranges([remaining[place] for place in loose], narrowed)
             ranges |= {place: tight[remaining[place]] for place in loose}
-        return [ranges.get(place) or point_interval(numbers[place]) for place in places]
+        return [
+            ranges[place] if place in ranges else point_interval(numbers[place]) for place in places
+        ]
 
     def _states(
         self,
@@ -127,7 +129,7 @@ class OpenRanges:
                 key = (place, limits)
                 state = remembered.get(key)
                 if state is None:
-                    bounds = as_bounds(limits or node.quantity.range)
+                    bounds = as_bounds(node.quantity.range if limits is None else limits)
                     figure = _OpenRange(bounds, rises_with=1 << place, falls_with=0)
                     state = remembered.setdefault(key, figure)
                 states[place] = state

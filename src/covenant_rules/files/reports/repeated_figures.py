@@ -209,7 +209,8 @@ def _with_constants_put_in(roots: Sequence[Node], example: UnitEvidence) -> list
             if role is Role.BLOC:
                 return None
             # What the example lacks may have any value of its quantity, and so usually stays a variable.
-            possible = example.symbol_value(role, key) or subformula.quantity.range
+            known = example.symbol_value(role, key)
+            possible = subformula.quantity.range if known is None else known
             if possible.exact is not None and not _is_registered_target(subformula, example):
                 constants[subformula.name] = possible.exact
     # `put_in` fills this with the new form of each subformula.

@@ -151,7 +151,7 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
     for series in ranking_table(scored).series:
         points = series.cells[0].points
         if series.kind == RowKind.CONTENT:
-            contents.append(points or zero)
+            contents.append(zero if points is None else points)
         elif series.kind == RowKind.STEP:
             operations.append(f"{series.title.in_(year.language)}: {_points_text(year, points)}")
         elif series.kind == RowKind.TOTAL:
@@ -163,8 +163,8 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
         "period": title,
         "criteria": _common_criteria_table(year, in_table),
         "self_scored": has_self_score,
-        "common": _points_text(year, common if total else None) or "\t",
-        "results": _points_text(year, sum(results, zero) if total else None) or "\t",
+        "common": _points_text(year, None if total is None else common) or "\t",
+        "results": _points_text(year, None if total is None else sum(results, zero)) or "\t",
         "total": _points_text(year, total) or "\t",
         "steps": "; ".join(operations),
     }
