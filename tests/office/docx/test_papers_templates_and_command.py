@@ -262,7 +262,7 @@ def test_a_field_may_be_split_and_quoted_as_word_does(tmp_path):
 @pytest.mark.parametrize(
     "field",
     ["{{ titel }}", "{{ title.__class__ }}", "{{ title.center(9) }}", "{{ title * 9 }}", "{% include 'a' %}", "{% if title %}",
-     "{{ attendance }}", "{{ title | safe }}", "{% for a in title %}" * 4 + "{% endfor %}" * 4],
+     "{{ title.title }}", "{{ units.count }}", "{{ units['count'] }}", "{{ attendance }}", "{{ title | safe }}", "{% for a in title %}" * 4 + "{% endfor %}" * 4],
 )  # fmt: skip
 def test_a_template_can_only_show_loop_and_choose(tmp_path, field):
     with pytest.raises(cr.ReportError, match="E563"):
