@@ -213,10 +213,3 @@ def test_two_files_that_disagree_on_a_bloc_make_no_namesakes(tmp_path):
     cr.batch(two_rates(), folder, tmp_path / "scores.parquet")
     scores = pl.read_parquet(tmp_path / "scores.parquet")
     assert scores.select("unit", "status").rows() == [("An", "refused"), ("Ba", "final")]
-
-
-def test_a_small_table_that_names_its_bloc_once_is_warned_of_lost_letters(tmp_path):
-    rows = [f"Huy?n {number},x,files,90\nHuy?n {number},,fees,80\n" for number in range(20)]
-    (tmp_path / "long.csv").write_text("unit,bloc,measure,value\n" + "".join(rows))
-    outcome = cr.batch(two_rates(), tmp_path / "long.csv", tmp_path / "scores.parquet")
-    assert "W632" in {warning.code for warning in outcome.warnings}

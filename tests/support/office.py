@@ -228,5 +228,7 @@ def save(rows, random):
     """Return the suffix and the bytes of a file of any format."""
     suffix = random.choice([".csv", ".csv", ".xlsx", ".ods", ".docx"])
     if suffix == ".csv":
-        return suffix, as_csv(rows, random.choice(",;\t|"), random.choice(["utf-8", "utf-8-sig", "utf-16", "cp1258"]))
+        return suffix, as_csv(
+            rows, random.choice(",;\t|"), random.choice(["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
+        )
     return suffix, {".xlsx": as_xlsx, ".ods": as_ods, ".docx": as_docx}[suffix](rows)

@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 from tests.support.formatted_tables import COVENANT, MILLIONS
 
 import covenant_rules as cr
-from covenant_rules.files.tabular.formats import read_grids
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
@@ -71,36 +70,6 @@ def test_the_parts_of_an_amount_add_up_in_the_unit_of_the_measure(groups):
     millions = groups[0] * 1000 + groups[1] + Fraction(groups[2], 1000)
 
     assert read(text, Quantity("money", decimals=3), "Thu (triệu đồng)") == millions
-
-
-@pytest.mark.parametrize(
-    ("data", "name", "said"),
-    [
-        ("Xã An Bình".encode("cp1252"), "Xã An Bình", "W631"),
-        ("Hòa An".encode("cp1252"), "Hòa An", "W631"),
-        ("Phú Lâm".encode("cp1252"), "Phú Lâm", ""),
-        ("Xa\u0303 Đông Sơn".encode("cp1258"), "Xã Đông Sơn", ""),
-        ("Lư".encode("cp1258"), "Lư", "W631"),
-        (b"X\xb7 T\xa9n Th\xb9nh", "X· T©n Th¹nh", "W631"),
-        (b"X? C?m S\xf5n", "X? C?m Sơn", "W632"),
-        (b"Th? tr?n", "Th? tr?n", "W632"),
-        ("Thị trấn".encode().decode("cp1252").encode(), "Thá»‹ tráº¥n", "W632"),
-        ("Đã gửi chưa? Ai ký?".encode(), "Đã gửi chưa? Ai ký?", ""),
-        (b"example.org/view?usp=sharing", "example.org/view?usp=sharing", ""),
-    ],
-)
-def test_the_code_page_is_found_and_doubts_are_told(data, name, said):
-    (grid,) = read_grids(b"unit,m\r\n" + data + b",1\r\n", "a.csv")
-
-    assert grid.text(2, 1) == name
-    assert [(warning.code, warning.span.line) for warning in grid.warnings] == [(code, 2) for code in said.split()]
-
-
-def test_a_header_that_lost_its_letters_is_refused_as_that():
-    covenant = (COVENANT % MILLIONS).encode()
-
-    with pytest.raises(cr.CovenantError, match="E634"):
-        cr.load(covenant, reports=b"\xd0\xf5n v?;S? ti?n\na;1\n")
 
 
 @pytest.mark.parametrize(

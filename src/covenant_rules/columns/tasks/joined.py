@@ -12,6 +12,7 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.not_plain import NotPlainError
+from covenant_rules.columns.reading.lost_letters import refuse_lost_letters
 from covenant_rules.columns.reading.names import LABEL_COLUMNS
 from covenant_rules.columns.reading.oddities import without_oddities
 from covenant_rules.columns.reading.sources import (
@@ -76,6 +77,8 @@ def joined(sources: Sequence[Source], registry: UnitRegistry) -> Source:
     # Few tasks are scored sooner unit by unit.
     if sum(source.count for source in sources if lists_tasks(source)) < MANY_TASKS:
         raise NotPlainError
+    for source in sources:
+        refuse_lost_letters(source, registry)
     vocabulary = Vocabulary.of(registry.bloc)
     files, tasks_by_start, figures_by_start = _sort_files(sources, vocabulary)
     # Only figures in long form can stand in one table with the sums.
