@@ -71,9 +71,9 @@ def test_registrations_conflict_only_within_a_bloc():
 @pytest.mark.parametrize(
     ("when", "warnings", "winners"),
     [
-        ("{not: {class: weak}}", ["W671"], "p"),
-        ("{class: weak}", ["W671"], "q"),
-        ("{holds: first}", ["W671"], "p"),
+        ("{not: {class: weak}}", [], "p"),
+        ("{class: weak}", [], "q"),
+        ("{holds: first}", [], "p"),
         ("{unit: {class: good}}", [], "p"),
         ("{any: [{group: hills}]}", ["W672"], ""),
         ("{veto: ky-luat}", ["W672"], ""),
@@ -158,7 +158,7 @@ def test_spoilt_papers_count_for_nobody_and_seats_span_the_blocs(policy, winners
         (flag(quota=f"{ONE_PLACE}, except_groups: [g]", facts="groups: {g: []}"), ["E256"]),
         (flag() + "unclassified: [{id: new, title: N, when: []}]", ["E256"]),
         (CLASSES + "unclassified: [{id: new, title: N, when: [{class: good}]}]", ["E872"]),
-        (CLASSES.replace(">= 50", "50"), ["W679"]),
+        (CLASSES.replace(">= 50", "50"), ["W874"]),
         (flag("{measure: {of: c1, over: total, is: 1}}"), ["E216"]),
         (flag("{measure: {of: c9, over: sum, is: 1}}"), ["E870"]),
     ],

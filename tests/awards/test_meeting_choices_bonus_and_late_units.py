@@ -92,7 +92,7 @@ OF_A_CLASS = "awards: [{id: k, title: K, when: [], quota: {percent: 50, of: clas
         (RAISED + "facts: {exceptions: [{quota: tot, percent: 20, authority: X, because: Y}]}", ["W684"]),
         (RAISED + "facts: {exceptions: [{quota: tot, percent: 40, authority: X, because: Y}]}", []),
         (FLOORED.replace("otherwise: next", "otherwise: kha", 1), ["W685"]),
-        (FLOORED, ["W686"]),
+        (FLOORED, []),
         (FLOORED.replace("title: Tốt", "title: Tốt\n    floors: {criteria: 80}"), []),
         (CLASSES + OF_A_CLASS, ["E878"]),
         (CLASSES.replace("quota:", "#") + OF_A_CLASS, []),

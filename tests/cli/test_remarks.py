@@ -8,13 +8,13 @@ import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules.cli import run
 
-REMARKS = ["W315", "W316", "W420"]
+REMARKS = ["W315"]
 REPORTS = "unit,1.1,2.1,2.2\nan,100,30,90\nbinh,100,25,80\n"
 
 
 @pytest.fixture
 def year(tmp_path, monkeypatch):
-    """Write a year that cites nothing, is judged for the most part in 2, and parts nobody in 1."""
+    """Write a year that cites nothing."""
     rate = cr.Criterion("1.1", "Hồ sơ", 50, rule="core.percentage")
     judged = cr.Criterion("2.1", "Phong trào", 30, rule="core.graded", with_={"step": 1})
     other_rate = cr.Criterion("2.2", "Báo cáo", 20, rule="core.percentage")
@@ -49,7 +49,7 @@ def remark_lines(language, lead):
 def test_remarks_follow_the_verdict(language, verdict, lead, capsys):
     assert run(["check", "covenant.yaml", "--lang", language]) == 0
 
-    assert capsys.readouterr().err.splitlines()[:4] == [verdict, *remark_lines(language, lead)]
+    assert capsys.readouterr().err.splitlines()[:2] == [verdict, *remark_lines(language, lead)]
 
 
 def test_a_warning_beside_them_is_counted_alone(year, capsys):
@@ -60,7 +60,7 @@ def test_a_warning_beside_them_is_counted_alone(year, capsys):
 
     warning, _, rest = capsys.readouterr().err.partition("\n1 warning.\n")
     assert warning.startswith("warning[W303]")
-    assert rest.splitlines()[:3] == remark_lines("en", "Remark on")
+    assert rest.splitlines()[:1] == remark_lines("en", "Remark on")
 
 
 @pytest.mark.parametrize("command", ["check", "score"])
@@ -80,7 +80,7 @@ def test_programs_still_get_them(capsys):
 
     printed = capsys.readouterr().out
     assert all(f'"{code}"' in printed for code in REMARKS)
-    assert [warning.code for warning in cr.load(".").warnings] == ["W315", "W316"]
+    assert [warning.code for warning in cr.load(".").warnings] == ["W315"]
 
 
 @pytest.mark.usefixtures("year")

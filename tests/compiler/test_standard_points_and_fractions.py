@@ -1,9 +1,11 @@
 """Points under a mean, marks above their limit, and points that are fractions."""
 
+from datetime import date
 from fractions import Fraction
 
 import polars as pl
 import pytest
+from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -33,27 +35,90 @@ def one_content(first, second):
     return covenant([cr.Content("1", "Tasks", 100, [share("a", first), share("b", second)], combine="mean")])
 
 
+IDEAS = cr.Criterion("ideas", "Ideas", 0, lines=[m.Line(bonus="core.per_case", with_={"each": 3}, at_most=3)])
+
+
+def mean_of(*criteria):
+    return covenant([cr.Content("1", "Tasks", 100, criteria, combine="mean")])
+
+
 @pytest.mark.parametrize(
-    ("written", "perfect", "stated"),
+    ("written", "perfect", "with_half_of_b"),
     [
-        (weighted(70, 30), 58, 70),
-        (weighted(70, 30, scale=100), 58, 100),
-        (weighted(70, 30, scale=58), 58, None),
-        (weighted(100, 100), 100, None),
-        (weighted(100, 100, scale=105, limits=m.Limits(bonus=5)), 100, None),
-        (one_content(50, 50), 50, 100),
-        (one_content(100, 100), 100, None),
+        (weighted(70, 30), 70, 70 * 85 / 100),
+        (weighted(70, 30, scale=100), 100, 85),
+        (weighted(70, 30, scale=58), 58, 49 + 4.5),  # the plain mean comes to the scale
+        (weighted(100, 100), 100, 85),
+        (weighted(100, 100, scale=105, limits=m.Limits(bonus=5)), 100, 85),
+        (one_content(100, 100), 100, 75),
+        (mean_of(evolve(share("a", 100), weight=60), evolve(share("b", 5), weight=40)), 100, 80),
     ],
 )
-def test_a_mean_that_misses_its_points_is_told_and_kept(written, perfect, stated):
-    bloc = cr.load(written, reports=[{"unit": "an", "a": 100, "b": 100}])
-    assert cr.score(bloc)["an"].total == perfect
-    if stated is None:
-        assert not told("W321", bloc.warnings)
-    else:
-        (warning,) = told("W321", bloc.warnings)
-        assert warning.affects_results
-        assert f"gets {perfect} and not {stated}" in warning.message("en")
+def test_a_perfect_unit_fills_a_mean(written, perfect, with_half_of_b):
+    rows = [{"unit": "an", "a": 100, "b": 100}, {"unit": "binh", "a": 100, "b": 50}]
+    standings = cr.score(cr.load(written, reports=rows))
+    assert [result.total for result in standings] == [perfect, with_half_of_b]
+    assert cr.score(cr.load(written), pl.DataFrame(rows)).table["total"].to_list() == [perfect, with_half_of_b]
+    assert "Working: " in standings["binh"].ledger.text("en")
+
+
+def test_a_row_of_bonuses_adds_its_share_and_lowers_no_mean():
+    rows = [{"unit": "an", "a": 80, "b": 90, "ideas": 1}]
+    result = cr.score(cr.load(mean_of(share("a", 100), share("b", 100), IDEAS), reports=rows))["an"]
+    assert result.total == 86
+    assert "(80 + 90) / 2 + 3 / 3 = 86" in result.ledger.text("en")
+
+
+@pytest.mark.parametrize(
+    "written",
+    [
+        one_content(50, 50),  # it may be a sum
+        mean_of(evolve(share("a", 100), weight=60), evolve(IDEAS, points=5, weight=40)),  # its bonus may be scaled
+    ],
+)
+def test_a_mean_with_two_readings_is_refused(written):
+    with pytest.raises(cr.CovenantError, match=r"E301.*100"):
+        cr.load(written)
+
+
+@pytest.mark.parametrize(("first", "last", "total"), [(7, 12, 99), (6, 12, 96), (1, 6, 97)])
+def test_a_penalty_counts_in_the_periods_that_its_dates_meet(first, last, total):
+    def months(first, last):
+        return m.Dates(date(2026, first, 1), date(2026, last, 30))
+
+    late = m.Line(penalty="core.per_case", with_={"each": 2}, from_={"count": "late"}, valid=months(first, last))
+    criterion = cr.Criterion("c", "Files", 100, lines=[m.Line(award="core.full"), late])
+    periods = [m.Period("h1", "H1", 1, valid=months(1, 6)), m.Period("h2", "H2", 1, valid=months(7, 12))]
+    written = cr.covenant_of("Dated", [criterion], year=months(1, 12), periods=periods)
+    row = {"unit": "an", "late@h1": 3, "late@h2": 1}
+    assert cr.score(cr.load(written, reports=[row]))["an"].total == total
+    assert cr.score(cr.load(written), pl.DataFrame([row])).table["total"].item() == total
+    # A period outside the dates needs no figure.
+    without_h1 = cr.score(cr.load(written, reports=[{"unit": "an", "late@h2": 1}]))["an"]
+    assert without_h1.total == (total if first == 7 else None)
+
+
+@pytest.mark.parametrize(("treatment", "total"), [("zero", 75), ("rescale", 100)])
+def test_a_criterion_does_not_apply_in_a_period_before_its_dates(treatment, total):
+    first, second = m.Dates(date(2026, 1, 1), date(2026, 6, 30)), m.Dates(date(2026, 7, 1), date(2026, 12, 31))
+    line = m.Line(award="core.percentage", from_={"value": "b"}, valid=second)
+    criteria = [share("a", 50), cr.Criterion("b", "New", 50, lines=[line], not_applicable=treatment)]
+    periods = [m.Period("h1", "H1", 1, valid=first), m.Period("h2", "H2", 1, valid=second)]
+    written = cr.covenant_of("Dated", criteria, year=m.Dates(first.first, second.last), periods=periods)
+    row = {"unit": "an", "a@h1": 100, "a@h2": 100, "b@h2": 100}
+    assert cr.score(cr.load(written, reports=[row]))["an"].total == total
+    assert cr.score(cr.load(written), pl.DataFrame([row])).table["total"].item() == total
+
+
+def test_the_account_prints_the_standard_that_a_replaced_period_leaves():
+    content = cr.Content("1", "Tasks", 100, [share("a", 50), share("b", 50)])
+    written = covenant([content], periods=[m.Period("t1", "T1", 1), m.Period("t2", "T2", 1)])
+    row = {"unit": "an", "a@t1": 90, "b@t1": 90, "points:1@t2": 80, "note": "Minutes"}
+    printed = cr.score(cr.load(written, reports=[row]))["an"].ledger.to_dict(language="en")["rows"]
+    standards = {
+        row["id"]: (float(row["points"]), float(row["standard"])) for row in printed if row["id"] in ("1", "a")
+    }
+    assert standards == {"1": (85, 100), "a": (22.5, 25)}
 
 
 @pytest.mark.parametrize("in_slot", [False, True])

@@ -65,7 +65,7 @@ def test_the_advice_that_the_command_skips_never_affects_results(tmp_path, monke
         if name.startswith("W"):
             cr.check(case.write(tmp_path))
 
-    assert {"W304", "W315", "W316"} <= {warning.code for warning in advice}
+    assert {"W304", "W315"} <= {warning.code for warning in advice}
     assert [warning for warning in advice if warning.affects_results] == []
 
 

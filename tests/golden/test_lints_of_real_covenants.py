@@ -30,24 +30,10 @@ def test_tien_giang_prints_penalties_without_a_floor_and_a_bonus_limit_out_of_re
 
 
 @pytest.mark.slow
-def test_the_decree_judges_people_and_leaves_a_gap_for_bodies() -> None:
-    """The common criteria are judged throughout, and Article 8 has units without a class."""
-    assert found("nghi-dinh-335/2026/cong-chuc") == {("W316", "1")}
+def test_the_decree_leaves_a_gap_for_bodies() -> None:
+    """Article 8 has units without a class."""
+    assert found("nghi-dinh-335/2026/cong-chuc") == set()
     assert found("nghi-dinh-335/2026/to-chuc") == {("W874", "")}
-
-
-def test_kien_giang_judges_its_second_content() -> None:
-    """Party building is graded throughout ("lượng hóa" is what the bloc itself asks for)."""
-    sheet_alone = {one for one in found("kien-giang/khoi-1/2017") if one[0] not in ("W303", "W410")}
-    assert sheet_alone == {("W316", "2")}
-
-
-@pytest.mark.bulk
-def test_kien_giang_has_criteria_that_separate_nobody() -> None:
-    """With all scores final, criteria that every district or agency meets in full are named."""
-    for folder, nodes in (("cum-1", {"1", "3"}), ("khoi-1", {"1", "2"})):
-        codes = found(f"kien-giang/{folder}/2017-illustration")
-        assert {node for code, node in codes if code == "W420"} == nodes
 
 
 def test_the_police_can_have_what_is_printed() -> None:

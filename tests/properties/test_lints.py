@@ -307,17 +307,6 @@ def nothing_cited(sheet: Sheet, data: st.DataObject) -> str:
     return "`2.1`" if cited else "`1.1`"
 
 
-@plants("W316")
-def mostly_judged(sheet: Sheet, data: st.DataObject) -> str:
-    content = sheet["contents"][1]
-    points = 3 * content["points"]
-    sheet["measures"]["g"] = {"title": both("G"), "unit": "points", "low": 0, "high": points}
-    graded = {"rule": "core.graded", "with": {"step": 1}, "from": {"given": "g"}}
-    content["criteria"].append({"id": "2.2", "title": both("Nhận định"), "points": points, **graded})
-    content["points"] += points
-    return "75 %"  # three parts of four
-
-
 @plants("W331")
 def bands_out_of_order(sheet: Sheet, data: st.DataObject) -> str:
     table = first(sheet)["lines"][0]["with"]["table"]
@@ -347,17 +336,6 @@ def test_a_planted_defect_is_found_alone(code: str, planter: Planter) -> None:
         assert witness in found[0].message("en")
 
     caught()
-
-
-@settings(max_examples=examples(100), deadline=None)
-@given(bases())
-def test_a_criterion_that_separates_nobody_is_found_alone(sheet: Sheet) -> None:
-    """1.1 is full for both units; 1.2 and 2.1 differ by one case. With a figure missing nothing is said."""
-    (found,) = checked(sheet, reports(sheet, x=(90, 0, 1), y=(94, 0, 2)))
-    assert found.code == "W420"
-    assert "maximum in 1.1 of content `1`" in found.message("en")
-    final = reports(sheet, x=(90, 0, 1), y=(94, 0, 2))
-    assert checked(sheet, final.replace("y,final,c,2,", "y,final,c,,")) == []
 
 
 @settings(max_examples=examples(100), deadline=None)

@@ -24,34 +24,24 @@ def linking(folder, rates, source=None, link=None, corrects=None):
 
 
 def codes(bloc):
-    return {warning.code for warning in bloc.warnings} & {"W450", "W470", "W471"}
+    return {warning.code for warning in bloc.warnings} & {"W450"}
 
 
-@pytest.mark.parametrize(
-    ("source", "total", "warnings"),
-    [({}, 106, {"W470"}), ({"stage": "final"}, 106, set()), ({"stage": "standing_body"}, 99, set())],
-)
-def test_a_link_keeps_final_and_names_the_correction(tmp_path, source, total, warnings):
+@pytest.mark.parametrize(("source", "total"), [({}, 99), ({"stage": "final"}, 106), ({"stage": "standing_body"}, 99)])
+def test_a_link_takes_the_last_correction_unless_it_names_a_stage(tmp_path, source, total):
     write_staged_year(tmp_path / "source", CORRECTED, CORRECTS)
     bloc = linking(tmp_path / "year", {"final": 10}, source)
     assert cr.score(bloc)["an"].total == total
-    assert codes(bloc) == warnings
+    assert not codes(bloc)
     assert cr.verify(cr.record(bloc), sources={"other": tmp_path / "source"}).standings["an"].total == total
 
 
-@pytest.mark.parametrize(("stage", "warnings"), [("final", {"W470"}), (None, set())])
-def test_a_linked_record_is_told_only_if_it_was_corrected(tmp_path, stage, warnings):
-    source = cr.load(write_staged_year(tmp_path / "source", CORRECTED, CORRECTS))
-    linking(tmp_path / "year", {"final": 10})
-    assert codes(cr.load(tmp_path / "year", sources={"other": cr.record(source, stage=stage)})) == warnings
-
-
-@pytest.mark.parametrize(("stages", "total", "warnings"), [(["final"], None, {"W471"}), ([*CORRECTED], 99, set())])
-def test_a_correction_that_loses_a_linked_figure_is_told(tmp_path, stages, total, warnings):
+@pytest.mark.parametrize(("stages", "total"), [(["final"], 99), ([*CORRECTED], 99), (["self"], None)])
+def test_a_correction_has_the_links_of_its_stage(tmp_path, stages, total):
     write_staged_year(tmp_path / "source", {"final": 10}, {})
     bloc = linking(tmp_path / "year", CORRECTED, link={"stages": stages}, corrects=CORRECTS)
     assert cr.score(bloc)["an"].total == total
-    assert codes(bloc) == warnings
+    assert not codes(bloc)
 
 
 def test_the_next_year_links_the_correction(tmp_path):
@@ -63,13 +53,13 @@ def test_the_next_year_links_the_correction(tmp_path):
 
 
 @pytest.mark.parametrize("make_source", [cr.record, cr.score])
-@pytest.mark.parametrize(("stage", "total", "warnings"), [("final", 96, {"W470"}), (None, 89, set())])
-def test_a_program_goes_on_from_the_results_that_it_gives(tmp_path, make_source, stage, total, warnings):
+@pytest.mark.parametrize(("stage", "total"), [("final", 96), (None, 89)])
+def test_a_program_goes_on_from_the_results_that_it_gives(tmp_path, make_source, stage, total):
     old = cr.load(write_staged_year(tmp_path / "year", CORRECTED, CORRECTS))
     parts = cr.next_year(old)
     following = cr.load(parts.pop("covenant"), **parts, sources={"last-year": make_source(old, stage=stage)})
     assert following.sources["last-year"]["an"].total == total
-    assert codes(following) == warnings
+    assert not codes(following)
 
     record = cr.record(following)
     assert cr.verify(record, sources={"last-year": tmp_path / "year"}).standings.covenant.edition == "2027"

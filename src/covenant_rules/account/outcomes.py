@@ -103,7 +103,7 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
     outcomes: dict[object, Outcome] = {}
     # Scoring lines come first, since theirs is the target that a shared outcome keeps.
     for line in sorted(lines, key=lambda line: line.effect is not Effect.AWARD):
-        if not evidence.participation.in_force(line.valid):
+        if not evidence.participation.in_force(line.valid, period):
             continue
         rule = line_clause_of(evidence.covenant, line)
         for indicator in _printable_indicators(rule.indicators, evidence, period):

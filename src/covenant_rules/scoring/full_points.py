@@ -50,9 +50,11 @@ def _of_children(node: Content | Criterion, rounding: Rounding | None) -> Node:
     for criterion in scored_among(node.criteria):
         points = full_points(criterion, rounding) if rounding else tree.amount(criterion.points)
         children.append(
-            Child(Parts(points), criterion.points, criterion.weight, not_applicable=None)
+            Child(
+                criterion.id, Parts(points), criterion.points, criterion.weight, not_applicable=None
+            )
         )
-    return combined(children, node.combine).points
+    return combined(children, node).points
 
 
 def _of_lines(items: Sequence[Item], combine: Combine, rounding: Rounding | None) -> Node:

@@ -28,7 +28,7 @@ _OUTDATED_FORM = "E907"
 # One inserted row or new heading brings several of these.
 _CAUSED_BY_ONE_EDIT = (MISSING_TARGET, "W981", "W983")
 # These describe a year that may well be correct, so commands do not count them as warnings.
-_REMARKS = ("W315", "W316", "W420")
+_REMARKS = ("W315",)
 
 
 def render(found: Diagnostic, language: Language) -> str:

@@ -102,12 +102,12 @@ def test_a_source_without_any_report_has_not_finished(when_missing):
     assert totals(linking(source, default=7, **FIGURE)) == {"a": None, "b": None}
 
 
-def test_an_absorbed_unit_that_finished_without_its_figure_is_named():
+def test_an_absorbed_unit_that_finished_without_its_figure_leaves_its_successor_waiting():
     source = reporting({"a": {"x": 30}, "m": {}}, when_missing="zero")
     values = parts({"a": None}, measures={"x": {"title": "x", "merge": "sum", **PERCENT}})
     links = links_to({"mergers": True}, **FIGURE)
     bloc = cr.load(**titled(values, a={"merged_from": ["m"]}), links=links, sources={"s": cr.load(**source)})
-    assert "W487" in warned(bloc)
+    assert (totals(bloc), warned(bloc)) == ({"a": None}, ["W452"])
 
 
 @pytest.mark.parametrize("when_missing", ["zero", "not_classified"])

@@ -86,7 +86,8 @@ def test_a_namesake_in_another_bloc_is_not_taken():
     [
         ("a", {"merged_from": ["b"]}, True, 90, []),
         ("a", {"merged_from": ["b"], "shares": {"b": 50}}, True, 75, []),
-        ("a", {"merged_from": ["b"]}, False, 60, ["W487"]),
+        ("a", {"merged_from": ["b"]}, False, 60, []),
+        ("a", {"merged_from": ["b"]}, None, 90, []),
         ("a", {"merged_from": ["old"], "former_names": {"old": BINH_MINH}}, True, 90, []),
         ("ab", {"merged_from": ["a", "b"]}, True, 90, []),
         ("ab", {"merged_from": ["a", "b"]}, False, None, ["W452"]),  # it only kept the name of one of them
@@ -263,13 +264,13 @@ def test_an_undecided_earlier_award_leaves_only_conditions_on_that_award_open():
     ("source", "link", "total", "is_warned"),
     [
         ({"mergers": True}, {"over": "mean"}, 60 + 30 / 2, False),
-        ({"mergers": False}, {"over": "mean"}, 60, True),
+        ({"mergers": False}, {"over": "mean"}, 60, False),
         ({"mergers": True, "match": {"a": ["a", "b"]}}, {"over": "mean"}, (60 + 30) / 2, False),
-        ({"mergers": True, "match": {"a": "a"}}, {"over": "mean"}, 60, True),
-        ({"mergers": True}, {"is": ">= 70"}, 0, True),
+        ({"mergers": True, "match": {"a": "a"}}, {"over": "mean"}, 60, False),
+        ({"mergers": True}, {"is": ">= 70"}, None, True),
     ],
 )
-def test_a_merger_counts_or_is_named_beside_over_and_a_band(source, link, total, is_warned):
+def test_a_merger_counts_or_waits_beside_over_and_a_band(source, link, total, is_warned):
     merged = {"a": {"title": AN_BINH, "merged_from": ["b"], "shares": {"b": 50}}}
     bloc = this_year(links_to(source, take="figure", of="x", **link), merged, measures=SUMMED)
-    assert (totals(bloc)["a"], "W487" in warned(bloc)) == (total, is_warned)
+    assert (totals(bloc)["a"], "W452" in warned(bloc)) == (total, is_warned)

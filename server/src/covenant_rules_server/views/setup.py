@@ -46,7 +46,7 @@ from covenant_rules_server.views.errors import error_response, shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
 SHOWN_ELSEWHERE = ("W306", "W410", "W906")  # no units yet; targets that are not registered yet; open rows
-REMARKS = ("W315", "W316", "W420")  # They describe a year that may well be correct, and ask for no correction.
+REMARKS = ("W315",)  # They describe a year that may well be correct, and ask for no correction.
 
 
 @for_head

@@ -48,7 +48,7 @@ def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]
     for period, criteria in participation.scored_from_figures.items():
         for criterion in criteria:
             for line in criterion.lines:
-                if not participation.in_force_by_name[line.id]:
+                if not participation.is_in_force(line, period):
                     continue
                 for measure, claim in line_claims[line.id].items():
                     by_criterion = claims.setdefault(id_at_period(measure, period), {})

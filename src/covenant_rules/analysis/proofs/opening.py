@@ -15,14 +15,10 @@ from covenant_rules.analysis.proofs.summary import (
     covenant_by_measure,
     is_plain_divisor,
 )
-from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.scoring.ceiling_ties import TIE_UNDER_CEILING
 from covenant_rules.text.language import Text
 
 TABLE_OUT_OF_ORDER = "W331"
-# By these a better unit can lose although every question is proved.
-SHOWN_WARNINGS = (TABLE_OUT_OF_ORDER, ABOVE_EVERY_CLASS, TIE_UNDER_CEILING)
 
 
 def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
@@ -37,7 +33,7 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
     )
 
     for warning in bloc.warnings:
-        if warning.code in SHOWN_WARNINGS:
+        if warning.code == TABLE_OUT_OF_ORDER:  # a better unit can lose although all is proved
             yield phrase("warning", code=warning.code, message=Text.each(warning.message))
     if unexamined:
         yield phrase("unexamined")

@@ -151,7 +151,7 @@ class Reports:
             lines = (line for criterion in criteria for line in criterion.lines)
             for line in lines:
                 # A line with dates of its own counts only if the unit existed then.
-                if participation.in_force_by_name[line.id]:
+                if participation.is_in_force(line, period):
                     for measure in measures_read_by(line, covenant):
                         lines_by_figure.setdefault(id_at_period(measure, period), []).append(line)
         return lines_by_figure

@@ -10,13 +10,13 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS, top_of_classes
 from covenant_rules.awards.words import condition_text
 from covenant_rules.compiler.policy.class_coverage import find_gaps
 from covenant_rules.compiler.policy.context import Context
+from covenant_rules.compiler.policy.open_ends import with_open_ends
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.table import Band, Row, Table, coverage
-from covenant_rules.model.conditions import AllOf
+from covenant_rules.model.conditions import AllOf, Measured
 from covenant_rules.model.policy import ClassRule
 from covenant_rules.scoring.possible_points import can_exceed
 from covenant_rules.text.diagnostics import stops_reading
@@ -48,10 +48,7 @@ def check_classes(context: Context) -> None:
     uncovered = [points for (points,) in covered.uncovered]  # the table has one column
     _check_uncovered_points(classes, limits, uncovered, problems)
     _check_overlaps(classes, problems)
-    # The best class may end at a limit, such as 100, that a unit can pass with a bonus.
-    top = top_of_classes(policy)
-    if top is not None and can_exceed(context.bloc, top.limit):
-        problems.add(ABOVE_EVERY_CLASS, top.path, points=top.limit)
+    _check_top(context)
 
     # The search for units without a class needs a policy without errors, such as a cycle.
     if stops_reading(problems.diagnostics):
@@ -60,6 +57,16 @@ def check_classes(context: Context) -> None:
     for gap in find_gaps(policy, ranked):
         description = condition_text(policy, AllOf(gap.unit))
         problems.add(UNIT_WITHOUT_CLASS, ("classes", gap.number, "points"), unit=description)
+
+
+def _check_top(context: Context) -> None:
+    """Warn where all classes end below the standard total, as at 89 of 100, and a unit can have more."""
+    policy = with_open_ends(context.policy, context.bloc.covenant)
+    ends = [rule.points.high for rule in policy.classes if rule.points.high is not None]
+    if len(ends) == len(policy.classes) and can_exceed(context.bloc, max(ends)):
+        above = Measured("points", Band(low=max(ends), with_low=False))
+        path = ("classes", ends.index(max(ends)), "points")
+        context.problems.add(UNIT_WITHOUT_CLASS, path, unit=condition_text(policy, above))
 
 
 def _check_uncovered_points(

@@ -27,19 +27,12 @@ from covenant_rules.formula.units_of_measure import money_unit, title_scale
 from covenant_rules.model.links import Link, Links, Over, Take
 from covenant_rules.text.language import exact_text
 from covenant_rules.text.semantics import undone
-from covenant_rules.text.stages import (
-    FINAL,
-    corrections_of_final,
-    find_stage,
-    is_half_year,
-    year_end_stages,
-)
+from covenant_rules.text.stages import is_half_year, year_end_stages
 
 OTHER_YEAR = "W491"
 UNCLEAR_UNIT = "W492"
 OTHER_SCALES = "W493"
 WHOLE_YEAR_AT_MID_YEAR = "W498"
-LOST_IN_CORRECTION = "W471"
 
 MAY_HAVE_MULTIPLIER = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
 # Units of measure that only a title can state, and that are never converted.
@@ -157,16 +150,6 @@ def check_stages(bloc: Bloc, shape: Links, problems: Problems) -> None:
             measure=name,
             stages=", ".join(year_end_stages(bloc.stages)),
         )
-
-
-def check_corrections(bloc: Bloc, shape: Links, problems: Problems) -> None:
-    """Warn of links whose `stages` list `final` but not a reported correction of it, which then lacks the figure."""
-    for stage in corrections_of_final(bloc.stages, bloc.covenant.corrects):
-        for name, link in shape.figures.items():
-            if find_stage(FINAL, link.stages) and not find_stage(stage, link.stages):
-                problems.add(
-                    LOST_IN_CORRECTION, ("figures", name), key=True, name=name, stage=stage
-                )
 
 
 def conversion_factor(source_title: str, measure: Measure) -> Fraction:

@@ -57,10 +57,19 @@ class _LinkedTerms:
             matches = "; ".join(self._matches(name))
             if matches:
                 yield self.say("match", self._labels([name]), matches)
-            if source.mergers:
+            if source.mergers or (source.mergers is None and self._merges_figures(name)):
                 yield self.say("mergers", self._labels([name]))
             if name in self.links.vetoing:
                 yield self.say("vetoes", self._labels([name]))
+
+    def _merges_figures(self, source: str) -> bool:
+        """Say whether some unit was merged, and *source* is another year from which figures are taken."""
+        links = self.shape.figures.values()
+        gives_figures = any(
+            link.take is shapes.Take.FIGURE and source in link.from_ for link in links
+        )
+        has_merger = any(unit.merged_from for unit in self.year.standings.bloc.registrations)
+        return gives_figures and has_merger and source in self.links.extracts
 
     def _labels(self, sources: Iterable[str]) -> Text:
         extracts = self.links.extracts

@@ -131,7 +131,9 @@ def _effects_of_vetoes(terms: PolicyTerms) -> Iterator[str]:
     policy = terms.policy
     yield terms.sentence("vetoed")
     if policy.vetoed is not None:
-        yield terms.sentence("vetoed_class", policy.title(policy.vetoed))
+        is_lowest = policy.vetoed == policy.classes[-1].id
+        key = "vetoed_class" if is_lowest else "vetoed_class_at_most"
+        yield terms.sentence(key, policy.title(policy.vetoed))
     elif policy.classes:
         yield terms.sentence("vetoed_no_class")
     if any(award.to_people for award in policy.awards):

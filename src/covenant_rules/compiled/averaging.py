@@ -1,0 +1,26 @@
+"""How a mean treats parts whose standard points differ from its own, so that a perfect unit gets the full points."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+
+from attrs import field, frozen
+
+from covenant_rules.text.frozen import FrozenDict
+
+
+@frozen
+class Averaging:
+    """The parts of a content or of the total that do not enter its mean with their plain points.
+
+    Attributes:
+        outside_divisor: the ids of parts without standard points, such as a row of bonuses.
+        factors: by id, what brings a part to the mean's own standard: 14 for a mark out of 5 in a mean of 70.
+    """
+
+    outside_divisor: frozenset[str] = frozenset()
+    factors: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
+
+
+PLAIN_MEAN = Averaging()
