@@ -11,7 +11,14 @@ from covenant_rules.files.reports.consistency import NO_BLOC
 from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules.files.tabular.cells import UNIT, Bundle, Cell
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.text.diagnostics import MAX_PROBLEMS, Diagnostic, ReportError, Severity, Span
+from covenant_rules.text.diagnostics import (
+    MAX_PROBLEMS,
+    Diagnostic,
+    ReportError,
+    Severity,
+    Span,
+    is_refusal,
+)
 
 BLOC_ERRORS = (CANNOT_BE_SCORED, NO_BLOC)
 
@@ -27,7 +34,7 @@ def cells_at_fault(
         ReportError: some error is about the whole file, a column or the bloc, so no unit can be scored.
     """
     errors = [problem for problem in problems if problem.severity is Severity.ERROR]
-    lines = {error.span.line for error in errors if error.span}
+    lines = {span.line for error in errors for span in _spans_at_fault(error)}
     by_span: dict[object, Cell] = {}
     for cell in _on_lines(cells, lines):
         for span in _spans_of(cell):
@@ -44,7 +51,19 @@ def cells_at_fault(
 
     if any(map(is_general, errors)):
         raise ReportError(list(dict.fromkeys(map(unnumbered, errors)))[:MAX_PROBLEMS])
-    return [(by_span[error.span], error) for error in errors]
+    return [
+        (by_span[span], error)
+        for error in errors
+        for span in _spans_at_fault(error)
+        if span in by_span
+    ]
+
+
+def _spans_at_fault(error: Diagnostic) -> tuple[Span, ...]:
+    """Return the place of *error*. Two rows that may be one unit's are both in doubt, so a refusal has both."""
+    if error.span is None:
+        return ()
+    return (error.span, *error.related) if is_refusal(error) else (error.span,)
 
 
 def _spans_of(cell: Cell) -> list[Span]:

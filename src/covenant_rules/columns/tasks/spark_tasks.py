@@ -23,7 +23,8 @@ from covenant_rules.files.tabular.cells import (
     VALUE,
     row_by_row,
 )
-from covenant_rules.files.tabular.labels import PERSON, column_role
+from covenant_rules.files.tabular.identity import name_column
+from covenant_rules.files.tabular.labels import column_role
 from covenant_rules.files.tabular.rows import MISSING_COLUMN
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import MAX_PROBLEMS, Diagnostic, ReportError, diagnostic
@@ -44,9 +45,9 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, bloc: Bloc) -> DataFrame:
         ReportError: one of the two lacks a column.
     """
     names = tasks.columns
-    unit_columns = [n for n, name in enumerate(names) if column_role(name) in (UNIT, PERSON)]
+    unit_column = name_column(dict(enumerate(names)))
     lacking = [name for name in LONG_TABLE_COLUMNS if name not in df.columns]
-    if lacking or not unit_columns:
+    if lacking or unit_column is None:
         column = lacking[0] if lacking else UNIT
         raise ReportError(diagnostic(MISSING_COLUMN, column=column, suggestion=None))
     # Spark sends this to every partition, so it holds only what summing needs.
@@ -59,7 +60,7 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, bloc: Bloc) -> DataFrame:
 
     schema = ", ".join(f"{name} string" for name in SUM_COLUMNS)
     # All tasks of a unit go to one partition, however its name is spelt.
-    key = rough_key(tasks, names[unit_columns[0]])
+    key = rough_key(tasks, names[unit_column])
     sums = numbered(tasks).repartition(key).mapInArrow(sum_partition, schema)
     # Give the sums the same columns as *df*, so that they can be appended; tasks without stages bring none.
     if STAGE not in map(column_role, names):

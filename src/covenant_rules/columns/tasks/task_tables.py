@@ -20,6 +20,7 @@ from covenant_rules.columns.exact.results import MAX_INT64
 from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.reading.cells import read_cells
 from covenant_rules.columns.reading.names import ColumnMeaning, Kind
+from covenant_rules.columns.reading.people import with_codes_of_namesakes
 from covenant_rules.columns.reading.sources import ROW, SPLIT_NUMBER, Source, as_text, chunks_of
 from covenant_rules.columns.reading.spellings import bare_names
 from covenant_rules.files.tabular.cells import BLOC, NOTE, STAGE, TASK, UNIT
@@ -89,6 +90,11 @@ class TaskTable:
             raise NotPlainError
         if _has_rows_of_wrong_length(source) or any(map(_is_unusual, head.schema.values())):
             raise NotPlainError
+        renamed = with_codes_of_namesakes(
+            source.rows, source.header, self._table.layout, are_registered=False
+        )
+        if renamed is not source.rows:  # the other files of a folder must give them the same names
+            raise NotPlainError(cause="namesakes")
         # The name of each column by its role, and the roles that together tell one list from another.
         column_numbers = self._table.layout.roles  # counted from 1
         self.columns = {role: source.header[number - 1] for role, number in column_numbers.items()}

@@ -25,6 +25,7 @@ class Table:
         skipped_rows: the others under its header, and the titles above it.
         is_continuation: whether its header stands in an earlier grid.
         unit_above: in a continuation, the last unit of the page before.
+        family_name_column: the column whose names were joined with the given names after them, if any.
         doubtful_units: the place of each unit whose name could also label a total.
         plainly_named: the rows of a long frame whose names are known to be no totals, signers or ditto marks.
     """
@@ -36,6 +37,7 @@ class Table:
     skipped_rows: list[int] = field(factory=list)
     is_continuation: bool = False
     unit_above: str = ""
+    family_name_column: int | None = None
     doubtful_units: dict[str, Position] = field(factory=dict, init=False)
     plainly_named: set[int] = field(factory=set, init=False)
 

@@ -22,6 +22,7 @@ from covenant_rules.files.tabular.cells import (
     UNIT,
 )
 from covenant_rules.files.tabular.grid import CellNumber, Grid, cell_text
+from covenant_rules.files.tabular.identity import name_column
 from covenant_rules.files.tabular.labels import (
     ASIDE,
     PERSON,
@@ -193,10 +194,7 @@ class _ColumnSearch:
         if has_measures:
             # A `Đơn vị` (unit) whose cells are units of measure, such as `%` or `ha`, names nobody.
             columns = [column for column in columns if not self._has_unit_of_measure(column)]
-        # The units' names say more than their codes, which stand under `Mã đơn vị`.
-        return min(
-            columns, key=lambda column: self._texts[column].lower().startswith("mã"), default=None
-        )
+        return name_column({column: self._texts[column] for column in columns})
 
     def tasks(self) -> int | None:
         """Return the column of tasks, if labels such as `Hệ số` (coefficient) show that the table lists some."""
@@ -301,11 +299,11 @@ def _continues_header(
     Đơn vị  | Quý I    |           | Diện tích
             | Kế hoạch | Thực hiện | ha
     """
-    name_column = min(names.values())
-    merged_from_row, _ = grid.merged_area_corners.get((row, name_column), (row, name_column))
+    first_column = min(names.values())
+    merged_from_row, _ = grid.merged_area_corners.get((row, first_column), (row, first_column))
     if merged_from_row <= top:  # the label of the names is merged down into this row
         return True
-    if column_role(grid.text(row, name_column)) == UNIT_OF_MEASURE:  # a row `ĐVT | % | ha`
+    if column_role(grid.text(row, first_column)) == UNIT_OF_MEASURE:  # a row `ĐVT | % | ha`
         return True
     columns = grid.filled_columns(row)
     if not _begins_right_of_names(columns, names):

@@ -16,6 +16,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE
 from covenant_rules.files.tabular.headers import Header
+from covenant_rules.files.tabular.identity import code_column, office_column
 from covenant_rules.files.tabular.labels import (
     EVIDENCE,
     LIST,
@@ -75,6 +76,7 @@ class Layout:
         repeated: columns that mean the same as an earlier one, each with that one.
         unknown: columns that a long table cannot have.
         is_recognised: whether anything that the covenant asks for was found.
+        code_column, office_column: the skipped columns that may show two rows of one name to be namesakes.
     """
 
     header: Header
@@ -84,6 +86,8 @@ class Layout:
     repeated: Mapping[int, int]
     unknown: tuple[int, ...]
     is_recognised: bool
+    code_column: int | None = None
+    office_column: int | None = None
     _memo: dict[object, object] = field(factory=dict, init=False, eq=False, repr=False)
 
     @cached_property
@@ -125,7 +129,7 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     # A program's column with an unknown id is an error.
     unknown = [column for column in skipped if is_unknown_id(header.labels[column][-1], header)]
     names_new_units = bool(unmatched) and UNIT not in known.roles and not vocabulary.unit_titles
-    return Layout(
+    layout = Layout(
         header,
         known.roles,
         dict(sorted((figures | unmatched).items())),
@@ -133,6 +137,20 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
         repeated,
         tuple(unknown),
         is_recognised=bool(figures) or names_new_units or TASK in known.roles,
+    )
+    # In a program's table, `unit` is the whole id.
+    return layout if header.uses_ids or UNIT not in known.roles else _with_identity(layout)
+
+
+def _with_identity(layout: Layout) -> Layout:
+    labels = layout.header.labels
+    name_label = labels.get(layout.roles[UNIT], ("",))[-1]
+    spare = {column: labels[column][-1] for column in layout.skipped}
+    has_row_per_unit = layout.roles.keys().isdisjoint({MEASURE, TASK, PERIOD, STAGE})
+    return evolve(
+        layout,
+        code_column=code_column(spare, name_label, has_row_per_unit=has_row_per_unit),
+        office_column=office_column(spare, name_label),
     )
 
 

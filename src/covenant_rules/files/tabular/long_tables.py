@@ -50,6 +50,7 @@ from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.totals import MAX_COMPARED_ROWS, Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
+from covenant_rules.text.names import name_key
 
 
 class LongTable:
@@ -92,6 +93,7 @@ class LongTable:
         self._rows_by_owner: dict[tuple[str, ...], UnitRows] = {}
         self._facts_by_owner: dict[tuple[str, ...], RowFacts] = {}  # if it began as plain
         self._seen_stages: set[object] = set()
+        self._identity_by_name: dict[str, tuple[str, ...]] = {}
 
     def cells(self, problems: list[Diagnostic]) -> Iterator[Cell]:
         """Read the whole file, and return its cells in the order of its rows.
@@ -130,6 +132,7 @@ class LongTable:
         first_under_header = bisect_right(lines, header_end)
         if first_under_header == len(lines):
             return
+        self._give_up_if_namesakes(columns, first_under_header)
         owner_columns = [columns[roles[role] - 1] for role in self._owner_roles]
         list_columns = [columns[column - 1] for column in self._bundler.list_columns]
         # A run is neighbouring rows of one owner and, if they are tasks, of one list and period.
@@ -146,6 +149,18 @@ class LongTable:
                     self._bundler.add(owner_rows, columns, run, lines[run.start])
                 except NotPlainError:
                     owner_rows.is_plain = False
+
+    def _give_up_if_namesakes(self, columns: Columns, first: int) -> None:
+        """Give up if a name has two codes or offices in the rows from *first* on, since bundles would join them."""
+        layout = self._table.layout
+        numbers = [number for number in (layout.code_column, layout.office_column) if number]
+        if not numbers:
+            return
+        texts = [columns[number - 1][first:] for number in (layout.roles[UNIT], *numbers)]
+        for name, *facts in set(zip(*texts, strict=True)):
+            identity = tuple(facts)
+            if name and self._identity_by_name.setdefault(name_key(name), identity) != identity:
+                raise IrregularError
 
     def _fills_unlabelled_column(self, columns: Columns, rows: slice) -> bool:
         """Say whether *rows* have something in a column without a label, which the ordinary reader must see.
@@ -286,6 +301,8 @@ def is_long_table(table: Table) -> bool:
     roles = layout.roles.keys()
     # A repeated or unknown column is an error, which the ordinary reader words.
     if UNIT not in layout.header.names or layout.repeated or layout.unknown:
+        return False
+    if table.family_name_column:
         return False
     if TASK in roles:
         return roles >= set(TASK_NUMBERS) and MEASURE not in roles
