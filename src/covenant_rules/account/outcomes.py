@@ -222,7 +222,8 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
         symbol = calculation.nodes[index]
         assert isinstance(symbol, Symbol)
         # A missing figure is still known if its limits allow only one value.
-        value = (evidence.symbol_value(*split_variable_name(name)) or symbol.quantity.range).exact
+        known = evidence.symbol_value(*split_variable_name(name))
+        value = (symbol.quantity.range if known is None else known).exact
         numbers[index] = None if value is None else value.as_integer_ratio()
     try:
         calculation.run(numbers, has_gaps=True)
