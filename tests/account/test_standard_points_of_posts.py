@@ -52,14 +52,14 @@ def test_the_criteria_of_another_post_are_not_counted(arithmetic):
 def test_the_printed_standards_add_up_and_the_exact_data_stay():
     ledger = account("drop", "manager")
 
-    assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "40", "1.2.2": None}
+    assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "40"}
     assert ledger.to_dict()["nodes"][0]["standard"] == "140"
 
 
 def test_another_posts_criterion_has_no_standard_where_the_content_states_one_posts_points():
     ledger = account("drop", "manager", duties=40)
 
-    assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "40", "1.2.2": None}
+    assert standards(ledger) == {"1": "100", "1.1": "60", "1.2": "40", "1.2.1": "40"}
 
 
 def test_a_promotion_divides_the_standard_by_the_periods_in_each_post():

@@ -6,6 +6,8 @@ Start at `ledger.py` for the entries. `rows.py` makes the printed rows of them, 
   `entered.py` words the points that are stated or agreed for a period.
 - Arithmetic: `line_workings.py` for a line, `terms.py` for a sum of lines, `means.py` for a mean,
   and `sums.py` for caps, scaling and rounding.
+- Periods: `period_lists.py` names them, `period_steps.py` shows a cap in each, and `absences.py` tells leave.
+  `other_posts.py` leaves out what does not count for a person.
 - Beside the points: `advice_sentence.py`, `notes.py`, `awaited.py` and `mid_year.py`.
 
 The points of a line, a *node* (a content or criterion) or the covenant come about in *steps*: a first amount, then

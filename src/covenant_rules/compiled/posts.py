@@ -12,7 +12,9 @@ from fractions import Fraction
 from typing import TypeVar
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.compiled.unscored import scored_among
 from covenant_rules.model.terms import Combine, NotApplicable
+from covenant_rules.text.memo import once_per_value
 
 Posts = Mapping[str, Sequence[str]]  # the ids of each post's own contents and criteria
 _Part = TypeVar("_Part", Content, Criterion)
@@ -23,6 +25,28 @@ def parts_of_post(parts: Sequence[_Part], post: str, posts: Posts) -> list[_Part
     of_others = set[str]().union(*posts.values()) - set(posts[post])
     dropped = {part.id for part in parts if part.not_applicable is NotApplicable.DROP} & of_others
     return [part for part in parts if part.id not in dropped]
+
+
+@once_per_value
+def parts_of_other_posts(
+    covenant: Covenant, post: str, treatments: tuple[NotApplicable, ...] = tuple(NotApplicable)
+) -> frozenset[str]:
+    """Return the ids of the contents and criteria that *post* lacks, as far as they say one of the *treatments*.
+
+    A criterion is lacking with its content, and a content with all its criteria. An unknown post lacks nothing.
+    """
+    if post not in covenant.posts:
+        return frozenset()
+    of_others = set[str]().union(*covenant.posts.values()) - set(covenant.posts[post])
+    nodes = covenant.nodes
+    lacking = {name for name in of_others if nodes[name].not_applicable in treatments}
+    for content in covenant.contents:
+        scored = scored_among(content.criteria)
+        if content.id in lacking:
+            lacking.update(criterion.id for criterion in content.criteria)
+        elif all(criterion.id in lacking for criterion in scored):
+            lacking.add(content.id)
+    return frozenset(lacking)
 
 
 def subtotals(criteria: Iterable[Criterion]) -> defaultdict[str, Fraction]:
