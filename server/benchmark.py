@@ -123,12 +123,12 @@ def measure(size: int, checkout: Path) -> dict[str, float]:
         head = Browser(links["@head"])
         sends_whole_form = b"new FormData(form)" in clerk.send("/static/server.js")
         for number in range(REPEATS):
-            form = clerk.fields("/units/u0") | {"value:m0": str(number), "note:m0": ""}
+            form = clerk.fields("/rounds/1/units/u0") | {"value:m0": str(number), "note:m0": ""}
             row = {name: form[name] for name in ("csrfmiddlewaretoken", "value:m0", "note:m0")}
             typed = form if sends_whole_form else row
-            preview = timed("preview", clerk.send, "/units/u0/points", typed, multipart=sends_whole_form)
-            saved = timed("save", clerk.send, "/units/u0", form, multipart=True)
-            timed("home after a save", head.send, "/")
+            preview = timed("preview", clerk.send, "/rounds/1/units/u0/points", typed, multipart=sends_whole_form)
+            saved = timed("save", clerk.send, "/rounds/1/units/u0", form, multipart=True)
+            timed("home after a save", head.send, "/rounds/1/")
             assert re.search(rb'"total": "(.*?)"', preview)[1] in saved
     return {name: median(times) for name, times in samples.items()}
 

@@ -43,7 +43,7 @@ def do_next_thing(person, random):
     if url.endswith("#units"):
         return [page, approve(person, page)]
     assert url.endswith("#publish"), (words, url)
-    answer = person.submit(page, {"pressed": ""}, having="publish")
+    answer = person.submit(page, having="publish")
     return [page, answer if answer.url.startswith("/results/") else person.submit(answer, having="publish")]
 
 
@@ -103,7 +103,7 @@ def finish_form(person, page, questions, random):
             elif key.startswith("points:") and "wrong" in row.classes:  # a later figure contradicts them
                 typed[f"value:{key}"] = ""
         buttons = page.main.xpath(".//p[@class='after']/button")
-        typed |= {button.get("name"): "" for button in buttons}
+        typed |= {button.get("name"): "" for button in buttons if button.get("name")}
         page = person.submit(page, typed, having="seen", to=buttons[0].get("formaction") if buttons else None)
         pages.append(page)
         assert "?ask=" not in page.url, f"the advice leads to shutting others out: {page.text[:300]}"
@@ -156,4 +156,4 @@ def count_votes(person, page, snapshot, random):
 def approve(person, page):
     """Approve all that are appraised, and tick those that are handed in; the page holds back what is too early."""
     submitted = page.main.xpath(".//tr[.//span[@class='status submitted']]//input/@value")
-    return person.submit(page, {"appraised": "pressed", "unit": submitted}, having="approve")
+    return person.submit(page, {"appraised": "", "unit": submitted}, having="approve")

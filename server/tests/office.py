@@ -185,14 +185,14 @@ class Office(RuleBasedStateMachine):
 
     @rule(unit=units, period=periods)
     def appraiser_confirms(self, unit, period):
-        self.post("appraiser", self.period(period), f"units/{unit}/appraise", {})
+        self.post("appraiser", self.period(period), f"units/{unit}/appraise", {"asked": ""})
 
     @rule(chosen=st.sampled_from([["a"], ["b"], list(UNITS)]), period=periods)
     def head_approves(self, chosen, period):
         period = self.period(period)
         totals = self.totals(period)
         before = self.statuses(period)
-        self.post("head", period, "approve", {"unit": chosen})
+        self.post("head", period, "approve", {"unit": chosen, "asked": ""})
         for unit, status in self.statuses(period).items():
             if status == "approved" and before[unit] != "approved":
                 self.approved[period, unit] = totals[unit]
@@ -202,7 +202,7 @@ class Office(RuleBasedStateMachine):
         period = self.period(period)
         self.head_approves(list(UNITS), period)
         self.note_what_peers_see()
-        if "/results/" in self.post("head", period, "publish", {}).url and self.locks:
+        if "/results/" in self.post("head", period, "publish", {"asked": ""}).url and self.locks:
             self.closed[period] = self.totals(period)
 
     @rule(unit=units, period=periods, who=st.sampled_from(["head", "appraiser", "a"]))

@@ -67,7 +67,9 @@ class Visitor:
         typed = {f"value:{key}": value for key, value in (values or {}).items()}
         if note is not None:
             typed |= {f"note:{key}": note for key in values}
-        return self.submit(page or f"units/{unit}", typed, having="seen", to=then and f"units/{unit}/{then}")
+        to = then and f"units/{unit}/{then}"
+        page = self.submit(page or f"units/{unit}", typed, having="seen", to=to)
+        return self.submit(page, having="asked", to=to) if "?ask=" in page.url else page
 
     def approve(self, *units):
         """Approve units, also where the page asks whether to shut their jurors out."""
@@ -75,7 +77,8 @@ class Visitor:
         return self.submit(page, {"unit": list(units)}, having="asked") if "?ask=" in page.url else page
 
     def publish(self):
-        return self.submit("", having="publish")
+        page = self.submit("", having="publish")
+        return self.submit(page, having="publish") if "?ask=" in page.url else page
 
     def sign_up(self, link, name):
         return self.submit(

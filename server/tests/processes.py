@@ -80,7 +80,7 @@ class Installation:
 
     def enter(self, member):
         person = Remote(self.url)
-        person.submit(self.links[member], {"person": "Người thử"})
+        person.base = person.submit(self.links[member], {"person": "Người thử"}).url
         return person
 
     def connect(self):

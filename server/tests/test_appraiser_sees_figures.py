@@ -126,11 +126,11 @@ class Appraisal:
         """Uphold each figure that is due and confirm, from an older tab if there is one."""
         appraiser = self.person("appraiser", period)
         page = self.open_tabs.pop(self.period(period), None) or appraiser.get(FORM)
-        if not page.main.xpath(".//button[@name='pressed']"):
+        if not page.main.xpath(".//button[contains(@formaction, '/appraise')]"):
             return
         shown = in_view(page)
         due = [row.get("id") for row in page.main.find_class("due")]
-        typed = {f"note:{key}": self.reason() for key in due if shown[key]} | {"pressed": ""}
+        typed = {f"note:{key}": self.reason() for key in due if shown[key]}
         answer = appraiser.submit(page, typed, having="seen", to=f"{FORM}/appraise")
         if "?ask=" in answer.url:
             shown = in_view(answer)
@@ -157,7 +157,7 @@ class Appraisal:
         if not listed:  # it is approved, or has undecided figures
             return
         skipped = [] if status_in(listed[0]) == "appraised" else [self.period(period)]
-        page = head.submit(page, {"unit": UNIT, "pressed": ""}, having="approve")
+        page = head.submit(page, {"unit": UNIT}, having="approve")
         if "?ask=" in page.url:
             (question,) = page.main.xpath(".//div[@role='alert']//li/text()")
             skipped += [other for other, round_ in self.sample.rounds.items() if str(round_) in question]

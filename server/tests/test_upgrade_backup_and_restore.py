@@ -111,7 +111,7 @@ def test_the_data_of_version_0_2_migrate_whole_and_a_restore_is_announced(instal
     (link,) = (key for name, key in server.rows("member", "name, key") if name == "@head")
     head = Remote(server.url)
     assert "Đã phê duyệt: 3" in head.submit(f"/join/{link}", {"person": "Người thử"}).text
-    head.submit("/units/xa-a", {"reason": "xem lại"}, having="reason")
+    head.submit("/rounds/1/units/xa-a", {"reason": "xem lại"}, having="reason")
     (backup,) = server.data.glob("backups/*-before-upgrade.sqlite3")
     server.run("restore", backup).check_returncode()
     assert "được khôi phục từ bản sao lưu" in head.submit(f"/join/{link}", {"person": "Người thử"}).text

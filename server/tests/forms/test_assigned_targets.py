@@ -173,16 +173,6 @@ def test_a_name_and_a_unit_come_back_as_typed(database, name, unit):
     assert report(clerk, cluster, "72") == 80
 
 
-def test_a_request_of_an_earlier_page_keeps_its_meaning(database):
-    head, cluster = open_cluster()
-
-    head.change(PAGE, FOREST | BONUS | {"per": "4", "counted": None, "steps_of": None})
-
-    clerk = clerk_of(cluster)
-    register(head, clerk, cluster, "200")
-    assert report(clerk, cluster, "206") == 101.5
-
-
 def test_a_content_caps_its_bonus_and_goes_with_its_last_criterion(database):
     head = account("truong-cum", (None, "board", ""))
     table = "TT;Nội dung;Điểm\nI;Kinh tế;60\n1;Trồng rừng;60\nII;Quy định khác;40\n2;Báo cáo;40"

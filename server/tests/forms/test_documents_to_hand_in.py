@@ -65,12 +65,6 @@ def test_a_new_rule_keeps_them_or_goes_with_new_ones(head, bloc, typed, document
     assert first_criterion(bloc)["documents"] == documents
 
 
-def test_a_page_of_an_earlier_version_leaves_them(head, bloc):
-    head.change(PAGE, {"name": "Báo cáo quý", "documents": None})
-
-    assert (first_criterion(bloc)["title"], first_criterion(bloc)["documents"]) == ("Báo cáo quý", "Sổ văn bản đi")
-
-
 def test_a_new_table_brings_its_documents_to_a_criterion_that_keeps_its_rule(head, bloc):
     head.change(PAGE, {"way": "registered", "wording": ""})
 

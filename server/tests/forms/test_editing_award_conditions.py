@@ -37,15 +37,7 @@ def test_a_condition_is_added_changed_and_removed_in_place(bloc, head):
     assert conditions(bloc, 1) == before
 
 
-def test_a_post_of_an_earlier_release_keeps_the_conditions(bloc, head):
-    head.change(FLAG_PAGE, {"least": "90", "clean_record": "on"})
-    before = conditions(bloc, 0)
-    page = head.post(FLAG_PAGE, {"seen": draft_of(bloc.year).version, "name": "Cờ của tỉnh"})
-    assert page.url.endswith("/changes")
-    assert conditions(bloc, 0) == before
-
-
-def test_fields_that_earlier_releases_lacked_change_nothing_unasked(database, folder):
+def test_an_award_that_is_ordered_by_votes_is_saved_unchanged(database, folder):
     edit(folder / "awards.yaml", "{rank: 1}, {passed: suy-ton}", '{points: ">= 50.0"}')
     by_votes = "at_most: 1, order: votes, ballot: suy-ton, ties: undecided, unused: lost"
     edit(folder / "awards.yaml", "at_most: none", by_votes)
@@ -54,9 +46,6 @@ def test_fields_that_earlier_releases_lacked_change_nothing_unasked(database, fo
 
     assert head.get(FLAG_PAGE).form()[1]["least"] == "50"
     assert head.submit(FLAG_PAGE).url.endswith("/setup")
-    posted = {"name": "Cờ của tỉnh", "quota:at_most": "1", "quota:ties": "undecided"}
-    assert head.post(FLAG_PAGE, {"seen": draft_of(bloc.year).version, **posted}).url.endswith("/changes")
-    assert draft_of(bloc.year).rules.bloc.awards.ballots[0].members == 9
 
 
 def test_a_proposal_names_who_gains_and_loses_and_keeps_approvals(bloc, head):

@@ -42,7 +42,7 @@ def test_june_and_december_add_it_up_and_name_the_blank(database):
             figures = {task: MARKS[unit], movement: mark, money: amount}
             assert "Đã nộp phiếu" in clerks[unit].at(round_).fill(unit, figures, then="hand-in").text
         head.at(round_).approve(*MARKS)
-        assert "Vẫn công bố" not in head.submit("", {"pressed": ""}, having="publish").text
+        assert "Vẫn công bố" not in head.submit("", having="publish").text
         name = re.search(r"name=(bao-cao[\w.-]+)", head.get("papers").content.decode())[1]
         report = text_of(head.get(f"papers?name={name}").content)
         assert f"{total} triệu đồng. Có 1/3 đơn vị để trống: Xã C." in report

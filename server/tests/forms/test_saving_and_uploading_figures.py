@@ -26,7 +26,7 @@ from ..people import Bloc, account, edit, upload
 )
 def test_values_are_read_as_people_write_them(bloc, key, typed, total):
     clerk = bloc.enter("xa-a")
-    preview = clerk.client.post("/units/xa-a/points", {f"value:{key}": typed}).json()
+    preview = clerk.client.post(f"{clerk.base}units/xa-a/points", {f"value:{key}": typed}).json()
     assert (preview["total"], preview["wrong"]) == (str(total).replace(".", ","), {})
     assert bloc.total("xa-a") == 95
     assert "Đã lưu 1 mục" in clerk.fill("xa-a", {key: typed}).text

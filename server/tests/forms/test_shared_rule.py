@@ -267,8 +267,7 @@ def test_a_moved_target_is_offered_once(database):
     assert field.value_options == ["", "target:2/1:target", "~"]
     assert "target:" not in field.text_content()
     answers = {other.name: other.value_options[1] for other in page.main.xpath(".//select")}
-    answers["keys:target:2/1:target"] = "target:3/1:target"  # as a page of an earlier version sends it
-    assert "Đã áp dụng" in head.change(head.submit(page, answers | {field.name: "target:2/2:target"})).text
+    assert "Đã áp dụng" in head.change(head.submit(page, answers)).text
 
 
 def test_three_decimals_are_reviewed_as_typed(database):

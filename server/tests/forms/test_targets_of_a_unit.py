@@ -41,7 +41,7 @@ def test_an_own_target_is_counted_in_its_unit(database):
     [
         ({"use": "police.clearance", "target": "80%"}, {"police.solved_cases": "84", "police.offences": "100"}, "13"),
         ({"title": "Thu", "unit": "triệu đồng", "way": "higher", "target": "4000"}, {"ket-qua-2.1": "4036"}, "8,9"),
-        ({"title": "Thanh tra", "way": "proportional", "target": "10"}, {"ket-qua-2.1": "11"}, "16"),
+        ({"title": "Thanh tra", "way": "higher", "target": "10"}, {"ket-qua-2.1": "11"}, "16"),
         ({"title": "Hòa giải", "unit": "%", "way": "higher", "target": "80%"}, {"ket-qua-2.1": "60%"}, "6"),
         ({"title": "Tai nạn", "way": "lower", "target": "20"}, {"ket-qua-2.1": "25"}, "6"),
     ],

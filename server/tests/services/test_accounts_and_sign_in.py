@@ -100,7 +100,7 @@ def test_a_link_that_was_changed_opens_nothing(bloc, folder):
     old = accounts.link_keys(bloc.year)
     people = [bloc.enter(name) for name in ("xa-a", "xa-b", "@head")]
     for fields in ({"name": "xa-a"}, {"name": "xa-b", "off": ""}, {"name": "@head"}):
-        people[-1].post("/members", fields)
+        people[-1].post("members", fields)
     assert list(map(is_signed_in, people)) == [False, False, True]
     assert [Person().get(f"/join/{old[name]}").status for name in ("xa-a", "xa-b", "xa-c")] == [404, 404, 200]
     assert "xa-b" not in accounts.link_keys(Bloc.from_folder(folder).year)

@@ -19,9 +19,8 @@ def test_an_untouched_ballot_page_changes_nothing(bloc):
     """Four votes of six present and three written are no majority; of seven they are."""
     head = bloc.enter("@head")
     head.submit("votes")
-    head.submit("votes", {"@written:suy-ton": None, "@spoilt:suy-ton": None})  # the page of version 0.1
     assert (bloc.awards(), Votes.objects.count()) == ({}, 0)
-    head.submit("votes", {"xa-b:suy-ton": "1", "@written:suy-ton": None})
+    head.submit("votes", {"xa-b:suy-ton": "1"})
     assert bloc.awards() == {}
     head.submit("votes", {"@written:suy-ton": "1"})
     assert bloc.awards() == {"xa-a": "co"}

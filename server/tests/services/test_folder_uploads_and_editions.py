@@ -143,7 +143,6 @@ def test_renamed_units_and_measures_keep_their_acts(bloc, folder):
         edit(folder / "registrations.yaml", old, new)
     edit(folder / "awards.yaml", "xa-a", "phuong-a")
     Bloc.from_folder(folder)
-    assert "không thể cùng" in head.submit("setup/changes", {"units:xa-a": "phuong-a", "keys:rate": "rate"}).text
     page = head.submit("setup/changes", {"units:xa-a": "phuong-a"})
     assert "Không đơn vị nào đổi điểm" in page.text
     head.submit(page)
@@ -193,5 +192,14 @@ def test_ballots_of_the_folder_replace_entered_ones_only_after_review(bloc, fold
 def test_the_folder_of_another_year_is_another_year(bloc, folder):
     edit(folder / "covenant.yaml", 'edition: "2026"', 'edition: "2027"')
     other = Bloc.from_folder(folder)
-    other.enter("xa-a").submit("/units/xa-a", {"value:rate": "60"})
+    other.enter("xa-a").submit("units/xa-a", {"value:rate": "60"})
     assert (Year.objects.count(), bloc.total("xa-a"), other.total("xa-a")) == (2, 95, 80)
+
+
+def test_two_old_units_cannot_become_one_new_one(bloc):
+    head = bloc.enter("@head")
+    written = head.get("setup/texts").form()[1]["registrations"]
+    renamed = written.replace("xa-b", "p").replace("Xã B", "P").replace("xa-c", "q").replace("Xã C", "Q")
+    page = head.submit("setup/texts", {"registrations": renamed, "awards": ""})
+
+    assert "không thể cùng" in head.submit(page, {"units:xa-b": "p", "units:xa-c": "p"}).text

@@ -109,7 +109,7 @@ def test_a_superior_follows_the_units_under_it(database, folder):
     bloc.enter("xa-b").fill("xa-b", {"rate": "70"})
     for unit in ("xa-a", "xa-b", "xa-c"):  # drafts would count as missing
         bloc.enter(unit).fill(unit, then="hand-in")
-    assert superior.client.post("/units/xa-d/points", {"value:plan": "có"}).json()["total"] == "60"
+    assert superior.client.post(f"{superior.base}units/xa-d/points", {"value:plan": "có"}).json()["total"] == "60"
     head.change("setup/links")
     head.change("setup/units/xa-b", {"remove": "on"}, {"units:xa-b": "~"})
     assert (bloc.total("xa-d"), totals(head)["Xã D"]) == (55, 55)

@@ -104,7 +104,9 @@ def test_an_appraiser_who_would_shut_jurors_out_is_asked_once(database):
     appraiser = sample.people["appraiser"]
     sample.people["a"].fill("a", {"rate": "90"}, then="hand-in")
     sample.people["b"].submit("cross-scores", {"value:a/mark-b": "30"})
-    asked = appraiser.fill("a", {"rate": "80"}, "đếm lại", then="appraise")
+    asked = appraiser.submit(
+        "units/a", {"value:rate": "80", "note:rate": "đếm lại"}, having="seen", to="units/a/appraise"
+    )
     assert "Tên-Anh: chờ điểm chấm chéo của Tên-Chi" in asked.text
     assert (Signature.objects.last().kind, Figure.objects.last().value) == ("submit", "80")
     appraiser.submit(asked, having="seen", to="units/a/appraise")
@@ -119,7 +121,7 @@ def test_the_head_is_asked_once_and_only_about_forms_on_which_others_owe_work(da
     for unit in "ab":
         sample.people[unit].fill(unit, {"rate": "90"}, then="hand-in")
     sample.people["appraiser"].fill("a", then="appraise")
-    asked = head.submit("", {"unit": list(UNITS), "pressed": ""}, having="approve")
+    asked = head.submit("", {"unit": list(UNITS)}, having="approve")
     debts = [line.text for line in asked.main.xpath(".//div[@role='alert']//li")]
     assert debts == [
         "Tên-Bình: chưa được thẩm định",
@@ -132,7 +134,7 @@ def test_the_head_is_asked_once_and_only_about_forms_on_which_others_owe_work(da
     assert list(approved.all()) == list(UNITS)
 
     assert words(head) == "Trả lại 1 phiếu đã khóa mà chưa xong"
-    asked = head.submit("", {"pressed": ""}, having="publish")
+    asked = head.submit("", having="publish")
     read = asked.main.xpath(".//p[@id='described-reports']/text()")
     assert "Còn thiếu số liệu: Tên-Chi." in read
     assert ("Vẫn công bố" in asked.text, Publication.objects.exists()) == (True, False)
@@ -150,7 +152,7 @@ def test_the_head_is_asked_about_a_month_with_figures_that_nobody_signed_for(dat
         appraiser.fill("c", then="appraise")
     elif signature == "approve":
         head.approve("c")
-    page = head.at(sample.rounds[""]).submit("", {"unit": "c", "pressed": ""}, having="approve")
+    page = head.at(sample.rounds[""]).submit("", {"unit": "c"}, having="approve")
     questions = page.main.xpath(".//div[@role='alert']//li/text()")
     assert questions == ([] if signature else ["Tên-Chi: số liệu ở phiếu Tháng 1 chưa được thẩm định"])
 
@@ -163,15 +165,9 @@ def test_the_head_is_asked_about_a_figure_for_the_whole_year_only_if_it_counts_i
     head.submit("setup/settings", {"add-period": "on"})
     sample.people["b"].fill("b", {"not_applicable:1.1": "có"}, "mới về")
     head.at(sample.year.rounds.get(period="t1"))
-    page = head.submit("", {"unit": ["b", "c"], "pressed": ""}, having="approve")
+    page = head.submit("", {"unit": ["b", "c"]}, having="approve")
     questions = page.main.xpath(".//div[@role='alert']//li/text()")
     assert questions == ["Tên-Chi: số liệu ở phiếu Tổng kết chưa được thẩm định"]
-
-
-def test_a_program_of_an_earlier_release_is_not_asked(database):
-    head = open_sample("bloc").people["head"]
-    head.post("approve", {"seen": head.get().form("approve")[1]["seen"], "unit": "a"})
-    assert Signature.objects.get().kind == "approve"
 
 
 @pytest.mark.slow
@@ -247,7 +243,7 @@ def test_the_head_is_asked_before_a_units_own_entry_is_approved_in_place_of_mark
     sample = with_own_entry(kind, in_period(key, period), value)
     sample.people["a"].at(sample.rounds[period]).fill("a", {in_period("rate", period): "90"}, then="hand-in")
     head = sample.people["head"].at(sample.rounds[period])
-    asked = head.submit("", {"unit": "a", "pressed": ""}, having="approve")
+    asked = head.submit("", {"unit": "a"}, having="approve")
     assert "Tên-Anh: chờ điểm chấm chéo của Tên-Bình; Tên-Chi" in asked.text
     assert not Signature.objects.filter(kind="approve").exists()
     head.submit(asked, {"unit": "a"}, having="asked")
@@ -307,7 +303,7 @@ def end_the_marking(sample, how):
 
 def is_asked_about_own_entry(sample, period=""):
     head = sample.people["head"].at(sample.rounds[period])
-    return "do đơn vị tự ghi" in head.submit("", {"unit": "a", "pressed": ""}, having="approve").text
+    return "do đơn vị tự ghi" in head.submit("", {"unit": "a"}, having="approve").text
 
 
 @pytest.mark.slow

@@ -304,7 +304,7 @@ def test_an_approval_without_a_stored_total_falls_too(database):
     Signature.objects.update(total="")
     appraiser.fill("b", {"rate@t1": "10"}, "đếm lại")  # 6 + 40 points, so the leader loses 20
     assert "được duyệt với 100 điểm, nay là 80" in head.get().text
-    assert "vừa có thay đổi" in head.submit(stale, {"unit": "a"}, having="approve").text
+    assert "vừa có thay đổi" in head.submit(stale, {"unit": "a", "asked": ""}, having="approve").text
 
 
 def test_warnings_stand_on_the_pages_of_results(bloc):

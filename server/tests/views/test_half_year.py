@@ -48,7 +48,7 @@ def test_a_review_of_progress_is_published_without_ranks_or_a_question(bloc, for
     assert not has_rank_column(home)
     assert "hạng chưa quyết được" not in home.text
     assert "Xem trước trang kết quả" in home.text
-    summary = head.submit("", {"pressed": ""}, having="publish")
+    summary = head.submit("", having="publish")
     assert ranked_on_paper(Publication.objects.get()) == (False, False)
     assert not has_rank_column(summary)
     assert "Xếp hạng" not in summary.text
@@ -64,7 +64,7 @@ def test_a_review_does_not_list_the_ranking_but_keeps_its_address(bloc, figures,
 def test_a_scored_half_year_keeps_its_ranks(bloc):
     head = june(bloc, [IN_FULL] * 3)
     assert has_rank_column(head.get())
-    assert has_rank_column(head.submit("", {"pressed": ""}, having="publish"))
+    assert has_rank_column(head.submit("", having="publish"))
     assert ranked_on_paper(Publication.objects.get()) == (True, True)
 
 
@@ -72,7 +72,7 @@ def test_a_scored_half_year_keeps_its_ranks(bloc):
 def test_a_half_year_that_awaits_one_unit_keeps_its_ranks_and_asks(bloc, last_form):
     head = june(bloc, [IN_FULL, IN_FULL, *last_form])
     assert has_rank_column(head.get())
-    assert "Vẫn công bố" in head.submit("", {"pressed": ""}, having="publish").text
+    assert "Vẫn công bố" in head.submit("", having="publish").text
 
 
 def main_action(review):
@@ -116,16 +116,14 @@ def test_only_a_half_year_that_ranks_reminds_the_head_of_blanks(bloc, others, is
         bloc.enter(unit).fill(unit, figures, then="hand-in")
     head = bloc.enter("@head")
     assert ("còn thiếu 1 số liệu" in head.get().text) == is_asked
-    assert (
-        "còn thiếu số liệu" in head.submit("", {"unit": ["xa-a"], "pressed": ""}, having="approve").text
-    ) == is_asked
+    assert ("còn thiếu số liệu" in head.submit("", {"unit": ["xa-a"]}, having="approve").text) == is_asked
 
 
 @pytest.mark.parametrize(("form", "has_ranks"), [(IN_PART, False), (IN_FULL, True)])
 def test_ranks_are_called_public_only_if_there_are_any(bloc, form, has_ranks):
     bloc.set(audience="summary")
     head = june(bloc, [form] * 3)
-    summary = head.submit("", {"pressed": ""}, having="publish")
+    summary = head.submit("", having="publish")
     pages = [head.get(), Person().get(summary.url), Person().get("/results")]
     Publication.objects.update(audience="members")  # so that the head is offered to make it public
     for page in (*pages, head.get(summary.url)):
@@ -148,7 +146,7 @@ def test_no_page_of_a_review_has_a_range_a_rank_or_a_demand(bloc):
     bloc.set(audience="summary")
     head = june(bloc, [IN_PART, IN_PART, {"rate": "100", "trees": "1000", "plan": "có"}])
     before_publishing = head.get()
-    summary = head.submit("", {"pressed": ""}, having="publish")
+    summary = head.submit("", having="publish")
     assert Publication.objects.get().summary[0]["total"] == "100"
     clerk = bloc.enter("xa-a")
     own_account = clerk.get(f"{summary.url}/units/xa-a")

@@ -143,7 +143,7 @@ def test_a_person_reads_nothing_of_a_colleague(own):
         report(sample, unit, percent, then="hand-in")
     head = sample.people["head"]
     head.approve(*UNITS)
-    head.post("publish")
+    head.publish()
     assert "98,2" in text_of(head.get(f"/results/{Publication.objects.get().pk}/minutes").content)  # 60 x 97 % + 40
     answers = answers_to(sample.people["c"], sample)
     secrets = [NAMES["a"], NAMES["b"]] if own == 97 else [NAMES["a"], NAMES["b"], "98,2"]

@@ -128,8 +128,6 @@ class EditAwardForm(DraftForm):
         self.entries = {"quota": self.award["quota"]}
         self._add_quota_fields(self.award["quota"])
         self.conditions = AwardConditions(self.draft.rules, self.award)
-        # Programs of earlier releases send no conditions, and an absent box would read as unticked.
-        self.fields["has_conditions"] = forms.BooleanField(widget=forms.HiddenInput, initial=True, required=False)
         self.add_section(_("Điều kiện"), self.conditions.fields)
         self._add_ballot_fields()
 
@@ -156,8 +154,6 @@ class EditAwardForm(DraftForm):
             if ballot["id"] not in (*must_pass, ordering_ballot):  # it belongs to another award or an election
                 continue
             entry = f"ballot-{position}"
-            if self.is_bound and not any(name.startswith(f"{entry}:") for name in self.data):
-                continue  # the post lacks its fields, since earlier releases showed fewer ballots
             self.entries[entry] = ballot
             self._add_ballot_section(entry, ballot, orders_candidates=ballot["id"] == ordering_ballot)
 
@@ -186,8 +182,7 @@ class EditAwardForm(DraftForm):
         if typed.get("places"):  # an award without a limit gets one; people have no rank, so they go as listed
             order = "listed" if self.conditions.to_people else "rank"
             self.award["quota"] = {"at_most": typed["places"], "order": order, "ties": "undecided", "unused": "lost"}
-        if typed["has_conditions"]:  # a post of an earlier release lacks them, and must not clear them
-            self.conditions.write(typed, self.policy)
+        self.conditions.write(typed, self.policy)
         if typed.get("passes"):  # an award without a ballot gets one
             _add_ballot(self.policy, self.award, typed)
         return self.with_policy(self.policy)

@@ -147,12 +147,11 @@ class BallotsForm(forms.Form):
         return form
 
     def _edited_ballots(self) -> Iterator[tuple[Any, list[forms.BoundField]]]:
-        """Yield each ballot in which something was changed, with the fields that its page had."""
+        """Yield each ballot in which something was changed, with its fields."""
         for ballot in self.ballots:
             fields = self._fields_of(ballot)
-            sent = [field for field in fields if field.name in self.data or not _is_later_field(field.name)]
-            if any(field.name in self.changed_data for field in sent):
-                yield ballot, sent
+            if any(field.name in self.changed_data for field in fields):
+                yield ballot, fields
 
     def _fields_of(self, ballot: Any) -> list[forms.BoundField]:
         return [field for field in self if field.name.endswith(f":{ballot.id}")]
@@ -178,11 +177,6 @@ class SentenceField(ValueField):
     def to_python(self, value: Any) -> str:
         """Return the text with a space for each line break."""
         return " ".join(super().to_python(value).split())
-
-
-def _is_later_field(name: str) -> bool:
-    """Say whether the page of version 0.1 lacked a field, so that its absence does not mean blank."""
-    return name.startswith("@") and not name.startswith("@present:")
 
 
 class SuggestingInput(forms.TextInput):

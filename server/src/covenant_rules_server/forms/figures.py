@@ -25,7 +25,7 @@ from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.reports import answers_in, is_no
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.targets import AMOUNT, WAYS, own_title, slot_key
+from covenant_rules_server.state.targets import AMOUNT, own_title, slot_key
 from covenant_rules_server.wording import language, unpadded, written
 
 # An Excel form was made before the covenant was edited: an answer was not carried over, or was despite the edit.
@@ -247,10 +247,6 @@ def _value_field(question: Question) -> forms.Field:
     """Return the field that checks a value typed for *question*."""
     if question.kind == "tasks":
         return TasksField(required=False)
-    if question.cell == "way":
-        # How a slot's target is scored. All ways are accepted: under a slot's rule, the `proportional` that earlier
-        # releases send says that more is better.
-        return forms.ChoiceField(choices=WAYS, required=False)
     if question.choices and question.kind == "measure" and not question.quantity:  # a measure with named answers
         return forms.ChoiceField(choices=question.choices, required=False)
     key = Key.parse(question.key)

@@ -40,7 +40,6 @@ def rule_fields(rule: Mapping[str, str] | None, *, is_slot: bool = False) -> dic
         "Với mức trần 4 và kết quả 5, “Theo tỷ lệ hoàn thành” cho 75 trên 100 điểm, còn chỉ tiêu ÷ kết quả cho 80."
     )
     for field in fields.values():
-        field.required = False  # a page of an earlier version sends none of them
         field.widget.attrs["class"] = "of-slot"  # by which the style sheet hides it for other kinds of rule
     return fields
 

@@ -17,10 +17,10 @@ from covenant_rules_server.state.snapshots import Snapshot, Version
 from covenant_rules_server.state.sources import check_sources
 
 
-def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
+def publish(actor: Actor, round_: Round, seen: Version) -> Publication:
     """Publish what the head saw. The papers are made before the lock is taken, so nobody waits for them."""
     snapshot = Snapshot.of(round_)
-    _check_ready(snapshot, seen or snapshot.version)  # a caller without a page publishes the round as it is
+    _check_ready(snapshot, seen)
     earlier = Publication.objects.filter(round=round_).only("record")
     previous = earlier.last()
     # A damaged record is left out of the chain, or the year could never be published again.

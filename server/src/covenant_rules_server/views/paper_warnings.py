@@ -10,7 +10,7 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 
-PRESSED = "pressed"  # in the links of the pages; programs of earlier releases expect the file at once
+PRESSED = "pressed"  # in the links that lead to a paper; the page of warnings links to it without
 
 
 def paper_response(request: HttpRequest, name: str, paper: bytes, warnings: Sequence[str]) -> HttpResponseBase:

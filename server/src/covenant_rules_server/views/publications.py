@@ -54,7 +54,7 @@ def preview(request: Request) -> HttpResponse:
 @require_POST
 def publish(request: Request) -> HttpResponse:
     """Publish the results, once every unit is approved and nothing is disputed; ask first if a result is open."""
-    seen = seen_version(request) if "seen" in request.POST else None  # the form of version 0.1 had none
+    seen = seen_version(request)
     # With `?ask`, the round's page shows what is open and asks for a second press.
     if is_first_press(request) and results.is_incomplete(Snapshot.of(request.round)):
         return redirect(f"{reverse('home', args=[request.round.pk])}?{QUESTION}=#publish")
