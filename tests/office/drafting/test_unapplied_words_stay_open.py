@@ -436,13 +436,14 @@ def test_a_description_that_may_be_a_criterion_without_its_number_is_marked(rows
 @pytest.mark.parametrize(
     ("words", "mark"),
     [
-        ("{a}, {b}, {total} 10 điểm", "10 was applied only to the clause just before it"),
-        ("{a}; {b} ({total} 10 điểm)", "10 was applied only to the clause just before it"),
+        ("{a}, {b}, {total} 10 điểm", ""),
+        ("{a}; {b} ({total} 10 điểm)", ""),
         ("{a}. {total} 10 điểm. {b}. {total} 4 điểm", "(4) was applied to all clauses"),
         ("{a}; {b}; {total} 10 điểm", ""),
         ("{a}, {total} 10 điểm. {b}", ""),
         ("{a}, {total} 10 điểm. {b}, {total} 4 điểm", ""),
-        ("{a}, {b}, tối đa 10 điểm", ""),
+        ("{a}, {b}, tối đa 10 điểm", "(10) was applied to all clauses"),
+        ("{a}, tối đa 3 điểm, {b}, {a}, tối đa 10 điểm", "10 was applied only to the clause just before it"),
         ("Có kế hoạch: 20 điểm; mỗi mô hình được 2 điểm, tổng điểm không quá 10 điểm", ""),
     ],
 )

@@ -28,7 +28,7 @@ from covenant_rules.office.covenant_xlsx.links import LINKS
 from covenant_rules.office.covenant_xlsx.membership import groups_of, join_groups, resolve_post
 from covenant_rules.office.covenant_xlsx.renumbering import find_renumbering
 from covenant_rules.office.covenant_xlsx.retitled_rows import check_old_questions
-from covenant_rules.office.covenant_xlsx.review import keeps_percents
+from covenant_rules.office.covenant_xlsx.review import keeps_percents, reads_by_clause
 from covenant_rules.office.covenant_xlsx.reviewer import Reviewer
 from covenant_rules.office.covenant_xlsx.shared_rules import (
     complete_typed_rules,
@@ -163,13 +163,17 @@ def _apply_typed_rules_and_review(book: WorkbookValues) -> None:
     problems: list[Diagnostic] = []
     typed_rules = complete_typed_rules(book.typed_rules, review, book.values, problems)
     problems += apply_typed_rules(
-        book.values, typed_rules, keeps_words=has_review, keeps_percents=keeps_percents(review)
+        book.values,
+        typed_rules,
+        keeps_words=has_review,
+        keeps_percents=keeps_percents(review),
+        by_clause=reads_by_clause(review),
     )
     if review:
         # Criteria may have been renumbered since the review was written, so first find the one of each row.
         book.renumbering = find_renumbering(review, book.values)
         rows = spread_shared_rules(book.renumbering.rows, book.values, problems)
-        Reviewer(book.values, book.cells, problems).apply(rows)
+        Reviewer(book.values, book.cells, problems, reads_by_clause(review)).apply(rows)
         # The review also shows what was there before, and so which rows were copied or retitled.
         problems += check_borrowed_figures(book.values, book.renumbering, book.cell_around)
         problems += check_old_questions(book.values, book.renumbering, book.cells)

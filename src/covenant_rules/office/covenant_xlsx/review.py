@@ -43,6 +43,7 @@ REVIEW_COLUMNS = (NUMBER, TITLE, POINTS, WORDING, READING, EXAMPLES, STATE, CORR
 ABOVE = "above"  # in the key of a row
 PERCENTS = "percents"  # in the key of a row, since 0.12.0
 UNSEEN = "unseen"  # in the key of a row, since 0.13.0
+SENTENCES_WHOLE = "whole"  # in the key of a row, since 0.25.0
 CHOICES = ("confirmed", "open", "proposed", "entered")  # of the cell STATE
 MAX_SENTENCES = 200  # whose hashes a key holds
 
@@ -169,6 +170,11 @@ def keeps_percents(rows: Iterable[ReviewRow]) -> bool:
     Older ones are read as before, since papers print their digest.
     """
     return any(PERCENTS in row.key for row in rows)
+
+
+def reads_by_clause(rows: Iterable[ReviewRow]) -> bool:
+    """Say whether 0.24.0 or an earlier release wrote *rows*, which read each clause of a typed sentence alone."""
+    return not any(SENTENCES_WHOLE in row.key for row in rows)
 
 
 def unused_edit(box: Box, reason: str) -> Diagnostic:

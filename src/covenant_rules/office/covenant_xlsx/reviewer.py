@@ -18,6 +18,7 @@ from attrs import define, evolve, field, frozen
 from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box
+from covenant_rules.office.covenant_xlsx.former_readings import check_former_reading
 from covenant_rules.office.covenant_xlsx.review import (
     CORRECTION,
     EXAMPLES,
@@ -84,11 +85,15 @@ class _ChangedRule:
 
 @define
 class Reviewer:
-    """Applies the rows of the worksheet to *covenant*; *cells* then lead to where each change was typed."""
+    """Applies the rows of the worksheet to *covenant*; *cells* then lead to where each change was typed.
+
+    With *by_clause*, a typed sentence keeps the rule that it had in the earlier release which wrote the worksheet.
+    """
 
     covenant: Body
     cells: dict[PathKey, Span]
     problems: list[Diagnostic] = field(factory=list)
+    by_clause: bool = False
     # By the id of the shared rule that changed them, or else by their own.
     _changed: dict[str, list[_ChangedRule]] = field(factory=dict, init=False)
     _confirmed: list[tuple[Body, ReviewRow]] = field(factory=list, init=False)
@@ -264,6 +269,8 @@ class Reviewer:
         # A ready criterion may have its title from its sector, and would lose it along with the sector's rule.
         if is_untitled_ready(criterion) and TITLE in row.cells:
             criterion["title"] = {"vi": row.cells[TITLE].text}
+        if self.by_clause and row.choice != "confirmed":
+            self.problems += check_former_reading(self.covenant, criterion, correction)
         try:
             assumptions = replace_rule(
                 self.covenant,
@@ -272,6 +279,7 @@ class Reviewer:
                 span=correction.span,
                 keeps_words=True,
                 keeps_percents=keeps_percents([row]),
+                by_clause=self.by_clause,
             )
         except SpecError as error:
             self.problems += error.diagnostics

@@ -9,6 +9,7 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules.files.tabular.grid import Box
+from covenant_rules.office.covenant_xlsx.former_readings import check_former_reading
 from covenant_rules.office.rule_text.shared_rule import split_reading
 from covenant_rules.office.rule_text.short_forms import text_around_shared_reference
 from covenant_rules.office.rule_text.typed import replace_rule
@@ -49,16 +50,24 @@ def is_typed(box: Box) -> bool:
 
 
 def apply_typed_rules(
-    covenant: dict[str, Any], rules: Sequence[TypedRule], *, keeps_words: bool, keeps_percents: bool
+    covenant: dict[str, Any],
+    rules: Sequence[TypedRule],
+    *,
+    keeps_words: bool,
+    keeps_percents: bool,
+    by_clause: bool,
 ) -> Iterator[Diagnostic]:
     """Give each criterion the lines of its typed rule; yield the errors and warnings.
 
     With *keeps_words*, the typed text does not replace the criterion's wording.
     With *keeps_percents*, a per cent of the standard points is stored as such, and not in points.
+    With *by_clause*, a sentence keeps the rule that it had in an earlier release.
     """
     for rule in rules:
         if rule.line is None:  # a rule in the criterion's own row replaces all of its lines
             yield from replaced_lines(rule.criterion, rule.box.span)
+        if by_clause:
+            yield from check_former_reading(covenant, rule.criterion, rule.box, rule.line)
         try:
             yield from replace_rule(
                 covenant,
@@ -68,6 +77,7 @@ def apply_typed_rules(
                 span=rule.box.span,
                 keeps_words=keeps_words,
                 keeps_percents=keeps_percents,
+                by_clause=by_clause,
             )
         except SpecError as error:
             yield from error.diagnostics

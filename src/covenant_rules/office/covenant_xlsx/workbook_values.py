@@ -20,7 +20,14 @@ from covenant_rules.office.covenant_xlsx.target_headers import Header
 from covenant_rules.office.covenant_xlsx.typed_rules import TypedRule
 from covenant_rules.office.covenant_xlsx.worksheet_tables import Row
 from covenant_rules.office.covenant_xlsx.worksheets import AWARDS, KIND, MORE
-from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Findings,
+    Span,
+    SpecError,
+    diagnostic,
+    stops_reading,
+)
 from covenant_rules.text.language import id_of
 
 if TYPE_CHECKING:
@@ -122,9 +129,9 @@ class WorkbookValues:
         return self.cells[path]
 
     def report(self, problems: Sequence[Diagnostic]) -> None:
-        """Add each of *problems* to the warnings or to the errors."""
+        """Add each of *problems* to the errors that stop the reading, or else to the warnings and refusals."""
         for problem in problems:
-            if problem.code.startswith("W"):
-                self.warnings.append(problem)
-            else:
+            if stops_reading([problem]):
                 self.errors.append(problem)
+            else:
+                self.warnings.append(problem)

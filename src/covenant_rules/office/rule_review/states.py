@@ -7,8 +7,10 @@ A difference between words and rule is a *guess* if a person's confirmation ends
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from enum import StrEnum
+from itertools import permutations
 from typing import Any
 
 from attrs import evolve, frozen
@@ -32,6 +34,7 @@ from covenant_rules.text.language import Text, word
 WORDS_DIFFER = "W905"
 TO_BE_CONFIRMED = "W906"
 MAX_NAMED = 12
+_AMOUNT = re.compile(r"\d ?đ", re.IGNORECASE)  # “2 điểm” (2 points)
 
 
 class State(StrEnum):
@@ -64,8 +67,12 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
     doubt = _text(review.get("open"))
     difference = None
 
-    # A rule that the import made from these very words needs no comparison with them.
-    if not is_as_imported:
+    # A rule that the import made from these very words is compared only where an earlier import misread them.
+    if is_as_imported and not is_confirmed and _may_be_read_by_clause(criterion):
+        from covenant_rules.office.rule_review.agreement import difference_from_whole_sentences  # noqa: PLC0415  (the grammar is slow to import)
+
+        difference = difference_from_whole_sentences(criterion, covenant)
+    elif not is_as_imported:
         difference, new_doubt = _difference_and_doubt(
             criterion, covenant, review, current, is_confirmed=is_confirmed
         )
@@ -104,6 +111,21 @@ def _difference_and_doubt(
     if _has_words(criterion) and any(has_same_words(old, current) for old in earlier):
         return word("rule_review.rule_changed"), None
     return difference, word("rule_review.changed")
+
+
+def _may_be_read_by_clause(criterion: Criterion) -> bool:
+    """Say whether the words name several amounts, and a line for each case has a cap or a neighbour that counts once.
+
+    This quick look spares most covenants the slow import of the grammar.
+    """
+    if len(_AMOUNT.findall(criterion.wording or criterion.title.vi)) <= 1:
+        return False
+    return any(
+        line.rule.id == "core.per_case"
+        and other.effect is line.effect
+        and (line.at_most is not None or other.rule.id != line.rule.id)
+        for line, other in permutations(criterion.lines, 2)
+    )
 
 
 def _is_entered_by_person(criterion: Criterion) -> bool:

@@ -4,7 +4,8 @@ They are free text around a few fixed phrases, so they are scanned for those phr
 Start at `typed.py`, which chooses between two ways in. The *grammar* reads an office's own words:
 
 1. `sentences.py` cuts them into pieces, and `parser.py` reads those into `statements.py`, through `clauses.py`,
-   `thresholds.py` and `formulas.py`. The shared Vietnamese patterns are in `vocabulary.py`.
+   `thresholds.py` and `formulas.py`. `scope.py` settles what serves a whole sentence. The shared Vietnamese patterns
+   are in `vocabulary.py`.
 2. `composer.py` checks with `components.py` that they add up to the standard points. `awards.py`, `scales.py` and
    `share_lines.py` write the scoring lines, and `adjustments.py` and `steps.py` the bonuses and penalties.
 3. `unused.py` notes what the words say and the lines leave out.

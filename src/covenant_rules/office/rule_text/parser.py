@@ -20,6 +20,15 @@ from attrs import define, evolve, field
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.clauses import read_cap, read_clause, read_rate, with_cap
+from covenant_rules.office.rule_text.scope import (
+    as_three_levels,
+    clauses_under,
+    find_sentence_cap,
+    in_reach_of,
+    with_carried_rate,
+    with_doubted_cap,
+    with_shared_cap,
+)
 from covenant_rules.office.rule_text.sentences import (
     MAX_LINE,
     figures_about_points,
@@ -54,20 +63,27 @@ _ANNOUNCES = (
 )
 
 
-def parse_rule_text(text: str, standard: Fraction, origin: Origin | None = None) -> list[Statement]:
-    """Return what *text* says about a criterion of so many *standard* points."""
-    parser = Parser(standard)
+def parse_rule_text(
+    text: str, standard: Fraction, origin: Origin | None = None, *, by_clause: bool = False
+) -> list[Statement]:
+    """Return what *text* says about a criterion of so many *standard* points; see `Parser` for *by_clause*."""
+    parser = Parser(standard, by_clause)
     parser.read(text, origin or Origin())
     return parser.statements
 
 
 @define
 class Parser:
-    """Reads the passages of one criterion in their order; a lead holds for those after it."""
+    """Reads the passages of one criterion in their order; a lead holds for those after it.
+
+    *by_clause* reads each clause alone, as releases up to 0.24.0 did, for the sentences that their workbooks store.
+    """
 
     standard: Fraction
+    by_clause: bool = False
     statements: list[Statement] = field(factory=list)
     _line: int = 0
+    _sentence_start: int = 0  # where the statements of the last sentence with a clause begin
     _lead: str = ""
     _lead_numbering: str = ""  # "digit" or "letter", where the lead is a numbered item
     _explained_depth: int | None = None  # of an open heading such as “Minh chứng:” (evidence)
@@ -135,6 +151,29 @@ class Parser:
         return not search_pattern(words.ABOUT_POINTS, re.sub(_ANNOUNCES, "", text))
 
     def _read_sentence(self, pieces: list[str], origin: Origin, depth: int) -> None:
+        """Add the statements of a sentence. A cap is first tried as one for several of its clauses."""
+        start = len(self.statements)
+        if self.by_clause:
+            self._read_pieces(pieces, origin, depth)
+            return
+        found = find_sentence_cap(pieces, origin, self.standard)
+        if found is not None:
+            self._read_pieces([*found.before, *found.after], origin, depth)
+            in_reach = in_reach_of(found, self.statements[start:])
+            if self._share_cap(found.cap, in_reach, start):
+                return
+            del self.statements[start:]
+        self._read_pieces(pieces, origin, depth)
+        self.statements[start:] = as_three_levels(self.statements[start:], self.standard)
+
+    def _share_cap(self, cap: Cap, in_reach: list[Statement], start: int) -> bool:
+        """Give *cap* to several clauses *in_reach*, of the sentence at *start*, and say whether there are such."""
+        clauses = clauses_under(cap, in_reach, self.standard)
+        if clauses:
+            self.statements[start:] = with_shared_cap(self.statements[start:], clauses, cap)
+        return bool(clauses)
+
+    def _read_pieces(self, pieces: list[str], origin: Origin, depth: int) -> None:
         """Add the statements of a sentence, given as its *pieces*, which have one amount of points at most.
 
         A piece without points waits, and joins the condition of the next clause: “Có kế hoạch; có báo cáo: 2 điểm”
@@ -178,12 +217,19 @@ class Parser:
 
     def _add_clause(self, clause: Clause) -> None:
         """Add a clause. Inside a sentence, it may replace the statement before it, or inherit its `for each`."""
-        if not clause.opens:
+        if clause.opens:
+            self._sentence_start = len(self.statements)
+        else:
             if _restates(clause, self.statements[-1]):
                 self.statements.pop()
             if self.statements:
                 clause = _with_inherited_rate(clause, self.statements[-1])
-        self.statements.append(_under_lead(clause))
+        clause = _under_lead(clause)
+        if not self.by_clause:
+            earlier = self.statements[self._sentence_start :]
+            clause = with_carried_rate(clause, earlier, self.standard)
+            clause = with_doubted_cap(clause, earlier, self.standard)
+        self.statements.append(clause)
 
     def _exemption(self, piece: str, origin: Origin) -> Exemption | None:
         """Return the exemption that a piece states, with what an exempt unit gets if the words say so."""
@@ -243,7 +289,10 @@ class Parser:
         # “Mỗi vụ trừ 1 điểm. Tối đa 3 điểm” (less 1 for each case; at most 3) limits the clause before it.
         capped = self._last_clause_under(cap)
         if capped is not None:
-            self.statements[-1] = capped
+            # After “Vắng trừ 1 điểm, đi muộn trừ 0,5 điểm.” (absent: less 1; late: less 0.5) it limits both.
+            sentence = self.statements[self._sentence_start :]
+            if self.by_clause or not self._share_cap(cap, sentence, self._sentence_start):
+                self.statements[-1] = capped
         elif not repeats_standard:  # one that repeats the standard points limits nothing
             yield cap
 

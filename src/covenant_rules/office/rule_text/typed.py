@@ -122,7 +122,7 @@ def scored_criteria(nodes: object) -> Iterator[Document]:
             yield node
 
 
-def replace_rule(
+def replace_rule(  # noqa: PLR0913  (two keep what earlier releases read)
     covenant: Document,
     criterion: Document,
     text: str,
@@ -131,11 +131,12 @@ def replace_rule(
     span: Span | None = None,
     keeps_words: bool = False,
     keeps_percents: bool = False,
+    by_clause: bool = False,
 ) -> list[Diagnostic]:
     """Put the lines that *text* says in place of one *line* of a criterion, or of all; return the warnings.
 
     *text* is a reading, or a rule in an office's words. It becomes the wording, unless the criterion *keeps_words*.
-    A target's bonus is worked out in points, unless it *keeps_percents*.
+    A target's bonus is worked out in points, unless it *keeps_percents*. *by_clause* is that of `Parser`.
 
     Raises:
         SpecError: some of the text was not understood.
@@ -143,7 +144,7 @@ def replace_rule(
     text = unicodedata.normalize("NFC", text).strip()
     measures = covenant.get("measures") or {}
     try:
-        writer, is_reading = _read_typed(criterion, text, line, measures)
+        writer, is_reading = _read_typed(criterion, text, line, measures, by_clause=by_clause)
     except NotUnderstoodError as error:
         problem = diagnostic(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
@@ -222,7 +223,7 @@ def _warnings(writer: Writer, text: str, measures: Document, span: Span | None) 
 
 
 def _read_typed(
-    criterion: Document, text: str, line: Document | None, measures: Document
+    criterion: Document, text: str, line: Document | None, measures: Document, *, by_clause: bool
 ) -> tuple[Writer, bool]:
     """Return what *text* says, and whether it is a reading and not an office's words."""
     # It would lose its title together with its sector's rule.
@@ -232,12 +233,14 @@ def _read_typed(
 
     # For sentences in an office's own words that stand among the fixed ones.
     def read_words(words: str) -> Writer:
-        return _read_in_reading(criterion, words, {*measures, *writer.measures})
+        return _read_in_reading(
+            criterion, words, {*measures, *writer.measures}, by_clause=by_clause
+        )
 
     if len(text) <= MAX_TEXT and read_back(writer, text, criterion, measures, read_words):
         return writer, True
     replaced = list(criterion.get("lines") or ()) if line is None else [line]
-    return _read_with_grammar(criterion, text, {*measures}, replaced), False
+    return _read_with_grammar(criterion, text, {*measures}, replaced, by_clause=by_clause), False
 
 
 def _lines_around(
@@ -337,7 +340,12 @@ def _new_writer(criterion: Document, taken: set[str]) -> Writer:
 
 
 def _read_with_grammar(
-    criterion: Document, text: str, taken: set[str], replaced: list[Document]
+    criterion: Document,
+    text: str,
+    taken: set[str],
+    replaced: list[Document],
+    *,
+    by_clause: bool = False,
 ) -> Writer:
     """Return a writer with the rule that an office's words state, in place of the *replaced* lines.
 
@@ -347,7 +355,8 @@ def _read_with_grammar(
     sign, most = _printed_maximum(replaced) if not writer.points else (None, None)
     # Words such as “đủ điểm” (full points) then mean that maximum.
     standard = writer.points if most in (None, NO_MAXIMUM) else most
-    statements = parse_rule_text(text, standard or Fraction()) if len(text) <= MAX_TEXT else []
+    readable = text if len(text) <= MAX_TEXT else ""
+    statements = parse_rule_text(readable, standard or Fraction(), by_clause=by_clause)
     if sign and most == NO_MAXIMUM:
         _compose_unlimited(writer, statements, sign)
     elif sign and most:
@@ -366,15 +375,15 @@ def _read_with_grammar(
     return writer
 
 
-def _read_in_reading(criterion: Document, text: str, taken: set[str]) -> Writer:
+def _read_in_reading(criterion: Document, text: str, taken: set[str], *, by_clause: bool) -> Writer:
     """Read an office's sentences among those of a reading, where “cộng” (add) always means a bonus.
 
     So they are tried without standard points first, which no added amount can then make up.
     """
     try:
-        return _read_with_grammar({**criterion, "points": 0}, text, taken, [])
+        return _read_with_grammar({**criterion, "points": 0}, text, taken, [], by_clause=by_clause)
     except NotUnderstoodError:
-        return _read_with_grammar(criterion, text, taken, [])
+        return _read_with_grammar(criterion, text, taken, [], by_clause=by_clause)
 
 
 def _compose_unlimited(writer: Writer, statements: list[Statement], sign: Sign) -> None:

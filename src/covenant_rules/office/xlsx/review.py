@@ -60,7 +60,11 @@ _FONT_SIZES = (11, 9, 8, 7, 6)
 _HEAD_ROW = 2  # under the hidden names of the columns, and the hint
 _ROW_PADDING = 4  # points
 # Only their presence in a row's key is read: it tells today's workbooks from those of older releases.
-_RELEASE_FLAGS = {layout.PERCENTS: "kept", layout.UNSEEN: "unconfirmed"}
+_RELEASE_FLAGS = {
+    layout.PERCENTS: "kept",
+    layout.UNSEEN: "unconfirmed",
+    layout.SENTENCES_WHOLE: "read",
+}
 _TAB_COLOUR = "#F4B183"
 _OPEN_COLOUR = "#FCE4D6"
 
