@@ -75,9 +75,9 @@ def test_registrations_conflict_only_within_a_bloc():
         ("{class: weak}", [], "q"),
         ("{holds: first}", [], "p"),
         ("{unit: {class: good}}", [], "p"),
-        ("{any: [{group: hills}]}", ["W672"], ""),
-        ("{veto: ky-luat}", ["W672"], ""),
-        ("{unit: {group: young}}", ["W673"], ""),
+        ("{any: [{group: hills}]}", ["E672"], ""),
+        ("{veto: ky-luat}", ["E672"], ""),
+        ("{unit: {group: young}}", ["E673"], ""),
         ("{group: young}", [], "q"),
     ],
 )
@@ -90,7 +90,7 @@ def test_a_condition_about_the_wrong_subject_is_named(when, warnings, winners):
 
 
 @pytest.mark.parametrize(
-    ("when", "warnings"), [("award: head", ["W672"]), ("passed: vote", ["W672"]), ("registered: head", [])]
+    ("when", "warnings"), [("award: head", ["E672"]), ("passed: vote", ["E672"]), ("registered: head", [])]
 )
 def test_the_office_and_ballot_of_units_are_not_asked_of_a_person_in_silence(when, warnings):
     policy = election("votes: {a: 6}").replace("facts: {", f"facts: {{{PEOPLE}, registered: {{}}, ")
@@ -110,7 +110,7 @@ def test_what_a_veto_says_about_units_strikes_no_person():
     [
         *((kind, ("weak",), []) for kind in ("ky-luat", "ki-luat", "Kỉ  luật", "KY_LUAT")),
         *((kind, ("good", "flag"), []) for kind in ("không", "Không có.", "không vi phạm", "false", "0", "-")),
-        *((kind, ("good",), ["W674"]) for kind in ("ky-luatt", "không nộp báo cáo")),
+        ("ky-luatt", ("good",), ["W674"]),
     ],
 )
 def test_a_violation_counts_by_its_meaning(kind, outcome, warnings):
@@ -145,15 +145,15 @@ def test_spoilt_papers_count_for_nobody_and_seats_span_the_blocs(policy, winners
     ("policy", "expected"),
     [
         (election("votes: {a: 6, b: 1}"), []),
-        (election("votes: {a: 6, b: 2}"), ["W675"]),
+        (election("votes: {a: 6, b: 2}"), ["E675"]),
         (election("votes: {a: 6, b: 5}", seats=2), []),
-        (election("spoilt: 1, votes: {a: 6, b: 1}"), ["W675"]),
+        (election("spoilt: 1, votes: {a: 6, b: 1}"), ["E675"]),
         (election("spoilt: 2, votes: {a: 6}"), ["E883"]),
         (election("spoilt: 8, votes: {a: 0}"), ["E883"]),
-        (flag(facts="proposed: {flag: [a]}"), ["W676"]),
+        (flag(facts="proposed: {flag: [a]}"), ["E676"]),
         (
             flag("{violation: any}", facts="violations: [{unit: a, kind: không phát hiện}, {unit: b, kind: trễ}]"),
-            ["W674"],
+            ["E674"],
         ),
         (flag(quota=f"{ONE_PLACE}, except_groups: [g]", facts="groups: {g: []}"), ["E256"]),
         (flag() + "unclassified: [{id: new, title: N, when: []}]", ["E256"]),

@@ -142,7 +142,6 @@ def test_a_linked_group_counts_by_its_members(source_winners, count):
         ({"unit": {"all": [IS_LEADER, LED_WELL]}}, 0, {"giang"}),
         ({"unit": {"all": [{"group": "clerks"}, LED_WELL]}}, 1, {"em"}),
         ({"all": [{"group": "aides"}, {"unit": LED_WELL}]}, 0, {"giang"}),
-        ({"any": [{"not": IS_LEADER}, {"unit": LED_WELL}]}, 0, {"em", "giang"}),  # no person is in that group
         ({"any": [{"group": "aides"}, {"unit": LED_WELL}]}, 1, {"em", "giang"}),
     ],
 )

@@ -44,16 +44,17 @@ def test_the_chosen_leader_gets_the_flag_and_the_other_the_next_award(third):
     assert (given(conclusions, "co"), given(conclusions, "khen")) == (["b"], ["a"])
 
 
-@pytest.mark.parametrize("chosen", ["c", "ab"])
-def test_a_choice_overrides_neither_conditions_nor_the_quota(chosen):
-    conclusions = concluded(TIED, AWARDS + deciding(*(f"{unit}, award: co" for unit in chosen)))
+def test_a_choice_overrides_neither_conditions_nor_the_quota():
+    with pytest.raises(cr.SpecError, match="E683"):
+        concluded(TIED, AWARDS + deciding("c, award: co"))
+    conclusions = concluded(TIED, AWARDS + deciding("a, award: co", "b, award: co"))
     assert states(conclusions, "co") == {"a": "open", "b": "open", "c": "refused"}
 
 
 @pytest.mark.parametrize(("unit", "is_idle"), [("b", False), ("c", True)])
 def test_an_idle_choice_is_named(tmp_path, unit, is_idle):
     problems = cr.check(write_year(tmp_path, AWARDS + deciding(f"{unit}, award: co")))
-    assert ("W683" in {problem.code for problem in problems}) is is_idle
+    assert ("E683" in {problem.code for problem in problems}) is is_idle
 
 
 def test_the_minutes_name_who_decided(tmp_path):
@@ -89,7 +90,7 @@ OF_A_CLASS = "awards: [{id: k, title: K, when: [], quota: {percent: 50, of: clas
         (AWARDS + deciding("b"), ["E682"]),
         (AWARDS + CLASSES + deciding("b, award: co, class: tot"), ["E682"]),
         (AWARDS + "facts: {decided: [{unit: b, award: co}]}", ["E682"]),
-        (RAISED + "facts: {exceptions: [{quota: tot, percent: 20, authority: X, because: Y}]}", ["W684"]),
+        (RAISED + "facts: {exceptions: [{quota: tot, percent: 20, authority: X, because: Y}]}", ["E684"]),
         (RAISED + "facts: {exceptions: [{quota: tot, percent: 40, authority: X, because: Y}]}", []),
         (FLOORED.replace("otherwise: next", "otherwise: kha", 1), ["W685"]),
         (FLOORED, []),

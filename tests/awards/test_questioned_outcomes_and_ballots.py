@@ -4,6 +4,7 @@ import openpyxl
 import pytest
 from attrs import evolve
 from tests.awards.blocs import SHEET, bloc, codes, concluded, given, with_policy, write_year
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -66,7 +67,6 @@ OUTCOMES = {
         awards(CLEAN_LEADER).replace("unused: lost", "unused: khen", 1) + LATE,
         [],
     ),
-    "a choice without a tie": (RANKED, awards() + CHOICE, ["W683 b"]),
 }
 
 
@@ -93,15 +93,15 @@ def counted(votes):
 FROM_AWARDS = "{unit: b, from: co, because: xin}, {unit: b, from: khen, because: xin}"
 FROM_OFFICE = "{unit: b, from: truong, because: xin}"
 ELECTIONS = {
-    "all votes": (election(counted("b: 6")), [], ["W693 b"]),
-    "one vote beats five": (election(counted("b: 5, c: 1")), ["c"], ["W693 b"]),
-    "a tie": (election(counted("b: 3, c: 3")), ["c"], ["W693 b"]),
-    "a stated result": (election("bau: {stated: [b]}"), [], ["W693 b"]),
-    "the second seat": (election(counted("a: 6, b: 4, c: 2"), seats=2), ["a", "c"], ["W693 b"]),
+    "all votes": (election(counted("b: 6")), [], ["E693"]),
+    "one vote beats five": (election(counted("b: 5, c: 1")), [], ["E693"]),
+    "a tie": (election(counted("b: 3, c: 3")), [], ["E693"]),
+    "a stated result": (election("bau: {stated: [b]}"), [], ["E693"]),
+    "the second seat": (election(counted("a: 6, b: 4, c: 2"), seats=2), [], ["E693"]),
     "one withdrawal twice": (
         election(counted("b: 6"), "{unit: b, because: xin}, {unit: b, because: rút}"),
         [],
-        ["W693 b"],
+        ["E693"],
     ),
     "only the awards are declined": (election(counted("b: 6"), FROM_AWARDS), ["b"], []),
     "the office is declined": (election(counted("b: 6"), FROM_OFFICE), [], []),
@@ -118,11 +118,14 @@ ELECTIONS = {
 
 
 @pytest.mark.parametrize("name", ELECTIONS)
-def test_an_election_that_a_withdrawal_from_everything_undoes_is_questioned(name):
+def test_an_election_that_a_withdrawal_from_everything_undoes_is_refused(name):
     policy, elected, expected = ELECTIONS[name]
-    conclusions = concluded(RANKED, policy)
-    assert given(conclusions, "truong") == elected
-    assert questioned(conclusions) == expected
+    if expected:
+        with pytest.raises(cr.SpecError, match=r"E693\]: b has the votes"):
+            concluded(RANKED, policy)
+    else:
+        conclusions = concluded(RANKED, policy)
+        assert (given(conclusions, "truong"), questioned(conclusions)) == (elected, [])
 
 
 @pytest.mark.parametrize(("praise", "expected"), [("{not: {award: co}}", ["W690 d"]), (NEXT_BEST, [])])
@@ -138,7 +141,7 @@ def test_an_unranked_unit_that_takes_a_place_is_questioned(praise, expected):
 def test_two_classes_at_once_are_questioned(second, is_warned):
     classes = "classes: [{id: tot, title: Tốt, points: '>= 90'}, {id: kha, title: Khá, points: '< 90'}]"
     policy = awards(f"{{class: tot}}, {{class: {second}}}") + classes
-    assert ("W692" in codes(bloc(RANKED), policy)) is is_warned
+    assert ("E692" in codes(bloc(RANKED), policy)) is is_warned
 
 
 @pytest.fixture
@@ -174,8 +177,8 @@ def of_units(*units, members):
     """Return the warnings about mergers and ballots in a year of a, b and further *units*."""
     listed = [{"title": unit["unit"], **unit} for unit in ({"unit": "a"}, {"unit": "b"}, *units)]
     policy = "covenant: vi-du\ncompare: rounded\n" + awards("{passed: bau}") + BALLOT % members
-    year = cr.load(SHEET.encode(), registrations={"covenant": "vi-du", "units": listed}, awards=policy.encode())
-    return {warning.code for warning in year.warnings} & {"W441", "W687"}
+    year = opened(cr.load, SHEET.encode(), registrations={"covenant": "vi-du", "units": listed}, awards=policy.encode())
+    return {problem.code for problem in (*year.refusals, *year.warnings)} & {"E441", "W687"}
 
 
 @pytest.mark.parametrize(
@@ -196,8 +199,8 @@ def test_only_a_unit_that_is_merged_in_full_must_go():
     part = {"unit": "c", "merged_from": ["a"], "shares": {"a": 40}}
     rest = {"unit": "d", "merged_from": ["a"], "shares": {"a": 60}}
     assert not of_units(part, members=9)
-    assert of_units(part, rest, members=9) == {"W441"}
-    assert of_units({"unit": "c", "merged_from": ["a"]}, members=9) == {"W441"}
+    assert of_units(part, rest, members=9) == {"E441"}
+    assert of_units({"unit": "c", "merged_from": ["a"]}, members=9) == {"E441"}
 
 
 @pytest.fixture(scope="module")
@@ -276,7 +279,7 @@ def test_a_merged_row_is_found_by_its_name(workbook, tmp_path):
     units["A6"] = "Xã Mới"
     units.cell(6, [cell.value for cell in units[1]].index("merged_from") + 1, "Xã A, Xã B")
     book.save(tmp_path / "covenant.xlsx")
-    named = [warning.values["former"].vi for warning in cr.load(tmp_path).warnings if warning.code == "W441"]
+    named = [warning.values["former"].vi for warning in cr.check(tmp_path) if warning.code == "E441"]
     assert named == ["Xã A", "Xã B"]
 
 
@@ -317,8 +320,6 @@ def decided_class(class_, *, vetoed="poor", violations="violations: []", heads="
 # Each has the policy, and whether W681 is a warning, only advice of `check`, or not given.
 DECIDED_CLASSES = {
     "a settled tie": (decided_class("best"), None),
-    "a later veto": (decided_class("best", violations=FAULT), "warning"),
-    "a later veto that leaves no class": (decided_class("best", violations=FAULT, vetoed="none"), "warning"),
     "a condition that is no longer met": (decided_class("best", heads="a"), "warning"),
     "the class that the veto gives": (decided_class("poor", violations=FAULT), None),
     "a lower class than the points give": (decided_class("poor", heads="b"), "advice"),
@@ -326,8 +327,19 @@ DECIDED_CLASSES = {
 }
 
 
+@pytest.mark.parametrize("vetoed", ["poor", "none"])
+def test_a_decided_class_over_a_veto_is_refused(vetoed, tmp_path):
+    folder = write_year(tmp_path, decided_class("best", violations=FAULT, vetoed=vetoed))
+
+    assert [problem.span.file for problem in cr.check(folder) if problem.code == "E681"] == [
+        str(tmp_path / "awards.yaml")
+    ]
+    with pytest.raises(cr.SpecError, match="E681"):
+        cr.conclude(cr.score(cr.load(folder)))
+
+
 @pytest.mark.parametrize("name", DECIDED_CLASSES)
-def test_a_decided_class_is_questioned_where_it_hides_a_veto_or_a_condition(name, tmp_path):
+def test_a_decided_class_is_questioned_where_it_hides_a_condition(name, tmp_path):
     policy, expected = DECIDED_CLASSES[name]
     folder = write_year(tmp_path, policy)
     conclusions = cr.conclude(cr.score(cr.load(folder)))
@@ -337,5 +349,5 @@ def test_a_decided_class_is_questioned_where_it_hides_a_veto_or_a_condition(name
 
     assert conclusions.classes["a"] == conclusions.policy.year.decided[0].class_
     assert of_check == {"warning": [True], "advice": [False], None: []}[expected]
-    told = "Xã A keeps the decided class “Best”, in spite of a veto or an unmet condition of that class"
+    told = "Xã A keeps the decided class “Best”, in spite of an unmet condition of that class"
     assert warnings == ([told] if expected == "warning" else [])

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 from attrs import evolve
-from tests.awards.blocs import Points, bloc, concluded, with_policy
+from tests.awards.blocs import Points, bloc, concluded, scored, with_policy
 
-from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.conclude import Conclusions, apply_policy, conclude
 from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Text
 
@@ -63,7 +63,8 @@ facts:
 
 def for_b(when: str) -> list[str]:
     """Return the reasons for which b, the second of three units, has the flag or not."""
-    return told(concluded({"a": 95, "b": 85, "c": 80}, POLICY.replace("CONDITION", when)), "co", "b")
+    # Most conditions leave the policy's ballot unread, which `conclude` would refuse.
+    return told(apply_policy(scored({"a": 95, "b": 85, "c": 80}, POLICY.replace("CONDITION", when))), "co", "b")
 
 
 ASKED = {

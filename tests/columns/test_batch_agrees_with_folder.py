@@ -139,7 +139,10 @@ def test_warnings_reach_the_caller(units, frame, code):
 
 
 def test_warnings_of_many_rows_are_counted():
-    scores = cr.score(load(None, RATIO), {"unit": range(130), "rate": [5] * 130, "budget": [0] * 130})
+    scores = cr.score(
+        load(None, RATIO.replace("high: 100}", "high: 100, capped: true}")),
+        {"unit": range(130), "rate": [5] * 130, "budget": [0] * 130},
+    )
     assert codes(scores.warnings) == ["W651"] * 100 + ["W772"]
     assert "30 more" in scores.warnings[-1].message("en")
 

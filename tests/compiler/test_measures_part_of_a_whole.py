@@ -8,12 +8,13 @@ from typing import Any
 import polars as pl
 import pytest
 from tests.compiled.schools import COUNT, PUPILS, REGISTRY, covenant
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.plugin import Quantity, Sector
 
-CODES = ("E269", "W270")
+CODES = ("E269", "E270")
 
 
 def scoring(*names: str) -> list[dict[str, Any]]:
@@ -50,13 +51,12 @@ def test_the_nearest_known_whole_is_named(figures: dict[str, int], expected: lis
     assert contradictions(CHAIN, **figures) == expected
 
 
-def test_the_part_of_a_sector_is_a_warning_and_still_scores() -> None:
+def test_the_part_of_a_sector_is_refused_and_the_year_still_opens() -> None:
     row = {"unit": "a", "school.passed": 10, "school.pupils": 5}
 
-    bloc = cr.load(OF_SECTOR, reports=[row], registry=REGISTRY)
+    bloc = opened(cr.load, OF_SECTOR, reports=[row], registry=REGISTRY)
 
-    assert [(one.code, one.affects_results) for one in bloc.warnings if one.code in CODES] == [("W270", True)]
-    assert cr.score(bloc)["a"].total == 15
+    assert [refusal.code for refusal in bloc.refusals] == ["E270"]
 
 
 def test_tasks_done_well_are_part_of_those_done() -> None:
@@ -65,7 +65,7 @@ def test_tasks_done_well_are_part_of_those_done() -> None:
 
     found = contradictions(written, **{"work.assigned": 4, "work.done": 5, "work.good": 6})
 
-    assert found == [("W270", "work.good", "work.done")]
+    assert found == [("E270", "work.good", "work.done")]
 
 
 def test_a_computed_figure_may_be_the_whole() -> None:
@@ -83,7 +83,7 @@ def test_a_computed_figure_may_be_the_whole() -> None:
     [
         (CHAIN, "good", "done", "E269"),
         (CHAIN, "good", "given", "E269"),
-        (OF_SECTOR, "school.passed", "school.pupils", "W270"),
+        (OF_SECTOR, "school.passed", "school.pupils", "E270"),
     ],
 )
 def test_frames_and_batch_name_the_row(written: Any, part: str, whole: str, code: str, tmp_path: Path) -> None:
@@ -94,12 +94,8 @@ def test_frames_and_batch_name_the_row(written: Any, part: str, whole: str, code
     scored = cr.score(bloc, frame)
     batch = cr.batch(bloc, tmp_path / "in.csv", tmp_path / "out.csv")
 
-    if code == "E269":
-        assert [(cell.row, cell.column) for cell in scored.bad] == [(2, part)]
-        assert (batch.refused, batch.bad.read_text("utf-8").count(code)) == (1, 1)
-    else:
-        for result in (scored, batch):
-            assert [(one.code, one.values["unit"].en) for one in result.warnings] == [(code, "b")]
+    assert [(cell.row, cell.column) for cell in scored.bad] == [(2, part)]
+    assert (batch.refused, batch.bad.read_text("utf-8").count(code)) == (1, 1)
 
 
 @pytest.mark.parametrize(

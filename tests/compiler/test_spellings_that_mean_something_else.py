@@ -3,8 +3,11 @@
 Expected values are model-labelled, and worked out here from what is written.
 """
 
+from functools import partial
+
 import pytest
 from attrs import evolve
+from tests.support.refusals import opened, told
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -17,14 +20,10 @@ RISKS = {"low": 10, "medium": 5, "high": 0}
 
 @pytest.fixture(params=["values", "yaml"])
 def load(request):
-    """Return `cr.load` for a covenant as it is given, or as its YAML."""
+    """Return `cr.load` for a covenant as it is given, or as its YAML. A refused year is returned too."""
     if request.param == "values":
-        return cr.load
-    return lambda covenant, **parts: cr.load(m.to_yaml(covenant).encode(), **parts)
-
-
-def doubts(bloc):
-    return [warning.code for warning in bloc.warnings if warning.affects_results]
+        return partial(opened, cr.load)
+    return lambda covenant, **parts: opened(cr.load, m.to_yaml(covenant).encode(), **parts)
 
 
 def alone(load, criterion, figures, **terms):
@@ -91,18 +90,19 @@ def winners(bloc):
 def test_at_least_b_is_told_if_the_best_level_is_written_first(load, terms):
     as_written, mended = (graded_year(load, levels, **terms) for levels in (BEST_FIRST, WORST_FIRST))
 
-    assert (winners(as_written), doubts(as_written)) == ({"B", "C"}, ["W310"])
-    assert (winners(mended), doubts(mended)) == ({"A", "B"}, [])
+    assert told(as_written) == ["E310"]
+    assert (winners(mended), told(mended)) == ({"A", "B"}, [])
 
 
 @pytest.mark.parametrize(
     ("levels", "breaker", "leader", "codes"),
-    [(BEST_FIRST, "highest", "C", ["W310"]), (WORST_FIRST, "highest", "A", []), (RISKS, "lowest", "low", [])],
+    [(BEST_FIRST, "highest", None, ["E310"]), (WORST_FIRST, "highest", "A", []), (RISKS, "lowest", "low", [])],
 )
 def test_a_tie_that_goes_to_the_level_of_the_fewest_points_is_told(load, levels, breaker, leader, codes):
     bloc = graded_year(load, levels, breaker)
 
-    assert (cr.score(bloc).results[0].unit, doubts(bloc)) == (leader, codes)
+    assert told(bloc) == codes
+    assert leader is None or cr.score(bloc).results[0].unit == leader
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,7 @@ def test_a_comparison_that_agrees_with_the_points_is_quiet(load, levels, terms, 
     bloc = graded_year(load, levels, **terms)
 
     assert winners(bloc) == expected
-    assert "W310" not in doubts(bloc)
+    assert "E310" not in told(bloc)
 
 
 # A penalty that counts the steps of the bonus
@@ -139,17 +139,17 @@ def result(*lines):
 
 
 @pytest.mark.parametrize("rule", ["core.exceed_points", "core.exceed_relative"])
-@pytest.mark.parametrize(("figure", "as_written", "meant"), [(107, 20 + 3 - 14, 20 + 3), (97, 20, 20 - 6)])
-def test_a_penalty_on_the_steps_of_the_bonus_is_told(load, rule, figure, as_written, meant):
+@pytest.mark.parametrize(("figure", "meant"), [(107, 20 + 3), (97, 20 - 6)])
+def test_a_penalty_on_the_steps_of_the_bonus_is_told(load, rule, figure, meant):
     wrong, mended = (
         alone(load, result(steps("bonus", "higher", rule), steps("penalty", better, rule)), {"result": figure})
         for better in ("higher", "lower")
     )
 
-    assert (total(wrong), doubts(wrong)) == (as_written, ["W310"])
-    assert "`bonushigher`" in wrong.warnings[0].help("en")
-    assert len(wrong.warnings[0].message("en")) < 130  # it shows no figure of 17 digits
-    assert (total(mended), doubts(mended)) == (meant, [])
+    assert told(wrong) == ["E310"]
+    assert "`bonushigher`" in wrong.refusals[0].help("en")
+    assert len(wrong.refusals[0].message("en")) < 130  # it shows no figure of 17 digits
+    assert (total(mended), told(mended)) == (meant, [])
 
 
 @pytest.mark.parametrize(
@@ -164,7 +164,7 @@ def test_a_penalty_on_the_steps_of_the_bonus_is_told(load, rule, figure, as_writ
 def test_other_penalties_in_steps_are_quiet(load, lines, expected):
     bloc = alone(load, result(*lines), {"result": 107})
 
-    assert (total(bloc), doubts(bloc)) == (expected, [])
+    assert (total(bloc), told(bloc)) == (expected, [])
 
 
 # `combine` beside bonuses or penalties
@@ -184,8 +184,8 @@ def test_combine_that_joins_no_bonuses_is_told(load, combine, meant, effect, sig
     grouped = m.Criterion("1", "Merits", 10, lines=[FULL, m.Line(**{combine: merits(effect)})])
     wrong, mended = (alone(load, criterion, {"a": True, "b": True}) for criterion in (written, grouped))
 
-    assert (total(wrong), doubts(wrong)) == (10 + sign * 8, ["W165"])
-    assert (total(mended), doubts(mended)) == (10 + sign * meant, [])
+    assert (total(wrong), told(wrong)) == (10 + sign * 8, ["W165"])
+    assert (total(mended), told(mended)) == (10 + sign * meant, [])
 
 
 @pytest.mark.parametrize(
@@ -195,7 +195,7 @@ def test_combine_that_joins_no_bonuses_is_told(load, combine, meant, effect, sig
 def test_combine_that_misleads_nobody_is_quiet(load, lines, combine, expected):
     bloc = alone(load, m.Criterion("1", "Merits", 5, lines=lines, combine=combine), {"a": True, "b": True})
 
-    assert (total(bloc), doubts(bloc)) == (expected, [])
+    assert (total(bloc), told(bloc)) == (expected, [])
 
 
 # Helps that are followed

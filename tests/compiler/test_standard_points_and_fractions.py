@@ -6,6 +6,7 @@ from fractions import Fraction
 import polars as pl
 import pytest
 from attrs import evolve
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -142,22 +143,25 @@ def test_an_indicator_of_ended_bodies_is_told(year, warnings):
 
 
 @pytest.mark.parametrize(("effect", "points", "total"), [("award", 5, 85), ("bonus", 0, 85), ("penalty", 0, 75)])
-@pytest.mark.parametrize(("mark", "warnings"), [(5, 0), (5.5, 1), (25, 1)])
-def test_a_cut_mark_is_told_on_every_route(effect, points, total, mark, warnings):
+@pytest.mark.parametrize(("mark", "refusals"), [(5, 0), (5.5, 1), (25, 1)])
+def test_a_mark_above_its_standard_is_refused_on_every_route(effect, points, total, mark, refusals):
     line = cr.Line(**{effect: "core.graded"}, with_={"step": 0.5}, points=5)
     written = covenant([share("a", 100), cr.Criterion("b", "Entered", points, lines=[line])])
     rows = [{"unit": "an", "a": 80, "b": mark}]
 
-    bloc = cr.load(written, reports=rows)
-    assert cr.score(bloc)["an"].total == total
-    assert [warning.span.path for warning in told("W657", bloc.warnings)] == ["[0].b"] * warnings
+    bloc = opened(cr.load, written, reports=rows)
+    assert [refusal.span.path for refusal in told("E657", bloc.refusals)] == ["[0].b"] * refusals
 
     signed = cr.load(written)
-    assert len(told("W657", cr.score(signed, pl.DataFrame(rows)).warnings)) == warnings
+    assert [cell.found.code for cell in cr.score(signed, pl.DataFrame(rows)).bad] == ["E657"] * refusals
 
     for _ in range(45):  # from the 40th call on, the checks are compiled
         cr.evaluate(signed, {"a": 80, "b": 1})
-    assert len(told("W657", cr.evaluate(signed, {"a": 80, "b": mark}).warnings)) == warnings
+    if refusals:
+        with pytest.raises(cr.SpecError, match="E657"):
+            cr.evaluate(signed, {"a": 80, "b": mark})
+    else:
+        assert cr.score(bloc)["an"].total == cr.evaluate(signed, {"a": 80, "b": mark}).points == total
 
 
 @pytest.mark.parametrize(

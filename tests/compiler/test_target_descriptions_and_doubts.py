@@ -6,6 +6,7 @@ import openpyxl
 import polars as pl
 import pytest
 from tests.support import small_covenants, years
+from tests.support.refusals import opened
 from tests.support.slots import RELATIVE, covenant_with, one_slot, slot, year_of
 
 import covenant_rules as cr
@@ -28,7 +29,7 @@ def own(target, better="higher", **settings):
 
 
 def codes(result):
-    return [warning.code for warning in result.warnings if warning.affects_results]
+    return [warning.code for warning in (*getattr(result, "refusals", ()), *result.warnings) if warning.affects_results]
 
 
 def ways_to_sign(name, target):
@@ -36,12 +37,12 @@ def ways_to_sign(name, target):
     given = {"targets": {"1.1": {"target": target}}}
     many = [{"slots": {"1.1": ready(name, number)}} for number in (target, 100, 100, 95, 90)]
     return [
-        ("slots", one_slot(ready(name, target))),
-        ("slots", year_of(slot(), many)),
-        ("targets", year_of(slot(), [{"slots": {"1.1": ready(name, "registered")}, **given}])),
-        ("targets", year_of(ready(name, "registered", **RELATIVE, most=5), [given])),
-        ("registered", one_slot({"use": name}, rule={**RELATIVE, "target": target})),
-        ("criteria", year_of(ready(name, target), [{}])),
+        ("slots", opened(one_slot, ready(name, target))),
+        ("slots", opened(year_of, slot(), many)),
+        ("targets", opened(year_of, slot(), [{"slots": {"1.1": ready(name, "registered")}, **given}])),
+        ("targets", opened(year_of, ready(name, "registered", **RELATIVE, most=5), [given])),
+        ("registered", opened(one_slot, {"use": name}, rule={**RELATIVE, "target": target})),
+        ("criteria", opened(year_of, ready(name, target), [{}])),
     ]
 
 
@@ -49,15 +50,15 @@ def ways_to_sign(name, target):
 @pytest.mark.parametrize(
     ("name", "target", "told"),
     [
-        ("military.drills", "4", {"W422"}),
-        ("military.recruits", "1200", {"W422"}),
-        ("police.clearance", "0.75", {"W319", "W503", "W504"}),
+        ("military.drills", "4", {"E422"}),
+        ("military.recruits", "1200", {"E422"}),
+        ("police.clearance", "0.75", {"E319", "W503", "W504"}),
     ],
 )
 def test_a_slip_is_told_once_where_it_is_written_unless_it_has_a_sign(name, target, told):
     descriptions = set()
     for key, bloc in ways_to_sign(name, target):
-        (warning,) = (warning for warning in bloc.warnings if warning.affects_results)
+        (warning,) = (warning for warning in (*bloc.refusals, *bloc.warnings) if warning.affects_results)
         assert warning.code in told
         assert key in warning.span.path
         assert warning.span.path.endswith(".target")
@@ -68,11 +69,12 @@ def test_a_slip_is_told_once_where_it_is_written_unless_it_has_a_sign(name, targ
         assert not codes(bloc)
 
 
-def test_a_column_of_targets_is_doubted():
+def test_a_column_of_targets_is_refused_in_each_row_with_an_amount():
     covenant = year_of(ready("military.drills", "registered"), [{}]).covenant
     table = {"unit": ["a", "b", "c"], "military.drills_held": [2] * 3, "military.drills_planned": [4] * 3}
-    for targets, told in ([100, 4, 90], ["W422"]), (["100", "4%", "90"], []):
-        assert codes(cr.score(covenant, pl.DataFrame({**table, "target:1.1/1.target": targets}))) == told
+    for targets, told in ([100, 4, 9], ["E422"] * 2), (["100", "4%", "90"], []):
+        scores = cr.score(covenant, pl.DataFrame({**table, "target:1.1/1.target": targets}))
+        assert [cell.found.code for cell in scores.bad] == told
 
 
 @pytest.mark.parametrize(
@@ -224,10 +226,10 @@ def test_an_assigned_plan_is_signed_as_an_amount():
 
 
 def test_a_plan_is_known_under_a_sectors_own_rule():
-    assert codes(year_of(ready("military.training_programme", 24), [{}])) == ["W422"]
+    assert codes(opened(year_of, ready("military.training_programme", 24), [{}])) == ["E422"]
 
 
-@pytest.mark.parametrize(("limit", "told"), [("0.9", ["W319"]), ("0.9%", []), ("90", [])])
+@pytest.mark.parametrize(("limit", "told"), [("0.9", ["E319"]), ("0.9%", []), ("90", [])])
 def test_the_limits_of_a_units_own_table(limit, told):
     filling = {
         "title": "Tỷ lệ (%)",
@@ -235,7 +237,10 @@ def test_the_limits_of_a_units_own_table(limit, told):
         "with": {"table": {f">= {limit}": 100, "otherwise": 0}},
         "from": {"value": "m"},
     }
-    assert codes(year_of({"registered": {"unfilled": "pending"}}, [{"slots": {"1.1": filling}}], measures=RATE)) == told
+    assert (
+        codes(opened(year_of, {"registered": {"unfilled": "pending"}}, [{"slots": {"1.1": filling}}], measures=RATE))
+        == told
+    )
 
 
 @pytest.mark.slow

@@ -115,6 +115,7 @@ def test_a_ceiling_of_zero_is_met_without_a_bonus(route, zero):
 
 def test_a_plan_of_zero_is_not_passed_by_any_per_cent():
     written = year("criterion", "part", {"from": "whole"})
+    written[0]["measures"] = {name: MEASURES[name] for name in ("part", "whole")}  # no share of at most 100 %
     assert [total(written, part=51, whole=plan) for plan in (50, 0)] == [102, 100]
 
 

@@ -45,7 +45,7 @@ def test_what_keeps_the_meaning_passes_and_leaves_the_year_alone(release, edits,
 
 
 @pytest.mark.parametrize("commit", [kit.commit, commit_as_0_7_did])
-def test_a_new_edition_leaves_a_pinned_name_alone_and_warns_of_a_bare_one(release, commit):
+def test_a_new_edition_leaves_a_pinned_name_alone_and_refuses_a_bare_one(release, commit):
     commit(release({}))
     assert "`use: works.training`" in objections(release(SECOND_EDITION))
     second = release(SECOND_EDITION | PINNED)
@@ -56,7 +56,8 @@ def test_a_new_edition_leaves_a_pinned_name_alone_and_warns_of_a_bare_one(releas
     assert signed_year(second, "works.ladder@1") == (SIGNED_TOTAL, [])
     assert signed_year(second, "works.ladder@2") == (SIGNED_TOTAL - 10, [])
     for signer in ("A", "B"):  # the second shares the formulas of the first
-        assert signed_year(second, "works.ladder", signer) == (SIGNED_TOTAL - 10, ["W205"])
+        with pytest.raises(cr.SpecError, match="E200"):
+            signed_year(second, "works.ladder", signer)
     assert "`works.ladder@1` changed" in objections(release(SECOND_EDITION | PINNED | {">= 20": ">= 21"}))
 
 
@@ -64,7 +65,8 @@ def test_a_bare_name_in_a_criterion_is_told_to_its_users_and_its_author(release)
     second = release(SECOND_EDITION, "0.2")
     kit.commit(second)
 
-    assert signed_year(second) == (SIGNED_TOTAL - 10, ["W205"])
+    with pytest.raises(cr.SpecError, match="E200"):
+        signed_year(second)
     assert 'write "works.ladder@2"' in objections(second)
 
 

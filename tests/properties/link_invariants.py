@@ -5,6 +5,7 @@ from copy import deepcopy
 from attrs import evolve
 from tests.properties.invariants import INVARIANTS, Run, assert_same, is_diagnosed, stages_stay_apart
 from tests.properties.linked_years import with_source
+from tests.support.refusals import opened, told
 
 from covenant_rules.testing.years.links import SOURCE_NAME
 from covenant_rules.testing.years.year import report_row
@@ -78,7 +79,7 @@ def multipliers_change_nothing(run, tape):
 
 
 def vetoes_follow_ranks(run, tape):
-    """A veto at the source bars an award that rests on the source's ranks, unless the link or a warning says otherwise."""
+    """A veto at the source bars an award that rests on the source's ranks, unless the link says otherwise or is refused."""
     source = run.year.sources[SOURCE_NAME]
     unit = tape.of(source.registrations["units"])["unit"]
     veto = {"id": "grave", "title": "Kỷ luật", "when": [{"violation": "any"}]}
@@ -94,13 +95,10 @@ def vetoes_follow_ranks(run, tape):
     }
     own_awards = {"covenant": run.year.covenant["covenant"], "compare": "rounded", "awards": [cup]}
     year = evolve(with_source(run.year, evolve(source, awards=awards)), links=links, awards=own_awards)
-    changed = Run(year)
-    if changed.decisions.get((unit, "cup"), "refused") == "refused" or stated == {"vetoes": False}:
-        return
-    # A veto of an earlier year is over; the year is told of it.
-    assert not stated, "stated veto did not count"
-    assert changed.bloc.covenant.year.first.year > 2026, "veto did not count"
-    assert "W494" in {warning.code for warning in changed.bloc.warnings}, "veto passed over in silence"
+    if "E494" in told(opened(year.load)):  # a veto of an earlier year may be over, so the link must say
+        assert not stated, "a stated choice was refused"
+    elif stated != {"vetoes": False}:
+        assert Run(year).decisions.get((unit, "cup"), "refused") == "refused", "veto did not count"
 
 
 LINK_INVARIANTS = (

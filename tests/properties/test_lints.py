@@ -237,7 +237,7 @@ def standard_passed_in_silence(sheet: Sheet, data: st.DataObject) -> str:
     return f"up to {more}"
 
 
-@plants("W310")
+@plants("E310")
 def less_taken_for_more_cases(sheet: Sheet, data: st.DataObject) -> str:
     name, with_ = data.draw(
         st.sampled_from([("declining", {"each": 1}), ("none_allowed", {}), ("percent_deduction", {"each": 100})])

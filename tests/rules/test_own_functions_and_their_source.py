@@ -133,13 +133,18 @@ def test_a_rule_without_source_runs_with_one_warning():
 
 
 @pytest.mark.parametrize("clock", ["date.today().year", "datetime.now().year", "int(time.time() > 0)"])
-def test_a_rule_without_branches_that_reads_the_clock_is_scored_with_a_warning(imported, clock):
+def test_a_rule_without_branches_that_reads_the_clock_is_refused(imported, clock):
     imports = "import time\nfrom datetime import date, datetime\n"
     module = imported(imports + text_of(f"points * x / 20 * min({clock}, 1)"))
 
-    result = scored(module.rule, 10)
+    with pytest.raises(cr.SpecError, match="E357"):
+        scored(module.rule, 10)
 
-    assert (result.points, codes(result)) == (5, ["W357"])
+
+def test_a_time_of_day_that_is_written_out_is_no_clock(imported):
+    module = imported("import datetime\n" + text_of("points * x / 20 * datetime.time(1, 30).hour"))
+
+    assert scored(module.rule, 10).points == 5
 
 
 def test_a_refusal_names_the_missing_source():

@@ -25,8 +25,8 @@ RIGHT = cr.covenant_of("Covenant", [FILES, LATE])
 # Its author forgot the line that gives the 40 points.
 ONLY_PENALTY = m.Criterion("late", "Late", 40, lines=[m.Line(penalty="core.per_case", with_={"each": 2})])
 FORGETFUL = cr.covenant_of("Covenant", [FILES, ONLY_PENALTY])
-# Its author wrote the target of 90 % as a fraction.
-BY_TARGET = evolve(FILES, rule="core.achievement", with_={"target": 0.9})
+# Its author may have written the ceiling of 90 % as a fraction.
+BY_TARGET = evolve(FILES, rule="core.banded", with_={"table": {"<= 0.9": 60, "> 0.9": 0}})
 IN_PERCENT = {"files": m.Measure("Files", "percent", low=0, high=100, decimals=2)}
 DOUBTFUL = cr.covenant_of("Covenant", [BY_TARGET, LATE], measures=IN_PERCENT)
 PERSON = "Person Seven"
@@ -115,7 +115,10 @@ def test_a_doubt_about_a_rule_is_logged_once_with_its_line(route, tmp_path):
 
 def test_the_second_of_two_like_mistakes_is_logged_once_the_first_is_mended():
     def score(**targets):
-        criteria = [evolve(BY_TARGET, id=name, with_={"target": target}) for name, target in targets.items()]
+        criteria = [
+            evolve(BY_TARGET, id=name, with_={"table": {f"<= {limit}": 60, f"> {limit}": 0}})
+            for name, limit in targets.items()
+        ]
         measures = dict.fromkeys(targets, IN_PERCENT["files"])
         cr.score(cr.load(cr.covenant_of("Covenant", criteria, measures=measures)))
 
@@ -129,9 +132,9 @@ def test_the_second_of_two_like_mistakes_is_logged_once_the_first_is_mended():
 def test_no_message_that_is_logged_with_its_values_has_a_place_for_a_unit():
     """A new placeholder must be added here, once it is sure that no unit or report fills it."""
     of_rules = {
-        *("at_high", "at_low", "band", "counted", "day", "description", "first", "high", "last", "line", "low"),
-        *("mean", "meant", "moved", "name", "names", "node", "percent", "periods", "point", "points", "rule"),
-        *("shared", "used", "value"),
+        *("at_high", "at_low", "band", "counted", "day", "description", "high", "line", "low"),
+        *("meant", "moved", "name", "names", "node", "percent", "point", "points", "rule"),
+        *("shared", "sum", "used", "value"),
     }
     placeholders = set()
     for page in files("covenant_rules.text").joinpath("catalogue/messages").iterdir():
@@ -144,7 +147,7 @@ def test_no_message_that_is_logged_with_its_values_has_a_place_for_a_unit():
 
 def test_a_line_that_a_unit_named_after_itself_is_logged_without_its_id():
     slot = m.Criterion("own", "Own", 100, registered=m.Slot("pending"))
-    table = {">= 0.9": 100, "< 0.9": 0}
+    table = {"<= 0.9": 100, "> 0.9": 0}
     line = m.Line(id="seven", award="core.banded", with_={"table": table}, from_={"value": "files"})
     units = [m.Registration("seven", PERSON, slots={"own": m.Filling(title=PERSON, lines=[line])})]
     with logged_texts() as texts:

@@ -24,7 +24,7 @@ from covenant_rules.analysis.editions import (
     with_first_changes,
     with_new_inputs,
 )
-from covenant_rules.awards.conclude import conclude
+from covenant_rules.awards.conclude import apply_policy
 from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.scoring.report_checks import choose_stage, matching_stage
 from covenant_rules.scoring.score import score
@@ -105,7 +105,7 @@ def award_changes(comparison: Impact) -> Mapping[str, AwardsChange]:
     """Return by unit what class and awards it gains or loses; nothing unless both editions have a policy."""
     if comparison.old.bloc.awards is None or comparison.new.bloc.awards is None:
         return {}
-    old, new = conclude(comparison.old), conclude(comparison.new)
+    old, new = apply_policy(comparison.old), apply_policy(comparison.new)
     old_classes = old.classes
     new_classes = new.classes
     changes = {}

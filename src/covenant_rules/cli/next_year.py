@@ -35,7 +35,7 @@ from covenant_rules.model.links import Links
 from covenant_rules.output.atomic_write import make_folder, write_atomically
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.score import score
-from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, SpecError, diagnostic
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import corrections_of_final
 
@@ -130,9 +130,14 @@ def _next_office(
     wrong, and are emptied.
     """
     content = read_data(office, str(office))
-    if not offices(bloc) or bloc.refusals:  # the bloc elects nobody, or has no results yet
+    if not offices(bloc):  # the bloc elects nobody
         return content, []
-    if not elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
+    try:
+        if not elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
+            return content, []
+    except SpecError as error:  # who is elected is not known until the year is mended
+        if not bloc.refusals:  # those were shown already
+            show(error.diagnostics, language)
         return content, []
     emptied = without_signers(content)
     notices = [say("links.other_officers", language, office.name)]

@@ -22,6 +22,7 @@ MAX_RELATED = 5
 # A value that is so many times below all others is nearer to them if it is read as a fraction.
 FAR_BELOW_FACTOR = 12
 # A highest limit from this up to 1 is taken for a fraction: a covenant hardly asks for 0.7 % and no more.
+FRACTION_FOR_PERCENT = "E319"
 LEAST_SUSPECT_FRACTION = Fraction(7, 10)
 FRACTION_ALONE = "W503"
 FRACTION_AMONG_PERCENTS = "W504"

@@ -20,6 +20,7 @@ from covenant_rules.compiler.covenant.wholes import part_whole_pairs
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import Document, Places, Problems
 from covenant_rules.compiler.documents.value_keys import value_key
+from covenant_rules.compiler.missed_targets import check_below_in_slots
 from covenant_rules.compiler.policy.ready import expand_awards
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.compiler.target_check import check_targets
@@ -169,7 +170,7 @@ def _key_of_definition(files: Files) -> Hashable | None:
             # The path stands as text too, since Windows ignores case when it compares a `Path`.
             key.append((part, str(part), file_fingerprint(part)))
         elif isinstance(part, Given) and (content := value_key(part.content)) is not None:
-            key.append((part.name, content))
+            key.append((part.name, content, part.was_object))
         else:
             return None
     return tuple(key)
@@ -190,8 +191,9 @@ def _compile_definition(
     problems = Problems(places, diagnostics)
     covenant_and_scope = None if document is None else read_covenant(document, registry, problems)
     # The registrations are read even without a covenant, for their own errors.
+    is_of_program = isinstance(files.covenant, Given) and files.covenant.was_object
     units, units_document = _read_registrations(
-        parts.registrations, covenant_and_scope, diagnostics, texts
+        parts.registrations, covenant_and_scope, diagnostics, texts, is_of_program=is_of_program
     )
     if document is None or covenant_and_scope is None:
         return None
@@ -258,9 +260,16 @@ def _read_registrations(
     covenant_and_scope: tuple[Covenant, LineScope] | None,
     diagnostics: list[Diagnostic],
     texts: dict[str, str],
+    *,
+    is_of_program: bool,
 ) -> tuple[tuple[Registration, ...], Document | None]:
-    """Return the compiled registrations and their document; without a covenant, only keys and types are checked."""
+    """Return the compiled registrations and their document; without a covenant, only keys and types are checked.
+
+    *is_of_program* says that the covenant was given as an object, such as `covenant_of` returns.
+    """
+    is_plain_list = False
     if isinstance(part, Given) and isinstance(part.content, list | tuple):
+        is_plain_list = True
         # A plain list of units signs the covenant that it is loaded with.
         covenant_id = "unknown" if covenant_and_scope is None else covenant_and_scope[0].id
         part = evolve(part, content={"covenant": covenant_id, "units": part.content})
@@ -272,6 +281,10 @@ def _read_registrations(
     if shape is None or covenant_and_scope is None:
         return (), document
     covenant, scope = covenant_and_scope
+    if (
+        is_of_program and is_plain_list
+    ):  # stored registrations come as a whole, with their covenant's id
+        check_below_in_slots(shape.units, covenant, problems)
     scope = evolve(scope, problems=problems)
     declare_measures(shape.measures, scope)  # those that only slots need
     from covenant_rules.compiler.covenant.registrations import compile_registrations  # noqa: PLC0415

@@ -25,7 +25,7 @@ def reporting(reports, criterion=(), **options):
 
 
 def linking(source, figure=None, **link):
-    return year({"a": figure, "b": None}, links=links_to(**link), sources={"s": cr.load(**source)})
+    return year({"a": figure, "b": None}, links=links_to({"vetoes": False}, **link), sources={"s": cr.load(**source)})
 
 
 @pytest.mark.parametrize(

@@ -129,17 +129,27 @@ def test_the_link_of_an_ended_unit_is_left_behind():
     assert [unit.unit for unit in following.registrations] == ["b"]
 
 
-@pytest.mark.parametrize(
-    ("stages", "stage", "warns"), [([], "Sơ kết", True), ([], "final", False), (["half_year"], "half_year", False)]
-)
-def test_a_written_link_keeps_its_result_and_warns(stages, stage, warns):
+def test_six_months_are_not_compared_with_twelve():
+    parts = second_year()
+    parts["links"]["figures"]["police.offences_before"]["stages"] = []
+    mid_year = [{"unit": "a", "stage": "Sơ kết", "police.offences": 30}]
+
+    with pytest.raises(cr.SpecError, match="E498") as caught:
+        load(parts, reports=mid_year)
+    with pytest.raises(cr.SpecError, match="E498"):
+        cr.with_frame(load(parts), mid_year)
+    assert cr.score(cr.with_frame(caught.value.bloc, [mid_year[0] | {"stage": "final"}]))["a"].total == 10
+
+
+@pytest.mark.parametrize(("stages", "stage"), [([], "final"), (["half_year"], "half_year")])
+def test_a_written_link_keeps_its_result(stages, stage):
     parts = second_year()
     parts["links"]["figures"]["police.offences_before"]["stages"] = stages
 
     bloc = load(parts, reports=[{"unit": "a", "stage": stage, "police.offences": 30}])
 
     assert cr.score(bloc)["a"].total == 10
-    assert ("W498" in [warning.code for warning in bloc.warnings]) == warns
+    assert "W498" not in [warning.code for warning in bloc.warnings]
     third = cr.next_year(bloc)["links"]["figures"]["police.offences_before"]["stages"]
     assert ("half_year" in third, "final" in third) == (bool(stages), not stages)
 

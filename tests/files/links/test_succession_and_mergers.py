@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 
@@ -101,16 +102,19 @@ def test_a_unit_that_absorbs_its_neighbour(unit, keys, mergers, total, codes):
 
 def test_a_unit_cannot_both_go_on_and_be_absorbed():
     titles = {"a": {"title": AN_BINH, "merged_from": ["b"]}, "b": BINH_MINH}
-    assert "W490" in warned(this_year(links_to({"mergers": True}, take="figure", of="x"), titles, measures=SUMMED))
+    assert "E490" in warned(
+        opened(this_year, links_to({"mergers": True}, take="figure", of="x"), titles, measures=SUMMED)
+    )
 
 
 @pytest.mark.parametrize(
-    ("match", "again", "codes"), [({}, [], ["W488"]), ({"b": "b"}, [], []), ({"b": ["a", "b"]}, ["b"], [])]
+    ("match", "again", "codes"), [({}, [], ["E488"]), ({"b": "b"}, [], []), ({"b": ["a", "b"]}, ["b"], [])]
 )
 def test_the_awards_of_an_absorbed_unit_pass_on_only_by_match(match, again, codes):
     links = {"sources": {"s": {"match": match}}, "earlier": "s"}
-    bloc = this_year(links, {"b": {"title": BINH_MINH, "merged_from": ["a"]}}, figure=50, awards=[AGAIN])
-    assert (holders(bloc, "again"), warned(bloc)) == (again, codes)
+    bloc = opened(this_year, links, {"b": {"title": BINH_MINH, "merged_from": ["a"]}}, figure=50, awards=[AGAIN])
+    assert warned(bloc) == codes
+    assert codes or holders(bloc, "again") == again
 
 
 @pytest.mark.parametrize(

@@ -104,19 +104,20 @@ FEW_POINTS = [{"id": "few", "title": "Ít", "when": [{"points": "< 20"}]}]
 
 
 @pytest.mark.parametrize(
-    ("policy", "expected", "warnings"),
+    ("policy", "expected", "refusals"),
     [
         ({"unclassified": FEW_POINTS}, "good", set()),
-        ({"vetoes": FEW_POINTS, "vetoed": "poor"}, "good", {"W681"}),
-        ({"classes": [CLASSES[0] | ONE_PLACE, CLASSES[1]]}, "poor", {"W680"}),
+        ({"vetoes": FEW_POINTS, "vetoed": "poor"}, None, {"E681"}),
+        ({"classes": [CLASSES[0] | ONE_PLACE, CLASSES[1]]}, None, {"E680"}),
     ],
 )
-def test_an_authority_gives_a_class_within_the_quota(policy, expected, warnings):
+def test_an_authority_gives_a_class_within_the_quota(policy, expected, refusals):
     values = with_decision(**policy)
-    conclusions = cr.conclude(cr.score(cr.load(**values)))
-    assert conclusions.of("b", with_class=True) == (expected,)
-    assert "bão lụt" in conclusions.verdict(expected, "b").reasons[0].says.vi
-    assert {problem.code for problem in cr.check(**values)} & {"W680", "W681"} == warnings
+    assert {problem.code for problem in cr.check(**values)} & {"E680", "E681"} == refusals
+    if not refusals:
+        conclusions = cr.conclude(cr.score(cr.load(**values)))
+        assert conclusions.of("b", with_class=True) == (expected,)
+        assert "bão lụt" in conclusions.verdict(expected, "b").reasons[0].says.vi
 
 
 def test_a_unit_has_one_decided_class():

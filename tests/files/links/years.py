@@ -1,5 +1,6 @@
 """Small years whose total is their one figure `x`, so that expected values can be read off."""
 
+from tests.support.refusals import told
 from tests.support.years import core
 
 import covenant_rules as cr
@@ -83,8 +84,8 @@ def totals(bloc):
 
 
 def warned(bloc):
-    """Return the codes of the warnings that a command would show."""
-    return sorted(warning.code for warning in bloc.warnings if warning.affects_results)
+    """Return the codes of the refusals and warnings that a command would show."""
+    return sorted(told(bloc))
 
 
 BALLOT = {

@@ -296,12 +296,10 @@ class Reports:
         They keep the solver from offering a report that would be refused.
         """
         for check in value_checks(self.party.covenant):
-            # A grade of 12 in a criterion of 10 is only cut, with a warning, so a proof must cover such a report.
-            if check.code == MARK_IS_CUT:
-                continue
-            # A single figure has its limits in its symbol. A value that even a complete report leaves open is
-            # never checked.
-            if isinstance(check.node, Symbol) or not self._is_reported(check.node):
+            # A single figure has its limits in its symbol, unless it is a mark with a lower limit in its rule.
+            # A value that even a complete report leaves open is never checked.
+            is_limited = isinstance(check.node, Symbol) and check.code != MARK_IS_CUT
+            if is_limited or not self._is_reported(check.node):
                 continue
             value = self.with_registered_values(check.node)
             if check.low:  # limits and steps are pairs of numerator and denominator

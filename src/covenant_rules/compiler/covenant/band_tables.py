@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
-from itertools import repeat
+from itertools import combinations, repeat
 from typing import TYPE_CHECKING
 
 from attrs import evolve
@@ -42,6 +42,7 @@ UNKNOWN_COLUMN = "E338"
 MALFORMED_TABLE = "E339"
 UNREACHABLE_ROW = "W330"
 CONTRADICTING_ROWS = "W333"
+HIDDEN_ROW = "E304"
 TABLE_LEFT_OUT = "W334"
 
 OTHERWISE = "otherwise"
@@ -81,7 +82,8 @@ def compile_table(
         if result.uncovered and otherwise is None:
             problems.add(UNCOVERED_VALUES, path, key=True, value=ranges_text(result.gaps, columns))
         if is_decision_table:  # its rows may overlap, since the first one wins
-            _warn_of_contradiction(rows, result.doubled, columns, problems)
+            if not _refuse_hidden_rows(rows, problems):
+                _warn_of_contradiction(rows, result.doubled, columns, problems)
         elif result.doubled:  # some value lies in two bands, and nothing says which of them counts
             _report_overlap(rows, result.doubled[0], columns, problems)
     has_error = stops_reading(problems.diagnostics[problems_before:])
@@ -94,6 +96,24 @@ def _report_overlap(rows: Rows, values: Values, columns: Columns, problems: Prob
     related = (problems.places.of(first, key=True),)
     text = ranges_text([(values, values)], columns)
     problems.add(OVERLAPPING_BANDS, last, key=True, related=related, value=text)
+
+
+def _refuse_hidden_rows(rows: Rows, problems: Problems) -> bool:
+    """Refuse the first row that an earlier one with other points hides whole, as `>= 70` hides `>= 90`; say if any."""
+    for (earlier, earlier_path), (later, later_path) in combinations(rows, 2):
+        pairs = zip(earlier.bands, later.bands, strict=True)
+        if later.points != earlier.points and all(outer.covers(inner) for outer, inner in pairs):
+            related = (problems.places.of(earlier_path, key=True),)
+            problems.add(
+                HIDDEN_ROW,
+                later_path,
+                key=True,
+                related=related,
+                counted=earlier.points,
+                points=later.points,
+            )
+            return True
+    return False
 
 
 def _warn_of_contradiction(

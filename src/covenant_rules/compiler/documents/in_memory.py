@@ -58,6 +58,7 @@ class Given:
     name: str
     content: Text | Values | Iterable[object] | Frame
     default: Default = None
+    was_object: bool = False  # of the model, and no dict
 
     def __str__(self) -> str:
         """Return its name, as a path does."""

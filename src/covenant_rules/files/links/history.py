@@ -29,7 +29,7 @@ from covenant_rules.model.policy import Policy, conditions_of
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import undone
 
-NOT_INHERITED = "W488"
+NOT_INHERITED = "E488"
 UNKNOWN_EARLIER_AWARD = "W489"
 
 PATH = ("earlier",)
@@ -152,7 +152,7 @@ class History:
         return people
 
     def _report_uninherited(self, source: str, awards: Pairing, queried: set[str]) -> None:
-        """Warn where a unit absorbed others that had a *queried* award, since it inherits only what `match` says."""
+        """Refuse a unit that absorbed others that had a *queried* award, unless `match` says what it inherits."""
         succession = self.successions[source]
         queried_there = {awards.pairs.get(award, award) for award in queried}
         history = self.bloc.links.extracts[source].history
@@ -160,7 +160,7 @@ class History:
         for unit in succession.absorbed:
             absorbed_holders = sorted(holders.intersection(succession.absorbed_by(unit)))
             # A unit that was paired by its id or title inherits from its earlier self alone. One that `match` lists
-            # has no pair, and needs no warning, since the file says from whom it inherits.
+            # has no pair, and is not refused, since the file says from whom it inherits.
             own_id = succession.pairing.pairs.get(unit)
             if absorbed_holders and own_id is not None:
                 self.problems.add(

@@ -31,8 +31,9 @@ from covenant_rules.text.stages import is_half_year, year_end_stages
 
 OTHER_YEAR = "W491"
 UNCLEAR_UNIT = "W492"
-OTHER_SCALES = "W493"
-WHOLE_YEAR_AT_MID_YEAR = "W498"
+OTHER_SCALES = "E493"
+WHOLE_YEAR_AT_MID_YEAR = "E498"
+WHOLE_YEAR_AT_ANY_STAGE = "W498"
 
 MAY_HAVE_MULTIPLIER = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
 # Units of measure that only a title can state, and that are never converted.
@@ -138,13 +139,13 @@ def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
 
 
 def check_stages(bloc: Bloc, shape: Links, problems: Problems) -> None:
-    """Warn of links that compare six months with twelve, unless all reports are of the year's end."""
-    # Without any reports yet, a mid-year stage may still come.
+    """Refuse links that compare the reports of six months with twelve."""
+    # Without any reports yet, a mid-year stage may still come, which is worth a warning.
     if bloc.stages and not any(map(is_half_year, bloc.stages)):
         return
     for name in whole_year_links(bloc, shape):
         problems.add(
-            WHOLE_YEAR_AT_MID_YEAR,
+            WHOLE_YEAR_AT_MID_YEAR if bloc.stages else WHOLE_YEAR_AT_ANY_STAGE,
             ("figures", name),
             key=True,
             measure=name,
@@ -197,7 +198,7 @@ def _states_unit(title: str) -> bool:
 def check_columns(
     covenant: Covenant, shape: Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> None:
-    """Warn where linked numbers may not be comparable.
+    """Report where linked numbers may not be comparable.
 
     A figure may be in another unit of measure than this year's, and points may be out of 100 in one source and out of
     1,000 in another.

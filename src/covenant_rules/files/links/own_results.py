@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.conclude import Conclusions, apply_policy
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import Extract, Figures, Links
 from covenant_rules.compiler.documents.problems import Places, Problems
@@ -233,7 +233,7 @@ class _Rounds(NamedTuple):
         conclusions = None
         if takes_own_decisions(shape):
             # A bloc that was cut to one period has lost its awards, so those of the whole year are used.
-            conclusions = conclude(standings, bloc.awards or self.own.policy)
+            conclusions = apply_policy(standings, bloc.awards or self.own.policy)
         extracts = _extracts(standings, shape, problems, conclusions)
         if has_errors(problems):
             return {}

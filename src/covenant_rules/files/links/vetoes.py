@@ -25,7 +25,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.semantics import undone
 
-VETO_NOT_CARRIED = "W494"
+VETO_NOT_CARRIED = "E494"
 
 
 def needs_vetoes(shape: Links, source: str) -> bool:
@@ -92,7 +92,7 @@ class Vetoes:
     problems: Problems
 
     def barred_here(self) -> dict[str, LinkedValue]:
-        """Return the units that a source bars here too, and warn of other vetoes that perhaps should count."""
+        """Return the units that a source bars here too, and refuse other vetoes that may or may not count."""
         barred: dict[str, LinkedValue] = {}
         for source, extract in self.bloc.links.extracts.items():
             bars = dict(self._bars_in(source))
@@ -102,7 +102,7 @@ class Vetoes:
                         origin = word("links.barred_in").filled(extract.label, bar.origin)
                         barred[unit] = LinkedValue(bar.value, origin)
             elif self._may_be_meant_to_carry(source):
-                self._warn_not_carried(
+                self._refuse_unsaid(
                     source, [unit for unit, bar in bars.items() if bar.value == YES]
                 )
         return barred
@@ -130,7 +130,7 @@ class Vetoes:
         return _gives_places(self.shape, source) and not self._is_earlier(source)
 
     def _may_be_meant_to_carry(self, source: str) -> bool:
-        """Say whether the vetoes of *source* are worth a warning: there are awards here, and it does not say `vetoes`.
+        """Say whether the vetoes of *source* have two readings: there are awards here, and it does not say `vetoes`.
 
         Points that are taken may be those of a bloc, whose vetoes should count, or those of a mere campaign.
         """
@@ -142,7 +142,7 @@ class Vetoes:
     def _is_earlier(self, source: str) -> bool:
         return is_earlier_year(self.bloc.links.extracts[source], self.bloc.covenant)
 
-    def _warn_not_carried(self, source: str, units: list[str]) -> None:
+    def _refuse_unsaid(self, source: str, units: list[str]) -> None:
         if units:
             path = ("sources", source)
             self.problems.add(

@@ -12,7 +12,11 @@ from covenant_rules.compiled.covenant import PartOf
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.locating import Locate, locate_any, measures_in
 from covenant_rules.scoring.evidence import UnitEvidence, excess_over_whole, value_of
-from covenant_rules.scoring.value_checks import PART_QUESTIONABLE, PART_REFUSED
+from covenant_rules.scoring.value_checks import (
+    PART_OF_SECTOR_REFUSED,
+    PART_REFUSED,
+    WARNING_FOR_OTHERS_FIGURES,
+)
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 
 
@@ -36,8 +40,12 @@ def explain_excess(
     figures = measures_in(difference)
     # What comes from predecessors or from another year cannot be corrected in this report, so it is no error.
     is_reported = all(name in evidence.report.values for name in figures)
+    if not is_reported:
+        code = WARNING_FOR_OTHERS_FIGURES[PART_OF_SECTOR_REFUSED]
+    else:
+        code = PART_REFUSED if pair.is_binding else PART_OF_SECTOR_REFUSED
     yield diagnostic(
-        PART_REFUSED if pair.is_binding and is_reported else PART_QUESTIONABLE,
+        code,
         locate_any(evidence, figures, locate),
         unit=evidence.registration.unit,
         part=part,

@@ -8,6 +8,7 @@ Instructions change with every Python, so one that is not known here refuses not
 from __future__ import annotations
 
 import builtins
+import datetime
 import dis
 import operator
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -29,7 +30,7 @@ TYPE_TEST = "P163"
 IDENTITY_TEST = "P164"
 CHANGING_STATE = "P168"
 CHANCE = "P169"
-READS_CLOCK = "W357"
+READS_CLOCK = "E357"
 
 MAX_VISITED = 500  # helpers, and the containers that hold them
 _UNKNOWN = object()
@@ -130,7 +131,7 @@ class Survey:
     """The findings in a rule's function and its helpers: all that may depend on more than the values of figures.
 
     Attributes:
-        clocks: a warning for each reading of the clock, which no sample shows while the day lasts.
+        clocks: a refusal for each reading of the clock, which no sample shows while the day lasts.
         containers: the lists, dicts, sets and objects that they name, each with what it held before any call.
     """
 
@@ -268,7 +269,7 @@ def _scan_code(
             place = instruction_place(code, instruction.offset)
             used = f"{name}()" if callable(value) else name
             yield diagnostic(hazard_code, place, used=used)
-            # A clock gets a warning too, since no sample would show a change while the day lasts.
+            # A clock is refused in any case, since no sample would show a change while the day lasts.
             if _is_clock(value, name):
                 yield diagnostic(READS_CLOCK, place, used=used)
         # Anything else that the code names may be a helper, or hold one.
@@ -315,7 +316,8 @@ def _is_chance(value: object) -> bool:
 
 
 def _is_clock(value: object, name: object) -> bool:
-    return callable(value) and name in _CLOCKS
+    # `datetime.time(8, 30)` is a time of day that is written out.
+    return callable(value) and name in _CLOCKS and value is not datetime.time
 
 
 def _hazard_code(value: object, name: object) -> str | None:

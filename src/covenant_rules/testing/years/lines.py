@@ -11,11 +11,14 @@ from fractions import Fraction
 from functools import lru_cache, partial
 from typing import Any
 
+from covenant_rules.compiler.covenant.line_lints import EXCESS_RULES
+from covenant_rules.compiler.target_doubts import HUNDRED, MAX_USUAL_PERCENT, MIN_USUAL_PERCENT
+from covenant_rules.compiler.thresholds import LEAST_SUSPECT_FRACTION
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit, intersect_quantities
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
-from covenant_rules.formula.table import EVERYTHING, Table
+from covenant_rules.formula.table import EVERYTHING, Band, Table
 from covenant_rules.rules.indicators import CHOICES
-from covenant_rules.rules.rule import Rule, fits_points
+from covenant_rules.rules.rule import Better, Rule, fits_points
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
 from covenant_rules.testing.years.sources import draw_evidence, draw_measure
@@ -25,6 +28,7 @@ COMBINATIONS = ("sum", "mean", "best_of")
 EFFECTS = ("award", "bonus", "penalty", "veto")
 # These give from 0 to the standard points.
 BOUNDED_RULES = ("core.target_met", "core.achievement", "core.declining")
+GRADED = "core.graded"
 WEIGHTS = (1, 2, Fraction(1, 2))
 MOST_TABLE_POINTS = 3
 # The drawn year is 2026, so a line with the last of these is never in force.
@@ -52,7 +56,7 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
         rule = _draw_rule(drawing, "award", points)
         scoring["rule"] = rule.id
         scoring |= drawing.optional(round_to=[Fraction(1, 4)])
-        return scoring | _draw_arguments(drawing, rule, name, "award")
+        return scoring | _draw_arguments(drawing, rule, name, "award", points)
 
     # Otherwise it gets one to four lines, a few of them groups.
     combine = draw_combination(drawing)
@@ -81,11 +85,11 @@ def _draw_effects(drawing: Drawing) -> list[str]:
     return awards + [tape.of(EFFECTS) for _ in range(further_count)]
 
 
-def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
+def draw_bounded_scoring(drawing: Drawing, name: str, points: Fraction) -> Document:
     """Return a filling of the slot *name* that gives from nothing to the standard points."""
     rule = drawing.registry[drawing.tape.of(BOUNDED_RULES)]
     scoring = {"rule": rule.id, "when_invalid": drawing.tape.of(drawing.when_missing_options)}
-    return scoring | _draw_arguments(drawing, rule, name, "award")
+    return scoring | _draw_arguments(drawing, rule, name, "award", points)
 
 
 def draw_indicator_rule(drawing: Drawing) -> Document:
@@ -136,8 +140,19 @@ def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | F
     low = Fraction(least) if quantity.low is None else quantity.low
     high = low + 4 if quantity.high is None else quantity.high
     if quantity.grain is not None:  # it must be a multiple of that step
-        return drawing.tape.value(quantity.within(low, high))
-    return drawing.tape.number(low, high)
+        number = drawing.tape.value(quantity.within(low, high))
+    else:
+        number = drawing.tape.number(low, high)
+    return _unmistakable_percent(number, high) if quantity.unit is Unit.PERCENT else number
+
+
+def _unmistakable_percent(number: Fraction, high: Fraction) -> Fraction:
+    """Return *number*, or another per cent up to *high* if it would be refused as a fraction or an amount."""
+    if high > HUNDRED and not MIN_USUAL_PERCENT <= number <= MAX_USUAL_PERCENT:
+        return Fraction(HUNDRED)
+    if high >= MIN_USUAL_PERCENT and 0 < number <= 1:
+        return Fraction(2)
+    return number
 
 
 def _draw_rule(drawing: Drawing, effect: str, points: Fraction) -> Rule:
@@ -146,7 +161,18 @@ def _draw_rule(drawing: Drawing, effect: str, points: Fraction) -> Rule:
     # Only a scoring line may go below 0, and only of core rules do we know which settings prevent that.
     if effect != "award":
         rules = [rule for rule in rules if rule.id.startswith("core.")]
-    return drawing.tape.of([rule for rule in rules if _fits(rule, points)])
+    return drawing.tape.of(
+        [rule for rule in rules if _fits(rule, points) and _suits(rule, effect, points)]
+    )
+
+
+def _suits(rule: Rule, effect: str, points: Fraction) -> bool:
+    """Say whether loading accepts *rule* for such a line: no deduction is an award, and kept points no penalty."""
+    if rule.id == GRADED and points < 1:  # marks are drawn as whole numbers
+        return False
+    if effect == "award":
+        return rule.id != "core.if_any"
+    return effect == "bonus" or rule.better is not Better.LOWER
 
 
 @lru_cache(maxsize=4096)
@@ -184,7 +210,12 @@ def _draw_line(
         drawing.penalties.append(name)  # so that reports may waive it
     if effect == "award" or rule.takes_points:
         line["points"] = points
-    line |= _draw_arguments(drawing, rule, name, effect)
+    line |= _draw_arguments(drawing, rule, name, effect, points)
+    if rule.id in EXCESS_RULES and effect in (
+        "bonus",
+        "penalty",
+    ):  # so that no step is both rewarded and fined
+        line["with"]["better"] = "higher" if effect == "bonus" else "lower"
     line |= drawing.optional(
         when_missing=drawing.when_missing_options, when_invalid=drawing.when_missing_options
     )
@@ -215,12 +246,17 @@ def _add_gates(drawing: Drawing, lines: Mapping[str, Document]) -> None:
             line.update(drawing.optional(only_if=gates))
 
 
-def _draw_arguments(drawing: Drawing, rule: Rule, line_id: str, effect: str) -> Document:
+def _draw_arguments(
+    drawing: Drawing, rule: Rule, line_id: str, effect: str, points: Fraction
+) -> Document:
     """Return the keys `from` and `with` of a line: the evidence of *rule*, and settings that suit it."""
     names = [parameter.name for parameter in rule.evidence]
     if rule.takes_every_evidence:  # as a decision table does, under any names
         names = ["one", "two"][: 1 + drawing.tape.below(2)]
-    evidence = {name: draw_evidence(drawing, rule, rule.quantity_of(name)) for name in names}
+    wanted = {name: rule.quantity_of(name) for name in names}
+    if rule.id == GRADED:  # a mark above the standard points would be refused
+        wanted = {name: quantity.within(Fraction(0), points) for name, quantity in wanted.items()}
+    evidence = {name: draw_evidence(drawing, rule, wanted[name]) for name in names}
     quantities = {name: piece.quantity for name, piece in evidence.items()}
     least = -3 if effect == "award" else 0  # only a scoring line may go below 0
     return {
@@ -250,6 +286,8 @@ def _draw_setting(
         names = parameter.table.evidence or evidence  # by default, it is over all evidence
         columns = {name: evidence[name] for name in names}
         table = samples.draw_table(tape, columns, (least, MOST_TABLE_POINTS), parameter.table.shape)
+        if _has_fractions_for_percents(table, columns):
+            return _draw_setting(drawing, parameter, evidence, line_id, least)
         return write_table(table, parameter.table.shape, columns)
     quantity = parameter.quantity
     # A grade must be a multiple of its rule's `step`. Grades are drawn as whole numbers, which fit both of these.
@@ -265,10 +303,23 @@ def _draw_setting(
     return draw_number(drawing, quantity, least)
 
 
+def _has_fractions_for_percents(table: Table, columns: Mapping[str, Quantity]) -> bool:
+    """Say whether *table* may be refused for a limit such as 0.75, which could mean 75 %."""
+    return any(
+        quantity.unit is Unit.PERCENT and LEAST_SUSPECT_FRACTION <= limit < 1
+        for row in table.rows
+        for quantity, band in zip(columns.values(), row.bands, strict=True)
+        for limit in band.limits
+    )
+
+
 def write_table(table: Table, shape: Shape, columns: Mapping[str, Quantity]) -> Any:
     """Return *table* as a covenant writes it under `with:`."""
     rows: list[Document] = []
-    for row in table.rows:
+    for number, row in enumerate(table.rows):
+        # A row that an earlier one hides whole would be refused.
+        if any(all(map(Band.covers, earlier.bands, row.bands)) for earlier in table.rows[:number]):
+            continue
         bands = {
             name: band.written(partial(samples.exact_value_text, quantity=columns[name]))
             for name, band in zip(columns, row.bands, strict=True)

@@ -75,7 +75,8 @@ def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
             if result["take"] in ("class", "award")
         ]
     policy = _draw_policy(tape, conditions)
-    if tape.one_in(4):  # say whether the source's vetoes hold here too
+    # Say whether the source's vetoes hold here too. That goes without saying where its units take part in their year.
+    if tape.one_in(4) or "units" not in links or "earlier" in links:
         links["sources"][SOURCE_NAME]["vetoes"] = tape.one_in(2)
     members = [
         {"unit": unit, "title": f"Đơn vị {unit}", "signed": "2027-01-05"} for unit in registered

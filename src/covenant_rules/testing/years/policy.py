@@ -251,18 +251,17 @@ class PolicyWriter:
             negated = {"not": self.condition(of_person=of_person, depth=depth - 1)}
             both = [first, negated]
             return tape.of((negated, {"any": both}, {"all": both}))
+        if of_person:  # a person may be a leader; all else is known of their unit
+            return (
+                {"leader": tape.one_in(2)} if tape.one_in(3) else {"unit": self.condition(depth=0)}
+            )
         if tape.one_in(10):  # the flag in one or two earlier years
             span = tape.of(("running", "within"))
             return {"earlier": {"award": "flag", span: tape.of((1, 2))}}
         if tape.one_in(2):  # an earlier rule or a fact, such as {"group": "north"}
             kind = tape.of(list(self.names))
             return {kind: tape.of(self.names[kind])}
-        if not of_person:
-            return self.comparison()
-        # A person has no numbers, but may be a leader, and has a unit.
-        if tape.one_in(2):
-            return {"leader": tape.one_in(2)}
-        return {"unit": self.condition(depth=0)}
+        return self.comparison()
 
     def comparison(self) -> Document:
         """Return a condition on one of a unit's numbers: its rank, points, months or a numeric measure."""
@@ -274,7 +273,7 @@ class PolicyWriter:
             {"without_bonus": self.limit(self.standard)},
             {"months": self.limit(12)},
             {"points": {"of": node["id"], "is": self.limit(node["points"])}},
-            {"percent": {"of": node["id"], "is": self.limit(100)}},
+            {"percent": {"of": node["id"], "is": self.limit(100, lowest=1)}},
             {"weakest": {"of": tape.of(("criteria", "contents")), "is": ">= 50"}},
         ]
         quantities = self.drawing.quantities  # of the reported measures; computed ones are numbers
@@ -291,7 +290,7 @@ class PolicyWriter:
             comparisons.append({"measure": {**over_the_year, "is": self.limit(3)}})
         return tape.of(comparisons)
 
-    def limit(self, highest: int | Fraction) -> str:
-        """Return a band such as `>= 2.5`, whose one end is from 0 to *highest*."""
+    def limit(self, highest: int | Fraction, lowest: int = 0) -> str:
+        """Return a band such as `>= 2.5`, whose one end is from *lowest* to *highest*."""
         sign = self.tape.of((">=", ">", "<=", "<"))
-        return f"{sign} {exact_text(self.tape.number(0, highest))}"
+        return f"{sign} {exact_text(self.tape.number(lowest, highest))}"

@@ -92,7 +92,7 @@ def _fill_slots(drawing: Drawing, unit: Document, slots: Sequence[Document]) -> 
         if "with" in slot["registered"]:  # the covenant has the rule, and units choose an indicator
             filling = draw_indicator(drawing)
         elif "bounded" in slot["registered"]:  # a filling must keep within the standard points
-            filling = draw_bounded_scoring(drawing, slot["id"])
+            filling = draw_bounded_scoring(drawing, slot["id"], slot["points"])
         else:
             filling = draw_scoring(drawing, slot["id"], slot["points"], dated=False)
         unit.setdefault("slots", {})[slot["id"]] = {"title": f"Đăng ký {slot['id']}", **filling}

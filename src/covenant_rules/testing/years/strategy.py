@@ -13,6 +13,7 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.sector import Sector
 from covenant_rules.testing.samples import Tape, tape_strategy
 from covenant_rules.testing.years.covenant import draw_covenant
+from covenant_rules.testing.years.decisions import without_void_decisions
 from covenant_rules.testing.years.drawing import Drawing, Feature
 from covenant_rules.testing.years.figures import (
     add_deciding_figure,
@@ -123,7 +124,7 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
     # It comes with other rare keys, and has no draw of its own, so that each seed keeps the rest of its year.
     if not linked and "scale" in covenant and covenant["rounding"]["decimals"] == 1:
         year = add_information(year)
-    return year
+    return without_void_decisions(year)
 
 
 def _at_stage(stage: str, rows: list[Row]) -> list[Row]:
