@@ -84,7 +84,7 @@ class Scorecard:
         standard = Fraction(node["points"])
         if not node["lines"]:
             is_zero = self.note_gaps({node["registered"]["unfilled"]})
-            return earned(ZERO) if is_zero else limited(earned(ZERO), node)
+            return earned(ZERO) if is_zero else self.limited(earned(ZERO), node)
         sums = dict.fromkeys(EFFECTS, ZERO)
 
         def is_met(condition):
@@ -99,7 +99,7 @@ class Scorecard:
             same = [line for line in node["lines"] if effect(line) == kind and self.report.in_force(line)]
             parts = [(earned(self.line(line, standard, is_met)), weight(line)) for line in same]
             sums[kind] = combined(node.get("combine", "sum") if kind == "award" else "sum", parts)[0]
-        return limited(earned(sums["award"], sums["bonus"], sums["penalty"]), node)
+        return self.limited(earned(sums["award"], sums["bonus"], sums["penalty"]), node)
 
     def exemption(self, node):
         """Return the `not_applicable` of a part from which the unit is exempt, else None."""
@@ -249,6 +249,26 @@ class Scorecard:
         _, bonus, penalty, points, _, _ = numbers
         for kind, value in ("points", points), ("bonus", bonus), ("penalty", penalty):
             self.got[kind, name] = value
+
+
+class Uncut(Scorecard):
+    """The scorecard whose bonus and penalty break ties: no floor, ceiling or `net` has cut them."""
+
+    def limited(self, numbers, node):
+        parts = node.get("contents", [node])
+        criteria = [criterion for part in parts for criterion in part.get("criteria", [part])]
+        effects = {effect(line) for criterion in criteria for line in criterion["lines"]}
+        if not all(criterion["lines"] for criterion in criteria):  # an empty slot may get any line
+            effects = set(EFFECTS)
+        dropped = {"high"} if "penalty" in effects else set()
+        dropped |= {"low"} if "bonus" in effects else set()
+        if any(Fraction(part["points"]) for part in parts):
+            dropped |= {"floor", "ceiling"}
+        return limited(numbers, {"limits": {key: cap for key, cap in caps_of(node).items() if key not in dropped}})
+
+    def entered(self, node, stage):
+        """Entered points hold only what the caps inside them have left."""
+        return Scorecard(self.figures).entered(node, stage)
 
 
 class Flawless(Scorecard):

@@ -8,7 +8,7 @@ from operator import mul
 
 from tests.differential.caps import combined, earned
 from tests.differential.rule_formulas import Level, rounded
-from tests.differential.scorecards import Flawless, Scorecard, weight
+from tests.differential.scorecards import Flawless, Scorecard, Uncut, weight
 from tests.differential.shorthands import criteria_of
 
 
@@ -79,7 +79,9 @@ class Unit:
         content = self.content_around(name)
         if content and any(card.report.stated(content) for card in self.cards):
             self.tie_gaps.add("stated")  # nobody knows the criteria behind a content's stated points
-        return self.compared_points(name) if kind == "points" else self.got.get((kind, name), 0)
+        if kind == "points":
+            return self.compared_points(name)
+        return over_periods([Uncut(card.figures) for card in self.cards])[kind, name]
 
     def order(self):
         """Return the numbers by which the unit is ranked, the smaller the better."""

@@ -556,10 +556,15 @@ class Meeting:
         for case in self.policy.get("unclassified", ()):
             if self.meets(unit, case["when"], holders) and (not case.get("pending") or self.suppose()):
                 return "none"
-        if self.is_vetoed(unit):
+        if self.is_vetoed(unit) and self.classes_above_veto_limit() is None:
             return self.policy.get("vetoed")
         total = self.units[unit].numbers["points", ""]
         return next((rule["id"] for rule in self.policy.get("classes", ()) if within(rule["points"], total)), "none")
+
+    def classes_above_veto_limit(self):
+        """Return None if a veto gives the lowest class or none, and else a list of the classes that it denies."""
+        limit = self.policy.get("vetoed")
+        return self.class_ids[: self.class_ids.index(limit)] if limit in self.class_ids[:-1] else None
 
     def class_below(self, rule):
         if rule["otherwise"] == "next":
@@ -569,11 +574,16 @@ class Meeting:
     def give_class(self, rule, outcome):
         holders, classes, outright, _ = outcome
         decided = self.decided(*self.class_ids)
+        vetoed, denied = set(filter(self.is_vetoed, self.units)) - decided, self.classes_above_veto_limit()
         if rule["id"] == self.class_ids[0]:
             classes = {unit: self.first_class(unit, holders) for unit in self.units}
-            outright = {unit for unit in self.units if self.is_vetoed(unit)} - decided
+            outright = vetoed if denied is None else set()
         floors = [{"weakest": {"of": level, "is": f">= {floor}"}} for level, floor in rule.get("floors", {}).items()]
         demands = [*floors, *rule.get("when", ())]
+        if rule["id"] in (denied or ()):
+            here = (unit for unit in vetoed if classes[unit] == rule["id"])
+            earned = {unit for unit in here if unit in outright or self.meets(unit, demands, holders)}
+            classes, outright = classes | dict.fromkeys(earned, self.policy["vetoed"]), outright | earned
         reached = [unit for unit, name in classes.items() if name == rule["id"]]
         tested = [unit for unit in reached if unit not in outright]
         candidates = [unit for unit in tested if unit in decided or self.meets(unit, demands, holders)]

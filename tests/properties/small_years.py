@@ -198,7 +198,7 @@ def score_by_hand(body, year):
     for kind, measure in product(("measure", "sum", "mean", "minimum", "maximum"), figures):
         numbers[kind, measure] = figures[measure]
 
-    values = (bonus, -penalty, numbers["points", "1"], figures["files"], -figures["meetings"])
+    values = (bonus, -figures["late"], numbers["points", "1"], figures["files"], -figures["meetings"])
     tie_breakers = [values[TIE_BREAKERS.index(name)] for name in year.ranking["tie_breakers"]]
     key = (at(year.ranking["precision"], total), *tie_breakers)
     exempt_from = ("1.2",) if body.is_exempt else ()

@@ -195,7 +195,7 @@ def test_a_fraction_of_a_day_is_named_beside_a_date_but_not_beside_a_number(body
     _, of_numbers = declared(body, "day start end", before=BEFORE.replace("[datetime.date,", "[Number,"))
 
     (warning,) = of_dates.reading.warnings
-    assert (warning.code, "fraction of a day" in warning.message("en")) == ("W359", True)
+    assert (warning.code, "fraction of a day" in warning.message("en")) == ("E302", True)
     assert of_numbers.reading.warnings == ()
     assert of_dates.fingerprint == of_numbers.fingerprint
 

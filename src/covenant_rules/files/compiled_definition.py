@@ -26,7 +26,7 @@ from covenant_rules.compiler.structuring import structure
 from covenant_rules.compiler.target_check import check_targets
 from covenant_rules.files import office_input
 from covenant_rules.files.changed_files import file_fingerprint
-from covenant_rules.files.definition_cache import DefinitionCache
+from covenant_rules.files.definition_cache import DefinitionCache, refresh_rules
 from covenant_rules.files.moved_numbers import check_moved_in_file
 from covenant_rules.files.old_questions import take_old_questions
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, Files
@@ -113,6 +113,7 @@ def recent_definition(
     files: Files, registry: Registry, diagnostics: list[Diagnostic]
 ) -> CompiledDefinition | None:
     """Return the compiled covenant and registrations, from the cache if the same texts were compiled lately."""
+    refresh_rules(registry)
     # A replay recomputes a record as its release did, so it must share no formulas with other loads.
     may_use_cache = not is_replay() and not stops_reading(diagnostics)
     key = _key_of_definition(files) if may_use_cache else None

@@ -7,15 +7,16 @@ A *newcomer* is an entry that has been asked for only once.
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from threading import Lock
 from typing import Generic, TypeVar
 
 from attrs import define, field
 
 from covenant_rules.compiler.documents.value_keys import value_key
+from covenant_rules.rules.lazy import LazyRules, RuleReader
 from covenant_rules.rules.loading import Plugin
-from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.registry import CORE, Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
 from covenant_rules.text.diagnostics import CovenantError
@@ -35,11 +36,12 @@ class _Entry(Generic[Definition]):
     registry: Registry
     characters: int
     is_reused: bool
+    revision: int
 
     def holds_for(self, registry: Registry) -> bool:
         """Say whether compiling with *registry* would give this same definition."""
         # Registries are equal if their plugins have the same names and versions, whatever these hold.
-        if self.registry != registry:
+        if self.registry != registry or self.revision != _revision(self.registry):
             return False
         return all(map(_supplies_the_same, self.registry.plugins, registry.plugins))
 
@@ -93,7 +95,9 @@ class DefinitionCache(Generic[Definition]):
             entries = self._entries
             # If the key is still there, this is its second use. The caller's `get` has then moved it to the end.
             is_reused = (key, registry) in entries
-            entries[key, registry] = _Entry(definition, registry, characters, is_reused)
+            entries[key, registry] = _Entry(
+                definition, registry, characters, is_reused, _revision(registry)
+            )
             if len(entries) > MAX_DEFINITIONS:
                 self._drop_newcomers()
             # Then drop whole entries, the longest unused first, until both limits are kept.
@@ -117,6 +121,23 @@ class DefinitionCache(Generic[Definition]):
         """Forget all definitions."""
         with self._lock:
             self._entries.clear()
+
+
+def refresh_rules(registry: Registry) -> None:
+    """Read those rules again whose numbers come from outside, as from a database; a change outdates the cache."""
+    for reader in _readers(registry):
+        reader.refresh()
+
+
+def _revision(registry: Registry) -> int:
+    return sum(reader.revision for reader in _readers(registry))
+
+
+def _readers(registry: Registry) -> Iterator[RuleReader]:
+    for plugin in registry.plugins:
+        sector = plugin.outcome.sector if plugin.sector != CORE and _was_loaded(plugin) else None
+        if sector is not None and isinstance(sector.editions, LazyRules):
+            yield from sector.editions.readers.values()
 
 
 def _supplies_the_same(earlier: Plugin, plugin: Plugin) -> bool:

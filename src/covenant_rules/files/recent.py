@@ -8,16 +8,17 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import lru_cache, partial
 from os import PathLike
 from pathlib import Path
 from typing import Any
 
-from attrs import field, frozen
+from attrs import define, field, frozen
 
 from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import rules_of
 from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.lone_criterion import single_criterion_covenant
 from covenant_rules.files.changed_files import FileHashes
@@ -25,8 +26,10 @@ from covenant_rules.files.definition_cache import MAX_DEFINITIONS
 from covenant_rules.files.loader import load
 from covenant_rules.files.year_files import Files, is_workbook
 from covenant_rules.model.converters import ExactNumber
+from covenant_rules.rules.lazy import surroundings_of
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
+from covenant_rules.rules.surroundings import Surroundings
 from covenant_rules.text.semantics import is_replay
 
 # A program may go through all criteria of a covenant for each unit, and one criterion is small.
@@ -44,7 +47,9 @@ def load_criterion(
     arguments = (criterion, points, settings, measures, registry)
     loader = partial(_load_criterion, *arguments)
     key = value_key(arguments)
-    return loader() if key is None or is_replay() else _recent_criterion(_Request(key, loader))
+    if key is None or is_replay():
+        return loader()
+    return _recent_criterion(_Request(key)).current(loader)
 
 
 def _load_criterion(
@@ -76,7 +81,7 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
         key = value_key(covenant)
         if key is None:
             return loader()
-        return _recent_covenant(_Request((key, value_key(registry)), loader))
+        return _recent_covenant(_Request((key, value_key(registry)))).current(loader)
 
     # A covenant on the disk is cached by the hashes of its files. For a missing one, `load` words the error.
     if not os.path.exists(covenant):  # noqa: PTH110  (`Path` raises for text that is no name)
@@ -94,7 +99,7 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
     # A file under nearly the right name, or a workbook beside the covenant, changes the diagnostics.
     neighbours = sorted(Path(str(files.covenant)).parent.glob("*"))
     contents = (*hashes.digests.items(), *neighbours)
-    return _recent_covenant(_Request((contents, value_key(registry)), load_unchanged))
+    return _recent_covenant(_Request((contents, value_key(registry)))).current(load_unchanged)
 
 
 def _installation() -> Hashable:
@@ -104,18 +109,37 @@ def _installation() -> Hashable:
 
 @frozen
 class _Request:
-    """A way to load a bloc, equal to every other that would load the same."""
+    """A request for a bloc, equal to every other that would load the same."""
 
     key: Hashable
-    load: Callable[[], Bloc] = field(eq=False)
     installation: Hashable = field(factory=_installation)
 
 
+@define(eq=False)
+class _Kept:
+    """A bloc, which is loaded again once something that its rules read outside their arguments may have changed."""
+
+    _bloc: Bloc | None = None
+    _surroundings: Sequence[Surroundings] = ()
+
+    def current(self, loader: Callable[[], Bloc]) -> Bloc:
+        if self._bloc is None or any(map(Surroundings.may_have_changed, self._surroundings)):
+            bloc = loader()
+            fillings = (each for unit in bloc.registrations for each in unit.slots.values())
+            rules = {
+                *rules_of(bloc.covenant),
+                *(line.rule for each in fillings for line in each.lines),
+            }
+            self._bloc = bloc
+            self._surroundings = list(filter(None, map(surroundings_of, rules)))
+        return self._bloc
+
+
 @lru_cache(MAX_CRITERIA)
-def _recent_criterion(request: _Request) -> Bloc:
-    return request.load()
+def _recent_criterion(_request: _Request) -> _Kept:
+    return _Kept()
 
 
 @lru_cache(MAX_DEFINITIONS)
-def _recent_covenant(request: _Request) -> Bloc:
-    return request.load()
+def _recent_covenant(_request: _Request) -> _Kept:
+    return _Kept()

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from covenant_rules.records.former_core_rules import is_same_rule
 from covenant_rules.records.record import Record, cut
 from covenant_rules.records.spelling import comparable_definitions
 from covenant_rules.rules.editions import edition_name
@@ -70,6 +71,8 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
             rule = sector.editions.get(name)
             installed_rule = installed_sector.editions.get(name)
             if rule and installed_rule and rule.fingerprint != installed_rule.fingerprint:
+                if is_same_rule(name, rule.fingerprint, installed_rule.fingerprint):
+                    continue
                 yield diagnostic(
                     FORMULA_DIFFERS,
                     rule=name,
@@ -116,7 +119,7 @@ def missing_rules(
             )
             continue
         rules[name] = rule
-        if rule.fingerprint != fingerprint:
+        if not is_same_rule(name, rule.fingerprint, fingerprint):
             yield diagnostic(
                 FORMULA_DIFFERS,
                 rule=name,

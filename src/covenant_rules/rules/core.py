@@ -80,8 +80,12 @@ def proportional(
     better="higher",
 )
 def achievement(actual: Whatever, /, *, target: LikeActual, points: Points) -> Points:
-    """Give the standard times actual / target, at most the standard; a target of zero or less is met (R2)."""
-    return points * when(target <= 0, 1, clamp(ratio(actual, target, if_zero=1), 0, 1))
+    """Give the standard times actual / target, at most the standard (R2).
+
+    Under a planned loss, each per cent by which it is exceeded costs one per cent. A loss misses a target of zero.
+    """
+    of_loss = when(actual >= target, 1, clamp(2 - ratio(actual, target, if_zero=2), 0, 1))
+    return points * when(target <= 0, of_loss, clamp(ratio(actual, target, if_zero=1), 0, 1))
 
 
 @core.rule(
@@ -95,7 +99,8 @@ def reduction(actual: Whatever, /, *, target: PositiveLikeActual, points: Points
 @core.rule(vi="Thang điểm từ thấp nhất đến tốt nhất", en="Scaled from worst to best")
 def scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
     """Give nothing at *worst*, the standard at *best*, in proportion between; either may be the higher."""
-    return points * clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
+    share = clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
+    return points * when(equals(worst, best), when(equals(actual, best), 1, 0), share)
 
 
 @core.rule(vi="Đạt chỉ tiêu", en="Target met")

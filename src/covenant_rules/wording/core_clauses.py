@@ -87,11 +87,10 @@ def _proportional(actual: Node, target: Node, exceed: str, points: Node) -> Clau
 
 
 def _achievement(actual: Node, target: Node, points: Node) -> Clause:
-    """Return points × actual / target, up to the full points; a target of 0 or less counts as met."""
-    clause = _proportional(actual, target, "stop", points)
-    if not _can_be(actual, Side.BELOW, ZERO):
-        return clause  # it meets a target of zero anyway
-    return unless(compared(target, Side.AT_MOST, ZERO), clause, instead=Amount(points))
+    """Return points × actual / target, up to the full points; only a loss can miss a target of 0 or less."""
+    if _can_be(actual, Side.BELOW, ZERO) and _can_be(target, Side.AT_MOST, ZERO):
+        return _towards_target(actual, target, "higher", points)
+    return _proportional(actual, target, "stop", points)
 
 
 def _reduction(actual: Node, target: Node, points: Node) -> Clause:
@@ -101,16 +100,18 @@ def _reduction(actual: Node, target: Node, points: Node) -> Clause:
 
 
 def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
-    """Return points on a straight line from 0 at *worst* to the full points at *best*; 0 if the two are equal."""
+    """Return points on a straight line from 0 at *worst* to the full points at *best*."""
+    # Where the two ends are equal, nothing says which side is better.
+    only_at_best = _either(compared(actual, Side.EQUAL, best), points, NOTHING)
     if not isinstance(worst, Constant) or not isinstance(best, Constant):
         # It is not known which end is higher, so one formula with limits serves both.
         share = quotient(_minus(actual, worst), _minus(best, worst))
         usual = Limit(Amount(_times(points, share)), least=ZERO, most=points)
         if isinstance(best, Constant):  # the end that is no fixed number is named first
-            return unless(compared(worst, Side.EQUAL, best), usual, instead=NOTHING)
-        return unless(compared(best, Side.EQUAL, worst), usual, instead=NOTHING)
+            return unless(compared(worst, Side.EQUAL, best), usual, instead=only_at_best)
+        return unless(compared(best, Side.EQUAL, worst), usual, instead=only_at_best)
     if worst == best:
-        return NOTHING
+        return only_at_best
     if best.value > worst.value:
         share = quotient(_minus(actual, worst), _minus(best, worst))
         at_best = _meets(actual, best, "higher")

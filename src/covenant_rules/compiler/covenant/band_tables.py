@@ -14,12 +14,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import (
-    UNITS_IN_WORDS,
-    Quantity,
-    fit_to_quantity,
-    unambiguous_text,
-)
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, fit_to_quantity
 from covenant_rules.formula.reading import Shape
 from covenant_rules.formula.table import EVERYTHING, MOST_PROBES, Band, Row, Table, Values, coverage
 from covenant_rules.formula.typed_numbers import READ_AS_DECIMAL
@@ -43,7 +38,6 @@ MALFORMED_TABLE = "E339"
 UNREACHABLE_ROW = "W330"
 CONTRADICTING_ROWS = "W333"
 HIDDEN_ROW = "E304"
-TABLE_LEFT_OUT = "W334"
 
 OTHERWISE = "otherwise"
 MAX_NAMED = 4
@@ -70,6 +64,10 @@ def compile_table(
     # Of all that reading may report, only a number that might mean thousands leaves the table usable.
     if any(problem.code != READ_AS_DECIMAL for problem in problems.diagnostics[problems_before:]):
         return None
+    if undone("table-keeps-doubted-number") and _has_doubted_points(
+        path, problems_before, problems
+    ):
+        return None  # old records left such a table out
     if not rows:
         problems.add(NO_ROWS, path, key=True)
         return None
@@ -88,6 +86,15 @@ def compile_table(
             _report_overlap(rows, result.doubled[0], columns, problems)
     has_error = stops_reading(problems.diagnostics[problems_before:])
     return None if has_error else table
+
+
+def _has_doubted_points(path: PathKey, problems_before: int, problems: Problems) -> bool:
+    """Say whether a new warning is about a number that the table at *path* gives, and not about a band's limit."""
+    places = problems.places
+    table = places.without_alias(path)
+    cells = (places.of(each) for each in places.values if each[: len(table)] == table)
+    doubts = [problem.span for problem in problems.diagnostics[problems_before:]]
+    return bool(doubts) and any(cell in doubts for cell in cells)
 
 
 def _report_overlap(rows: Rows, values: Values, columns: Columns, problems: Problems) -> None:
@@ -150,14 +157,7 @@ def _cell(
     in words: a level, yes or no, or a day.
     """
     if gives is None or gives.unit not in UNITS_IN_WORDS or isinstance(value, dict | list):
-        before = len(problems.diagnostics)
-        number = problems.number(value, path)
-        has_warning = len(problems.diagnostics) > before  # such as for 1.000, perhaps a thousand
-        if number is not None and has_warning and undone("table-keeps-doubted-number"):
-            # A record is replayed whose release left such a table out. This warning replaces the usual one to do so.
-            del problems.diagnostics[before:]
-            problems.add(TABLE_LEFT_OUT, path, decimal=unambiguous_text(number))
-        return number
+        return problems.number(value, path)
     with problems.collecting_errors(path):
         return gives.read(value.text)
     return None  # reached only after an error

@@ -13,13 +13,12 @@ from itertools import permutations
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table, coverage
-from covenant_rules.formula.tracer.expression import UNKNOWN_TYPE
 from covenant_rules.formula.tracer.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
 from covenant_rules.formula.tracer.paths import NoneTest
 from covenant_rules.formula.tracer.stand_ins import is_declared_whole
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, rewrite, symbols
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
-from covenant_rules.text.language import exact_text, word
+from covenant_rules.text.language import exact_text
 
 IDLE_FIGURE = "W345"
 HIDDEN_BAND = "W347"
@@ -27,6 +26,7 @@ REVERSED_CLAMP = "W348"
 INEXACT_CONSTANT = "W349"
 NEVER_NONE = "W350"
 IDLE_CHOICE = "W351"
+FRACTION_OF_A_DAY = "E302"
 
 
 def slips_in(formulas: Sequence[Node], consulted: Sequence[str], place: Span) -> list[Diagnostic]:
@@ -41,7 +41,7 @@ def slips_in(formulas: Sequence[Node], consulted: Sequence[str], place: Span) ->
 
 
 def fractions_of_days(formulas: Sequence[Node], dates: Collection[str]) -> Iterator[Diagnostic]:
-    """Yield a warning where one of the *dates* is moved by a divided duration, as in `start + (end - start) / 2`.
+    """Yield an error where one of the *dates* is moved by a divided duration, as in `start + (end - start) / 2`.
 
     This slip is the formula's alone: it keeps the half day that Python's `date` drops.
     """
@@ -54,10 +54,7 @@ def fractions_of_days(formulas: Sequence[Node], dates: Collection[str]) -> Itera
                 uses = [use for use in operations if node in use.args]
                 if uses and all(_ignores_fraction(use, node) for use in uses):
                     continue
-                advice = word("calls.whole_days").filled()
-                yield diagnostic(
-                    UNKNOWN_TYPE, node.place, used="timedelta", moved=day.name, own_help=advice
-                )
+                yield diagnostic(FRACTION_OF_A_DAY, node.place, moved=day.name)
 
 
 def _ignores_fraction(use: Apply, moved: Apply) -> bool:

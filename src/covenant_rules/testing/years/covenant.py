@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from operator import mul
 
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode
@@ -63,8 +64,19 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
         covenant["scale"] = standard_points(contents, combine)
         covenant["corrects"] = {"final": "self", "council": "final"}
         covenant |= drawing.optional_citation()
+    if combine == "mean":  # its contents are unequal, so it must say what they come to
+        covenant["scale"] = standard_points(contents, combine)
     # A post lists the nodes that apply to it alone, so each must say what holds for the other units.
-    exemptible = [node["id"] for node in nodes_of(covenant) if "not_applicable" in node]
+    # The parts of a mean stay out, since those of one post would not come to its points.
+    averaged = [] if combine != "mean" else list(nodes_of(covenant))
+    averaged += [
+        node for each in contents if each.get("combine") == "mean" for node in nodes_of(each)
+    ]
+    exemptible = [
+        node["id"]
+        for node in nodes_of(covenant)
+        if "not_applicable" in node and node not in averaged
+    ]
     if exemptible and drawing.uses("posts", once_in=4):
         covenant["posts"] = {"clerk": exemptible[1:2], "head": exemptible[:1]}
     covenant["ranking"] = _draw_ranking(drawing, covenant)
@@ -84,6 +96,13 @@ def nodes_of(parent: Document) -> Iterator[Document]:
 def standard_points(children: Sequence[Document], combine: str) -> Fraction:
     """Return the standard points of a node that combines *children*."""
     points = [child["points"] for child in children]
+    # A mean counts shares of the parts' standards only where each has a weight, and no bonus or penalty.
+    takes_shares = all(
+        "weight" in child and ("rule" in child or "graded" in child) for child in children
+    )
+    if combine == "mean" and not takes_shares:
+        weights = [Fraction(child.get("weight", 1)) for child in children]
+        return Fraction(sum(map(mul, points, weights)) / sum(weights))
     return Fraction(sum(points) if combine == "sum" else max(points))
 
 

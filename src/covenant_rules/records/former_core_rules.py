@@ -1,0 +1,78 @@
+"""The core rules as they were before the correction `missed-target-is-not-met`.
+
+A corrected rule keeps its name and edition, so an old record names it with a former fingerprint. That counts as the
+same rule, and a replay takes the one formula or the other, like any other correction.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import cache
+
+from attrs import evolve
+
+from covenant_rules.formula.reading import read
+from covenant_rules.plugin import Points, clamp, ratio, when
+from covenant_rules.rules.core import LikeActual, Whatever
+from covenant_rules.rules.editions import edition_name
+from covenant_rules.rules.loading import Plugin
+from covenant_rules.rules.registry import CORE, Registry
+from covenant_rules.rules.rule import Rule
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.semantics import undoing, undone
+
+
+def _achievement(actual: Whatever, /, *, target: LikeActual, points: Points) -> Points:
+    return points * when(target <= 0, 1, clamp(ratio(actual, target, if_zero=1), 0, 1))
+
+
+def _scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
+    return points * clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
+
+
+_FORMER_FUNCTIONS: Mapping[str, Callable[..., object]] = FrozenDict(
+    {"core.achievement@1": _achievement, "core.scaled@1": _scaled}
+)
+
+
+@cache
+def _former_and_corrected(name: str) -> tuple[Rule, Rule]:
+    function = _FORMER_FUNCTIONS[name]
+    with undoing([]):  # the result is shared by all replays
+        corrected = Registry.of()[name]
+        return evolve(corrected, reading=read(function), function=function), corrected
+
+
+def _corrected_fingerprint(name: str, fingerprint: str) -> str:
+    """Return the *fingerprint* of the rule *name*, or today's if it is that of the rule before its correction."""
+    if name not in _FORMER_FUNCTIONS:
+        return fingerprint
+    former, corrected = _former_and_corrected(name)
+    return corrected.fingerprint if fingerprint == former.fingerprint else fingerprint
+
+
+def with_core_rules_of_replay(registry: Registry) -> Registry:
+    """Return *registry* with the former core rules while their correction is undone, and else with today's."""
+    sector = registry.sector(CORE)
+    if sector is None:
+        return registry
+    replacements = {}
+    for name in _FORMER_FUNCTIONS.keys() & sector.editions:
+        former, corrected = _former_and_corrected(name)
+        wanted, other = corrected, former
+        if undone("missed-target-is-not-met"):
+            wanted, other = former, corrected
+        if sector.editions[name].fingerprint == other.fingerprint:
+            replacements[name] = evolve(wanted, origin=sector.origin)
+    if not replacements:
+        return registry
+    editions = {**sector.editions, **replacements}
+    rules = {name: editions[edition_name(rule)] for name, rule in sector.rules.items()}
+    core = Plugin.of(evolve(sector, rules=FrozenDict(rules), editions=FrozenDict(editions)))
+    plugins = (core if plugin.sector == CORE else plugin for plugin in registry.plugins)
+    return evolve(registry, plugins=tuple(plugins))
+
+
+def is_same_rule(name: str, fingerprint: str, other: str) -> bool:
+    """Say whether two fingerprints of the rule *name* differ by no more than the correction."""
+    return _corrected_fingerprint(name, fingerprint) == _corrected_fingerprint(name, other)
