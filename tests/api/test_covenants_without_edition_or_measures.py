@@ -32,17 +32,21 @@ def bloc_of(title, reports=({"unit": "a", "rate": 72},), **terms):
 @pytest.mark.parametrize(
     ("printed", "now", "codes"),
     [
-        ("Covenant of 2026", "Covenant of 2027", ["W426"]),
-        ("Năm học 2025-2026", "Năm học 2026-2027", ["W426"]),
+        ("Covenant of 2026", "Covenant of 2027", ["E414"]),
+        ("Năm học 2025-2026", "Năm học 2026-2027", ["E414"]),
         ("Covenant of 2026", "Covenant of 2026, towards 2030", []),
         ("Covenant", "Covenant of 2026", []),
         ("2026, by Decree 98/2023", "2026, by Decree 152/2025", []),
     ],
 )
-def test_a_form_of_another_year_gets_a_warning(printed, now, codes):
-    bloc = bloc_of(now, filled_form(bloc_of(printed), "en"))
-    assert [warning.code for warning in bloc.warnings if warning.affects_results] == codes
-    assert cr.score(bloc)["a"].total == 54
+def test_a_form_of_another_year_is_refused(printed, now, codes):
+    form = filled_form(bloc_of(printed), "en")
+    if codes:
+        with pytest.raises(cr.CovenantError) as refusal:
+            bloc_of(now, form)
+        assert [problem.code for problem in refusal.value.bloc.refusals] == codes
+    else:
+        assert cr.score(bloc_of(now, form))["a"].total == 54
 
 
 def test_the_next_school_year_follows_the_title():

@@ -7,6 +7,7 @@ import openpyxl
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -235,7 +236,7 @@ def test_an_imported_row_becomes_a_confirmed_slot(tmp_path):
     def warnings_once_confirmed(book):
         book["Soát quy tắc"]["G4"] = "Đã xác nhận"
         book.save(path)
-        return {one.code: one for one in cr.load(path.parent).warnings}
+        return {one.code: one for one in load_as_read(path.parent).warnings}
 
     book = openpyxl.load_workbook(path)
     book["Đơn vị"].append(["Thanh tra"])
@@ -243,8 +244,8 @@ def test_an_imported_row_becomes_a_confirmed_slot(tmp_path):
     book["Cách chấm chỉ tiêu"].append(rule)
     book["Chỉ tiêu đăng ký"].append(["Thanh tra", "1", *MONEY[2:]])
     early = warnings_once_confirmed(book)
-    assert early.keys() == {"W906", "W908"}
-    assert "--replace" in early["W908"].values["reason"].en
+    assert early.keys() == {"W906", "E932"}
+    assert "--replace" in early["E932"].values["reason"].en
     command("sheet", path.parent, "--out", path, "--replace")
     assert not warnings_once_confirmed(openpyxl.load_workbook(path))
 

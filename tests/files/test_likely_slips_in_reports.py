@@ -24,7 +24,7 @@ LATE = covenant(
     {"late": COUNT, "rate": SHARE},
     when_missing="zero",
 )
-WATCHED = {"W421", "W526", "W527", "W528", "W529", "W619"}
+WATCHED = {"W421", "W526", "W527", "W529", "W619"}
 
 
 def told(warnings):
@@ -99,14 +99,15 @@ def test_a_unit_without_a_row_is_named_only_where_all_reports_are_seen():
         assert told(cr.evaluate(bloc, figures, unit="b").warnings) == told(bloc.warnings)
 
 
-def test_evaluate_says_when_it_compares_with_nobody():
+def test_evaluate_refuses_to_compare_with_nobody():
     best = {"from": {"bloc": "maximum", "of": "rate"}}
     line = {"award": "core.achievement", "with": {"target": best}, "from": {"actual": "rate"}}
     sheet = covenant([criterion(100, line)], {"rate": SHARE})
     bloc = load(sheet, "unit,rate\na,20\nb,80")
 
-    assert codes(cr.evaluate(sheet, {"rate": 20}).warnings) == ["W528"]
-    assert codes(cr.evaluate(bloc, {"rate": 20}).warnings) == ["W528"]
+    for source in (sheet, bloc):
+        with pytest.raises(cr.ReportError, match="E538"):
+            cr.evaluate(source, {"rate": 20})
     assert codes(cr.evaluate(bloc, {"rate": 20}, unit="a").warnings) == []
 
 

@@ -1,5 +1,7 @@
 """Opening a year whose input is refused, to see what it was told."""
 
+from attrs import evolve
+
 import covenant_rules as cr
 
 
@@ -11,6 +13,12 @@ def opened(load, *arguments, **keywords):
         if error.bloc is None:
             raise
         return error.bloc
+
+
+def load_as_read(*arguments, **keywords):
+    """Load a year whose refusals stand first among its warnings, so that it can be scored as it was read."""
+    bloc = opened(cr.load, *arguments, **keywords)
+    return evolve(bloc, warnings=(*bloc.refusals, *bloc.warnings), refusals=()) if bloc.refusals else bloc
 
 
 def told(bloc):

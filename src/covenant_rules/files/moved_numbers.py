@@ -1,4 +1,4 @@
-"""Warns wherever a criterion is named by a *moved* number: one that now means another row of an edited workbook.
+"""Refuses each place that names a criterion by a *moved* number: one that now means another row of a workbook.
 
 If a row is inserted, "1.2" may pass to the new row. A bare number in a report or a YAML file does not show whether
 it was typed before or after that, so only a person can say which criterion it means. `places` locates the values of
@@ -20,7 +20,7 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 if TYPE_CHECKING:
     from covenant_rules.model.links import Links
 
-NUMBER_MOVED = "W985"
+NUMBER_MOVED = "E934"
 
 # Each number with the `title` that it has now and, if its `former` holder is still there, that one's `new` number.
 MovedNumbers = Mapping[str, Mapping[str, str]]
@@ -38,28 +38,28 @@ _NAMING_PATHS = (
 _NAMING_KEYS = (("units", "targets"), ("units", "slots"))
 
 
-def warn_if_moved(name: str, moved: MovedNumbers, span: Span) -> Iterator[Diagnostic]:
-    """Warn if *name* is one of the *moved* numbers, or a line or period of one."""
+def refuse_if_moved(name: str, moved: MovedNumbers, span: Span) -> Iterator[Diagnostic]:
+    """Refuse *name* if it is one of the *moved* numbers, or a line or period of one."""
     number = re.split("[/@]", name)[0]  # a line follows `/`, and a period `@`
     if number in moved:
-        yield _warning(name, moved[number], span)
+        yield _refusal(name, moved[number], span)
 
 
-def _warning(name: str, holders: Mapping[str, Any], span: Span) -> Diagnostic:
+def _refusal(name: str, holders: Mapping[str, Any], span: Span) -> Diagnostic:
     return diagnostic(NUMBER_MOVED, span, name=name, **holders)
 
 
 def check_moved_numbers(
     values: object, moved: MovedNumbers, locate: Callable[[PathKey], Span]
 ) -> Iterator[Diagnostic]:
-    """Warn of the *moved* numbers in the values of a covenant, its registrations or its awards."""
+    """Refuse the *moved* numbers in the values of a covenant, its registrations or its awards."""
     if moved:
         for name, path in _references(values, ()):
-            yield from warn_if_moved(name, moved, locate(path))
+            yield from refuse_if_moved(name, moved, locate(path))
 
 
 def check_moved_in_file(document: Document | None, places: Places) -> Iterator[Diagnostic]:
-    """Warn of moved numbers in a YAML *document* beside the workbook that has these *places*."""
+    """Refuse moved numbers in a YAML *document* beside the workbook that has these *places*."""
     # A document with cells is itself a part of a workbook.
     if places.moved and document is not None and not document.places.cells:
         yield from check_moved_numbers(
@@ -68,7 +68,7 @@ def check_moved_in_file(document: Document | None, places: Places) -> Iterator[D
 
 
 def check_moved_in_links(links: Links, places: Places, moved: MovedNumbers) -> Iterator[Diagnostic]:
-    """Warn of moved numbers in links that take points of this very year; another year has numbers of its own."""
+    """Refuse moved numbers in links that take points of this very year; another year has numbers of its own."""
     from covenant_rules.files.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
 
     own_sources = {name for name, source in links.sources.items() if source.path in THIS_YEAR}
@@ -76,7 +76,7 @@ def check_moved_in_links(links: Links, places: Places, moved: MovedNumbers) -> I
         for name, link in linked.items():
             if str(link.take) in ("points", "percent") and own_sources.intersection(link.from_):
                 for number in link.of:
-                    yield from warn_if_moved(number, moved, places.of((section, name, "of")))
+                    yield from refuse_if_moved(number, moved, places.of((section, name, "of")))
 
 
 def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
@@ -102,14 +102,14 @@ def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
 def check_moved_in_cells(
     cells: Iterable[Cell], places: Places, diagnostics: list[Diagnostic]
 ) -> Iterator[Cell]:
-    """Yield the cells of reports, and warn once of each label that has a moved number of the workbook at *places*."""
+    """Yield the cells of reports, and refuse once each label that has a moved number of the workbook at *places*."""
     warned_labels = set()
     for cell in expand_bundles(cells):
         number = _moved_number_in(cell.measure, places)
         # `measure_span` is the place of the label, which all cells of a column or row share.
         if number is not None and _is_named_by_id(cell) and cell.measure_span not in warned_labels:
             warned_labels.add(cell.measure_span)
-            diagnostics.append(_warning(cell.measure, places.moved[number], cell.measure_span))
+            diagnostics.append(_refusal(cell.measure, places.moved[number], cell.measure_span))
         yield cell
 
 

@@ -26,6 +26,8 @@ AWARDS = "awards.yaml"
 LINKS = "links.yaml"
 WORKBOOK = "covenant.xlsx"  # all four as people fill them in
 MISSING_FILE = "E101"
+MISNAMED_PART = "E539"
+MISNAMED_FILE = "W506"
 
 
 @frozen
@@ -82,7 +84,10 @@ class Files:
 
     @property
     def misnamed(self) -> Iterator[Diagnostic]:
-        """A warning for each file that has nearly the name of a missing one, such as `Report.CSV`."""
+        """A diagnostic for each file that has nearly the name of a missing one, such as `Report.CSV`.
+
+        A YAML file such as `registration.yaml` can only be that part, and is refused. Another may be a mere paper.
+        """
         if not isinstance(self.covenant, Path) or not self.covenant.parent.is_dir():
             return
         folder = self.covenant.parent
@@ -101,7 +106,10 @@ class Files:
             if lacks_covenant and path.name.casefold().startswith(_stem(COVENANT)):
                 wanted = WORKBOOK if is_workbook(path) else COVENANT
             if wanted not in (None, path.name):
-                yield diagnostic("W506", Span(str(path), 1, 1), file=path.name, wanted=wanted)
+                is_yaml = not {".yaml", ".yml"}.isdisjoint(map(str.lower, path.suffixes))
+                is_that_part = is_yaml and wanted in (REGISTRATIONS, AWARDS, LINKS)
+                code = MISNAMED_PART if is_that_part else MISNAMED_FILE
+                yield diagnostic(code, Span(str(path), 1, 1), file=path.name, wanted=wanted)
 
 
 def covenant_file_in(folder: Path) -> Path:

@@ -306,8 +306,8 @@ def _blocs(year: Year) -> list[Year]:
 def _distinct(blocs: Iterable[Year]) -> list[Year]:
     """Return *blocs* without repeats, so that no unit is counted twice.
 
-    A caller may give a bloc twice, or both alone and within its province. The first copy stays, with a warning
-    if another has different results. A bloc may carry a `label`, a name from the caller for blocs whose covenants
+    A caller may give a bloc twice, or both alone and within its province. The first copy stays, and another with
+    different results is refused. A bloc may carry a `label`, a name from the caller for blocs whose covenants
     have the same title. It keeps that only if its own name would not tell it from another.
     """
     first_copies: dict[object, tuple[Year, Year]] = {}  # each without its label, and with it
@@ -316,7 +316,7 @@ def _distinct(blocs: Iterable[Year]) -> list[Year]:
         plain = evolve(labelled, label="") if labelled.label else labelled
         _, first = first_copies.setdefault(_identity(plain), (plain, labelled))
         if first is not labelled and _totals_and_ranks(first) != _totals_and_ranks(labelled):
-            plain.notices.note_other_copy(first.bloc_name, labelled.bloc_name)
+            raise ReportError(diagnostic("E537", first=first.bloc_name, second=labelled.bloc_name))
     name_counts = Counter(plain.bloc_name for plain, _ in first_copies.values())
     return [
         plain if name_counts[plain.bloc_name] == 1 else labelled

@@ -8,6 +8,7 @@ import pytest
 from tests.awards.blocs import SHEET
 from tests.office.rule_text.drawn_rules import CORE
 from tests.properties.edits.workbook import GENERAL, Worksheet, command
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 
@@ -68,11 +69,11 @@ def typed(data, key, text):
 
 def load(data):
     rows = [{"unit": unit, "c1": 50 - place, "c2": 40, "ky_luat": 0} for place, unit in enumerate(UNITS)]
-    return cr.load(data, registry=CORE, reports=rows)
+    return load_as_read(data, registry=CORE, reports=rows)
 
 
 def lost(bloc):
-    return [warning.values["words"].vi for warning in bloc.warnings if warning.code == "W994"]
+    return [warning.values["words"].vi for warning in bloc.warnings if warning.code == "E936"]
 
 
 def winners(bloc):
@@ -105,10 +106,10 @@ def test_a_second_entry_is_named_until_it_has_its_own_line(blank, case):
     assert (lost(mended), winners(mended)) == ([], meant)
 
 
-def test_the_warning_names_the_cell_and_changes_no_decision(blank):
+def test_the_refusal_names_the_cell(blank):
     key = "awards.facts.disqualified"
     bloc = load(typed(blank, key, f"{A}: khai sai. {B}: khai sai"))
-    (warning,) = [warning for warning in bloc.warnings if warning.code == "W994"]
+    (warning,) = [warning for warning in bloc.warnings if warning.code == "E936"]
 
     assert warning.span.within.endswith(f"!{cell_of(general_of(blank)[1], key).coordinate}")
     assert warning.affects_results

@@ -8,6 +8,7 @@ import openpyxl
 import pytest
 from tests.office.rule_text.drawn_rules import CORE
 from tests.properties.edits.workbook import CRITERIA, GENERAL, MEASURES, REVIEW, UNITS, Worksheet, command
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 from covenant_rules.office.xlsx.covenant import bloc_workbook
@@ -80,12 +81,12 @@ class Edited:
 
     def load(self, **parts):
         self.book.save(self.folder / "covenant.xlsx")
-        return cr.load(self.folder, registry=CORE, **parts)
+        return load_as_read(self.folder, registry=CORE, **parts)
 
     def outcome(self, **parts):
         """Return the total, and the code and place of each warning about edits."""
         bloc = self.load(**{"reports": [FIGURES], **parts})
-        told = [one for one in bloc.warnings if one.code in ("W456", "W985", "W986")]
+        told = [one for one in bloc.warnings if one.code in ("W456", "E934", "E935")]
         return cr.score(bloc)["a"].total, [f"{one.code} {one.span.within}" for one in told]
 
 
@@ -124,10 +125,21 @@ def test_columns_of_the_same_words_move_on_together(year):
     assert year.outcome() == (TOTAL, [])
 
 
+def test_a_year_in_the_middle_of_an_edit_is_scored_only_once_it_is_rewritten(year):
+    year.type(GENERAL, "key", "ranking.tie_breakers", {"value": "points of: 3"})
+    year.exchange("3", "4")
+    year.load()
+    with pytest.raises(cr.SpecError, match="E934"):
+        cr.load(year.folder, registry=CORE, reports=[FIGURES])
+
+    command("en", "sheet", year.folder, "--out", year.folder / "covenant.xlsx", "--replace")
+    assert cr.score(cr.load(year.folder, registry=CORE, reports=[FIGURES]))["a"].total == TOTAL
+
+
 def test_a_moved_number_is_told_with_the_new_one(year):
     year.type(GENERAL, "key", "ranking.tie_breakers", {"value": "points of: 3"})
     year.exchange("3", "4")
-    (warning,) = warnings_of(year, "W985")
+    (warning,) = warnings_of(year, "E934")
     assert warning.message("en").startswith("“Báo cáo” has become number 4")
 
 
@@ -140,15 +152,15 @@ def test_the_column_of_a_deleted_criterion_is_to_be_deleted(year):
 
 
 @pytest.mark.parametrize(("number", "count"), [("2", 1), ("3", 1), ("5", 0)])
-def test_a_copied_row_is_warned_of_if_it_has_no_figure_of_its_own(year, number, count):
+def test_a_copied_row_is_refused_if_it_has_no_figure_of_its_own(year, number, count):
     criteria = year[CRITERIA]
     _, _, *cells = (cell.value for cell in criteria.cells[criteria.row("id", number)])
     criteria.paste(4, [["9", "Đào tạo", *cells]])
     year.type(CRITERIA, "id", "I", {"points": 60})
-    assert [one.values["other"].en for one in warnings_of(year, "W982")] == [number] * count
+    assert [one.values["other"].en for one in warnings_of(year, "E933")] == [number] * count
 
 
-def test_a_new_heading_is_warned_of_only_above_a_repeated_title(tmp_path):
+def test_a_new_heading_is_refused_only_above_a_repeated_title(tmp_path):
     year = Edited(tmp_path, title="Báo cáo")
     year.type(CRITERIA, "id", "I", {"title.vi": "Xã hội"})
     (warning,) = warnings_of(year, "W983")
@@ -162,11 +174,11 @@ def test_headers_may_be_renumbered_by_hand(year):
     assert year.outcome() == (TOTAL, [])
 
 
-def test_bare_headers_of_moved_numbers_are_warned_of(year):
+def test_bare_headers_of_moved_numbers_are_refused(year):
     year.exchange("1", "2")
     year.units["B2"] = "Target 2"
     year.units["C2"] = "Chỉ tiêu 1"
-    assert year.outcome() == (TOTAL, ["W985 Units!B2", "W985 Units!C2"])
+    assert year.outcome() == (TOTAL, ["E934 Units!B2", "E934 Units!C2"])
 
 
 @pytest.mark.parametrize("words", [": Tỷ lệ có việc làm (%)", " (việc làm)", "\nViệc làm"])
@@ -186,7 +198,7 @@ def test_a_shortened_header_is_read(year, header):
 
 def test_a_narrower_question_does_not_take_the_targets_in_silence(year):
     year.type(MEASURES, "id", "water", {"title.vi": "Tỷ lệ nước"})
-    assert year.outcome() == (TOTAL, ["W986 Units!B2"])
+    assert year.outcome() == (TOTAL, ["E935 Units!B2"])
 
 
 def test_a_new_row_does_not_take_the_targets_of_a_deleted_one_in_silence(year):
@@ -194,7 +206,7 @@ def test_a_new_row_does_not_take_the_targets_of_a_deleted_one_in_silence(year):
     year[REVIEW].cut(year[REVIEW].row("review.number", "1"), 1)
     rule = "Hỏi “Bảo hiểm (%)”, càng cao càng tốt: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm"
     year[CRITERIA].paste(4, [["1", "Y tế", "Criterion", 20, rule]])
-    assert "W986" in [warning.code for warning in year.load().warnings]
+    assert "E935" in [warning.code for warning in year.load().warnings]
 
 
 def test_a_correction_follows_a_criterion_with_a_new_number_and_title(year):
@@ -220,36 +232,36 @@ def test_ready_criteria_without_titles_are_known_when_renumbered(tmp_path):
     book["Criteria"]["A4"] = "2"
     book["Criteria"]["A5"] = "1"
     book.save(path)
-    codes = {warning.code for warning in cr.load(path).warnings}
-    assert codes & {"W985", "W907"} == {"W985"}
+    codes = {warning.code for warning in load_as_read(path).warnings}
+    assert codes & {"E934", "W907"} == {"E934"}
 
 
-def test_a_renumbered_content_is_warned_of(year):
+def test_a_renumbered_content_is_refused(year):
     year.type(GENERAL, "key", "ranking.tie_breakers", {"value": "points of: I"})
     year.exchange("I", "II")
-    assert year.outcome() == (TOTAL, ["W985 General!B18"])
+    assert year.outcome() == (TOTAL, ["E934 General!B18"])
 
 
-def test_a_moved_number_in_a_file_beside_the_workbook_is_warned_of(year):
+def test_a_moved_number_in_a_file_beside_the_workbook_is_refused(year):
     when = [{"not": {"percent": {"of": "3", "is": "< 95"}}}, {"points": "4"}]
     award = {"id": "co", "title": "Cờ", "when": when, "quota": {"at_most": "none"}}
     awards = {"covenant": year.id, "compare": "rounded", "awards": [award]}
     year.exchange("3", "4")
-    assert year.outcome(awards=awards)[1] == ["W985 awards[0].when[0].not.percent.of"]
+    assert year.outcome(awards=awards)[1] == ["E934 awards[0].when[0].not.percent.of"]
 
 
-def test_a_link_to_a_moved_number_of_the_same_year_is_warned_of(year):
+def test_a_link_to_a_moved_number_of_the_same_year_is_refused(year):
     link = {"from": "own", "take": "points", "of": "3", "rounding": "down"}
     links = {"sources": {"own": {"path": "."}}, "figures": {"5": link}}
     (year.folder / "links.yaml").write_text(json.dumps(links), "utf-8")
     year.exchange("3", "4")
     year.book.save(year.folder / "covenant.xlsx")
-    assert "W985" in [message.code for message in cr.check(year.folder, registry=CORE)]
+    assert "E934" in [message.code for message in cr.check(year.folder, registry=CORE)]
 
 
 @pytest.mark.parametrize("kind", ["csv", "xlsx"])
 @pytest.mark.parametrize(("label", "count"), [("4", 1), ("points:5", 1), ("Sáng kiến", 0), ("late", 0)])
-def test_a_report_is_warned_of_only_where_it_names_a_moved_number(year, kind, label, count):
+def test_a_report_is_refused_only_where_it_names_a_moved_number(year, kind, label, count):
     path = year.folder / f"reports.{kind}"
     if kind == "csv":
         path.write_text(f"unit,measure,value\na,{label},4\n", "utf-8")
@@ -259,7 +271,7 @@ def test_a_report_is_warned_of_only_where_it_names_a_moved_number(year, kind, la
         table.active.append(["a", 4])
         table.save(path)
     year.exchange("4", "5")
-    assert [warning.code for warning in year.load().warnings].count("W985") == count
+    assert [warning.code for warning in year.load().warnings].count("E934") == count
 
 
 @pytest.mark.slow
@@ -268,7 +280,7 @@ def test_sheet_names_the_moved_numbers_of_reports_before_it_forgets_them(year):
     year.exchange("3", "4")
     year.load()
     printed = command("en", "sheet", year.folder, "--out", year.folder / "covenant.xlsx", "--replace")
-    assert "W985" in printed
+    assert "E934" in printed
     assert "points:3" in printed
 
 
@@ -419,6 +431,7 @@ def test_exchanged_titles_are_noticed_but_exchanged_numbers_change_no_question(y
 @pytest.mark.parametrize(("header", "is_told"), [("Trồng rừng", False), ("jobs", True)])
 def test_no_command_asks_to_change_a_question_that_a_report_answers(tmp_path, header, is_told):
     year = retitled(tmp_path, "Trồng rừng", "Trồng rừng", "Cây ăn quả")
+    year.units["B2"] = "Target 1"
     (tmp_path / "reports.csv").write_text(f"unit,{header}\na,40\n", "utf-8")
     assert bool(warnings_of(year, "W995")) is is_told
     assert ("W995" in command("en", "form", tmp_path, "--out", tmp_path / "forms")) is is_told

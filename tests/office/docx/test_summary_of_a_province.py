@@ -69,13 +69,12 @@ def test_no_unit_counts_twice():
     assert re.search("“An”.*counted once.\n“Binh”.*as 2 units", text)
 
 
-@pytest.mark.parametrize(("jobs", "warnings"), [(500, 0), (1000, 1)])
-def test_a_second_copy_of_a_bloc_with_other_results_is_named(jobs, warnings, caplog):
-    first = bloc("north", {"An": {}, "Binh": {"jobs": 500}})
-    second = bloc("north", {"An": {}, "Binh": {"jobs": jobs}})
+def test_a_second_copy_of_a_bloc_is_dropped_or_with_other_results_refused():
+    first, same, other = (bloc("north", {"An": {}, "Binh": {"jobs": jobs}}) for jobs in (500, 500, 1000))
 
-    assert summary(first, second) == summary(first)
-    assert caplog.text.count("W587") == warnings
+    assert summary(first, same) == summary(first)
+    with pytest.raises(cr.ReportError, match="E537"):
+        summary(first, other)
 
 
 def test_a_unit_without_its_figure_is_named():

@@ -145,7 +145,7 @@ def test_the_rule_and_the_directions_may_come_in_any_order(tmp_path, first):
     book = Workbook.of_table(tmp_path, word_table(below=WITH_EXCEPTION))
     if first == "directions":
         choose_directions(book)
-        assert "no shared rule yet" in book.warnings()["W908"].message("en")
+        assert "no shared rule yet" in book.warnings()["E932"].message("en")
         book.refresh()
     book.review(book.SHARED, correction=WITH_BONUS, state="Đã xác nhận")
     if first == "rule":

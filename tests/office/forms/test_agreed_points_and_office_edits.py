@@ -123,7 +123,7 @@ def test_the_workbook_of_the_year_takes_titles_totals_and_signatures(tmp_path, k
     assert [unit.title.vi for unit in loaded.bloc.registrations] == ["Xã Tân Thạnh", "Xã Tân Thành"]
     assert len({unit.unit for unit in loaded.bloc.registrations}) == 2
     assert loaded.bloc.covenant.measures == load().covenant.measures
-    assert {"W614", "W623"} <= {problem.code for problem in loaded.diagnostics}
+    assert {"W614", "E937"} <= {problem.code for problem in loaded.diagnostics}
 
 
 def test_a_divided_units_form_may_lack_the_figure_of_another_successor():

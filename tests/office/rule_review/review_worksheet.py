@@ -6,6 +6,7 @@ from pathlib import Path
 import openpyxl
 from tests.office.drafting.tables import as_csv
 from tests.office.rule_text.drawn_rules import CORE
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
@@ -61,10 +62,11 @@ class Workbook:
         return cr.load(self.path, registry=CORE)
 
     def warnings(self):
-        """Return the warnings of the review by their codes."""
-        return {one.code: one for one in self.load().warnings if one.code.startswith("W90")}
+        """Return the warnings and refusals of the review by their codes."""
+        warnings = load_as_read(self.path, registry=CORE).warnings
+        return {one.code: one for one in warnings if one.code.startswith(("W90", "E932"))}
 
     def refresh(self, language="vi"):
-        texts = self.load().texts.items()
+        texts = load_as_read(self.path, registry=CORE).texts.items()
         parts = {name: python_values(parse_yaml(text, name).value) for name, text in texts}
         self.path.write_bytes(bloc_workbook(parts, CORE, language))

@@ -133,7 +133,7 @@ def test_a_right_correction_of_a_guess_is_not_held_against_the_guess(book):
 def test_an_edit_that_is_not_used_is_named(book, cells):
     book.review("1", **cells)
 
-    assert book.warnings()["W908"].span.line == 4
+    assert book.warnings()["E932"].span.line == 4
 
 
 @pytest.mark.parametrize(
@@ -147,7 +147,7 @@ def test_edits_on_both_worksheets_are_named(book, criteria, review):
     book.criterion("1", **criteria)
     book.review("1", **review)
 
-    assert "W908" in book.warnings()
+    assert "E932" in book.warnings()
 
 
 @pytest.mark.parametrize(
@@ -375,7 +375,7 @@ def test_a_changed_amount_is_named_although_the_words_hold_that_number_elsewhere
 
 def test_a_row_is_not_confirmed_while_it_holds_a_proposal(book):
     book.review("4", state="Đã xác nhận")
-    assert "Dùng đề xuất" in book.warnings()["W908"].message("vi")
+    assert "Dùng đề xuất" in book.warnings()["E932"].message("vi")
     assert open_rows(book) == "3, 4"
 
     book.review("4", correction=None)

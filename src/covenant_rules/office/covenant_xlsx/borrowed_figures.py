@@ -1,4 +1,4 @@
-"""Warnings for rows of criteria that an edit has left with figures that may be another row's.
+"""Diagnostics for rows of criteria that an edit has left with figures that may be another row's.
 
 Whoever copies a row to make a new criterion also copies the ids of its measures.
 """
@@ -13,14 +13,14 @@ from covenant_rules.office.covenant_xlsx.renumbering import Renumbering
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
-COPIED_ROW = "W982"
+COPIED_ROW = "E933"
 OTHER_HEADING = "W983"
 
 
 def check_borrowed_figures(
     covenant: Mapping[str, Any], renumbering: Renumbering, locate: Callable[[PathKey], Span]
 ) -> Iterator[Diagnostic]:
-    """Warn of each criterion that may be scored with the figures of another one.
+    """Report each criterion that may be scored with the figures of another one.
 
     That is a new row which reads only measures of an older row, as a copied row does. It is also a row that shares
     its title with others and now stands under another heading, so that it may have been taken for one of those.

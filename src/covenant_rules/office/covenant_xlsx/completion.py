@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from covenant_rules.compiler.structuring import IDENTIFIER
-from covenant_rules.files.moved_numbers import check_moved_numbers, warn_if_moved
+from covenant_rules.files.moved_numbers import check_moved_numbers, refuse_if_moved
 from covenant_rules.office.covenant_xlsx import slots
 from covenant_rules.office.covenant_xlsx.amount_decimals import (
     AMOUNT_DECIMALS,
@@ -189,7 +189,7 @@ def _warn_of_moved_numbers(book: WorkbookValues, policy: dict[str, Any]) -> Iter
     # The rows of slots name a criterion too, but that cell is not kept among the values.
     for row in book.slot_rules:
         if box := dict(row).get(slots.CRITERION):
-            yield from warn_if_moved(box.text, moved, box.span)
+            yield from refuse_if_moved(box.text, moved, box.span)
 
 
 def _put_targets(book: WorkbookValues) -> None:

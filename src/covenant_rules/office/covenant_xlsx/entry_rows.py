@@ -34,7 +34,7 @@ from covenant_rules.text.names import distinct_ids, name_key
 if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import PathKey
 
-EXACT_POINTS = "W623"
+EXACT_POINTS = "E937"
 _BARE_NUMBER = "[0-9]+([.,][0-9]+)?"  # `90` or `89,5`, but not `>= 90`
 
 

@@ -24,7 +24,7 @@ from covenant_rules.office.covenant_xlsx.exclusions import is_every_award
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.unit_names import UnitNames
 
-JOINED_ENTRY = "W994"
+JOINED_ENTRY = "E936"
 _BEFORE_NAME = re.compile(r"^|[;,.]")  # the start, or the semicolon of `late report; Hòa Lợi`
 
 Entry = Mapping[str, Any]
@@ -33,7 +33,7 @@ Entry = Mapping[str, Any]
 def check_joined_entries(
     policy: Mapping[str, Any], units: Sequence[Entry], cells: Mapping[PathKey, Span]
 ) -> Iterator[Diagnostic]:
-    """Warn where somebody seems to have typed two entries on one line, so that the second is lost in a reason.
+    """Refuse a line on which somebody seems to have typed two entries, so that the second is lost in a reason.
 
     In `An Bình: late report; Hòa Lợi: fraud`, the words about Hòa Lợi count only as more words about An Bình.
     """

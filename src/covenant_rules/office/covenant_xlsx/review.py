@@ -27,7 +27,7 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import name_key
 
-EDIT_NOT_USED = "W908"
+EDIT_NOT_USED = "E932"
 
 REVIEW = "review"
 NUMBER = "review.number"
@@ -178,7 +178,7 @@ def reads_by_clause(rows: Iterable[ReviewRow]) -> bool:
 
 
 def unused_edit(box: Box, reason: str) -> Diagnostic:
-    """Return the warning that an edit is not used."""
+    """Return the refusal for an edit that is not used."""
     return diagnostic(EDIT_NOT_USED, box.span, reason=word(f"rule_review.unused_{reason}"))
 
 

@@ -109,7 +109,7 @@ class Reviewer:
                 path, criterion = criteria.pop(criterion_id)
                 self._apply_row(row, path, criterion)
             elif row.edits:  # somebody edited a row that has no criterion to apply it to
-                self._warn_unused(row.edits[-1], "no_criterion")
+                self._refuse_unused(row.edits[-1], "no_criterion")
         # New confirmations are checked only after all rows, since the bonus that the words of one criterion promise
         # may be paid by the rule of another.
         for criterion, row in self._confirmed:
@@ -118,7 +118,7 @@ class Reviewer:
         for first, *others in self._changed.values():
             self._report_new_reading(first, [str(other.criterion.get("id")) for other in others])
 
-    def _warn_unused(self, box: Box, reason: str) -> None:
+    def _refuse_unused(self, box: Box, reason: str) -> None:
         self.problems.append(unused_edit(box, reason))
 
     def _apply_row(self, row: ReviewRow, path: PathKey, criterion: Body) -> None:
@@ -171,7 +171,7 @@ class Reviewer:
             why_not_confirmable = _waiting_proposal(row, review)
 
         if choice == "confirmed" and why_not_confirmable:
-            self._warn_unused(row.cells[STATE], why_not_confirmable)
+            self._refuse_unused(row.cells[STATE], why_not_confirmable)
         elif choice == "open":
             _reopen(review, word("rule_review.reopened"))
         elif choice is not None:  # `proposed` and `entered` also confirm the rule that they ask for
@@ -198,7 +198,7 @@ class Reviewer:
         """
         # The number, the points and the examples are only there to be read.
         for read_only in filter(None, map(row.edit, (NUMBER, POINTS, EXAMPLES))):
-            self._warn_unused(read_only, "shown_only")
+            self._refuse_unused(read_only, "shown_only")
         for column, key in ((TITLE, "title"), (WORDING, "wording")):
             edited = row.edit(column)
             if edited is None:
@@ -206,7 +206,7 @@ class Reviewer:
                     self.cells[(*path, key)] = row.cells[column].span
                 continue
             if is_stale:
-                self._warn_unused(edited, "words_twice")
+                self._refuse_unused(edited, "words_twice")
                 continue
             self.cells[(*path, key)] = edited.span
             if key == "title":  # a title in another language stays
@@ -227,7 +227,7 @@ class Reviewer:
         first, *others = rules
         for other in others:
             if text_hash(other.text) != text_hash(first.text):
-                self._warn_unused(other, "rule_twice")
+                self._refuse_unused(other, "rule_twice")
         # A copy of the sentences that the row already shows is no new rule.
         repeats_reading = text_hash(first.text) == row.key["cells"].get(READING)
         return None if repeats_reading else first
@@ -247,9 +247,9 @@ class Reviewer:
         if choice == "proposed" and proposal:  # the proposal as it was edited, or else as it is
             return typed or [Box(proposal, row.span)]
         if choice == "proposed":
-            self._warn_unused(row.cells[STATE], "no_proposal")
+            self._refuse_unused(row.cells[STATE], "no_proposal")
         elif choice is None and row.edit(STATE):  # a word that is not in the cell's list
-            self._warn_unused(row.cells[STATE], "state")
+            self._refuse_unused(row.cells[STATE], "state")
         return typed
 
     def _apply_correction(
@@ -263,7 +263,7 @@ class Reviewer:
         if not has_same_rule(lines_fingerprint(criterion), row.key["lines"]):
             # The rule was also edited on the worksheet Criteria, and that edit loses.
             row_on_criteria = Box(value=None, span=self.cells[path])
-            self._warn_unused(row_on_criteria, "overruled")
+            self._refuse_unused(row_on_criteria, "overruled")
         # Under `core.graded`, a person enters the points. This must be asked before the rule is replaced.
         was_entered = all("core.graded" in line.values() for line in single_lines(criterion))
         # A ready criterion may have its title from its sector, and would lose it along with the sector's rule.

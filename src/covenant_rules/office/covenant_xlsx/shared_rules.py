@@ -212,7 +212,7 @@ class _Spreader:
             return True
         return False
 
-    def _warn_unused(self, box: Box, reason: str) -> None:
+    def _refuse_unused(self, box: Box, reason: str) -> None:
         problem = layout.unused_edit(box, reason)
         if problem not in self.problems:
             self.problems.append(problem)
@@ -222,9 +222,9 @@ class _Spreader:
         # In a shared row, people may only edit the rule and the wording, and confirm or reopen it.
         read_only = (layout.NUMBER, layout.TITLE, layout.POINTS, READING, layout.EXAMPLES)
         for box in filter(None, map(row.edit, read_only)):
-            self._warn_unused(box, "shown_only")
+            self._refuse_unused(box, "shown_only")
         if row.edit(STATE) and row.choice not in SHARED_CHOICES:
-            self._warn_unused(row.cells[STATE], "state")
+            self._refuse_unused(row.cells[STATE], "state")
 
         # A new rule that cannot be read is reported once, here, and is not passed on to the members.
         typed = row.edit(CORRECTION)
@@ -323,7 +323,7 @@ class _Spreader:
         if not self.is_recent and len(self.shared) > 1 and refers_to_shared(typed.text):
             # The writer may want to leave an exception here too, but an older workbook does not mark which shared
             # rows are exceptions. So warn that the row stays where it was.
-            self._warn_unused(typed, "old_exception")
+            self._refuse_unused(typed, "old_exception")
         return as_written
 
     def _usual_rules(self) -> list[_Shared]:
@@ -407,7 +407,7 @@ class _Spreader:
                 if self.is_recent:
                     return _as_if_typed(row, WORDING, reworded)
                 # An older workbook must load as it did, so a row that only quotes the paragraph keeps it.
-                self._warn_unused(new_words, "old_paragraph")
+                self._refuse_unused(new_words, "old_paragraph")
         return row
 
     def _with_reading(
@@ -422,13 +422,13 @@ class _Spreader:
         sentence = Box(reading.text, row.span if typed is None else typed.span)
         if refers_to_shared(reading.rule):  # no shared rule could be filled in
             if shared is None:
-                self._warn_unused(sentence, "no_shared_rule")
+                self._refuse_unused(sentence, "no_shared_rule")
             elif not shared.is_unreadable:  # an unreadable one has its own error
-                self._warn_unused(shared.row.cells.get(CORRECTION, sentence), "no_shared_rule")
+                self._refuse_unused(shared.row.cells.get(CORRECTION, sentence), "no_shared_rule")
             return _with_proposal(row, reading.text)
         if typed is None and has_blanks(reading.text):  # such as a direction that nobody chose
             if row.edit(STATE):
-                self._warn_unused(row.cells[STATE], "blanks")
+                self._refuse_unused(row.cells[STATE], "blanks")
             return _with_proposal(row, reading.text)
 
         # Choosing a direction such as “more is better” confirms the row, though nobody chose that state itself.

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from attrs import frozen
 
 from covenant_rules.compiled.titles import bare_title
-from covenant_rules.files.moved_numbers import warn_if_moved
+from covenant_rules.files.moved_numbers import refuse_if_moved
 from covenant_rules.formula.units_of_measure import last_brackets
 from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, title_of
 from covenant_rules.office.covenant_xlsx.review import READING, TITLE, ReviewRow
@@ -31,7 +31,7 @@ from covenant_rules.text.semantics import undone
 
 UNKNOWN_TARGET = "W456"
 FOLLOWS_WORDS = "W981"
-OTHER_QUESTION = "W986"
+OTHER_QUESTION = "E935"
 NAMES_ANOTHER = "E987"
 
 # The phrases that `sheet` writes after the question, from the last to the first.
@@ -262,7 +262,9 @@ class HeaderReader:
             return former.column
         # Words that name both targets, or neither, do not show whether the number is meant as it is now.
         if present is not None and former.is_named == names_present:
-            self.problems.extend(warn_if_moved(header.number, self.renumbering.moved, header.span))
+            self.problems.extend(
+                refuse_if_moved(header.number, self.renumbering.moved, header.span)
+            )
         return present
 
     def _refuse_other_words(self, header: Header, column: TargetColumn) -> bool:
@@ -291,7 +293,7 @@ class HeaderReader:
         return False
 
     def _check_question(self, header: Header, column: TargetColumn) -> None:
-        """Warn if the measure's question has changed since the header was written, so the targets may not fit it.
+        """Refuse targets whose measure's question has changed since their header was written.
 
         Targets under `Forest (ha), at least` are probably wrong once the measure asks for `Forest (km²)`.
         """

@@ -12,7 +12,6 @@ from covenant_rules.text.language import Text
 
 MEAN_FOR_SUM = "W585"
 NO_MOVEMENTS_IN_TEMPLATE = "W586"
-OTHER_COPY = "W587"
 NOT_PROPOSED = "W588"
 
 
@@ -35,10 +34,6 @@ class Notices:
         place = Span(template, 1, 1, path="")
         names = Text.joined("; ", titles)
         self._warnings.append(diagnostic(NO_MOVEMENTS_IN_TEMPLATE, place, movements=names))
-
-    def note_other_copy(self, kept: str, dropped: str) -> None:
-        """Note that a bloc was given twice with different results."""
-        self.note(diagnostic(OTHER_COPY, kept=kept, dropped=dropped))
 
     def note_running(self, movement: str) -> None:
         """Note that the proposal leaves out a movement that is still running."""

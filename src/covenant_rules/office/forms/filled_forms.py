@@ -52,7 +52,7 @@ ALL_COLUMNS = (*COLUMNS, OWNER, KEY)
 VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED_COLUMN_COUNT:]
 
 FORM_OF_ANOTHER_UNIT = "E622"
-FORM_OF_ANOTHER_YEAR = "W426"
+FORM_OF_ANOTHER_YEAR = "E414"
 SHEET_NOT_READ = "W901"
 HIDDEN_ANSWERS = "W904"
 OTHER_COVENANT = "E906"
@@ -268,7 +268,7 @@ class FilledForm:
         self._check_year()
 
     def _check_year(self) -> None:
-        """Warn if the form's title names another year than the covenant's, as when last year's form is reused."""
+        """Refuse a form whose title names another year than the covenant's, as when last year's form is reused."""
         covenant = self.bloc.covenant
         # A current form is of this year, and one of another edition has a message of its own. Without captions there is
         # no title to look at.
