@@ -84,7 +84,9 @@ def achievement(actual: Whatever, /, *, target: LikeActual, points: Points) -> P
 
     Under a planned loss, each per cent by which it is exceeded costs one per cent. A loss misses a target of zero.
     """
-    of_loss = when(actual >= target, 1, clamp(2 - ratio(actual, target, if_zero=2), 0, 1))
+    # A result of 0 or more meets any such target, even one that is not registered yet.
+    is_met = actual >= minimum(target, 0)
+    of_loss = when(is_met, 1, clamp(2 - ratio(actual, target, if_zero=2), 0, 1))
     return points * when(target <= 0, of_loss, clamp(ratio(actual, target, if_zero=1), 0, 1))
 
 
