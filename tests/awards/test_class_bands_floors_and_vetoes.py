@@ -7,6 +7,7 @@ from tests.awards.blocs import Points, bloc, codes, concluded, states
 from tests.awards.class_policies import DECREE, NGHE_AN
 
 import covenant_rules as cr
+from covenant_rules import model as m
 
 # (points of criterion 1 of 60, of criterion 2 of 40): 34 of 40 is 85 %, 32 is 80 %, 28 is 70 %.
 BETWEEN: dict[str, tuple[Points, str]] = {
@@ -145,6 +146,28 @@ classes:
 def test_ninety_ranges_of_hue_and_the_union_leave_no_hole() -> None:
     """rule-forms 1.7: bands are "từ … đến dưới …"; one written with `>` leaves its limit without a class (E874)."""
     assert codes(bloc({"a": 1}), DECREE.replace('">= 90"', '"> 90"')) == ["E874"]
+
+
+@pytest.mark.parametrize(
+    ("bands", "compare", "is_refused"),
+    [
+        ([">= 90", "70 .. 89.99", "<= 69.99"], "rounded", False),
+        ([">= 90", "70 .. 89.99", "<= 69.99"], "exact", True),
+        ([">= 90", "70 .. 89.98", "<= 69.99"], "rounded", True),
+        ([">= 90", "70 .. 89", "< 70"], "rounded", True),
+        (["100 ..< 101", "0 ..< 100"], "rounded", False),
+        (["90 ..< 100", "0 ..< 90"], "rounded", True),
+    ],
+)
+def test_only_a_total_that_can_occur_needs_a_class(bands: list[str], compare: str, is_refused: bool) -> None:
+    classes = [m.ClassRule(f"c{number}", f"Class {number}", band) for number, band in enumerate(bands)]
+    covenant = cr.covenant_of("Staff", [m.Criterion("mark", "Mark", 100, graded=1)])
+
+    problems = cr.check(
+        covenant, reports=[{"unit": "a", "mark": 100}], awards=m.Awards(compare=compare, classes=classes)
+    )
+
+    assert [problem.code for problem in problems] == (["E874"] if is_refused else [])
 
 
 def test_a_class_stays_open_while_the_points_are_an_interval() -> None:

@@ -6,6 +6,8 @@ import pytest
 from tests.awards.blocs import bloc, codes, concluded, given, states
 from tests.awards.quota_policies import DECREE
 
+from covenant_rules.text.diagnostics import SpecError
+
 
 def award(quota: str, when: str = "[]", more: str = "") -> str:
     return f"""
@@ -271,3 +273,37 @@ facts: {{withdrawn: [{{unit: u1, from: {withdrawn_from}, because: own wish}}]}}
 
     assert given(found, "danh-hieu") == ["u2"]
     assert found.classes["u2"] == class_of_second
+
+
+@pytest.mark.parametrize(("ties", "wanted"), [("all", ["a", "b"]), ("none", []), ("undecided", [])])
+@pytest.mark.parametrize("units", [{"a": 90, "b": 90, "c": 70}, {"c": 70, "b": 90, "a": 90}])
+def test_without_a_list_the_order_of_rows_settles_no_tie(units: dict[str, int], ties: str, wanted: list[str]) -> None:
+    found = concluded(units, award(f"{{at_most: 1, order: listed, ties: {ties}, unused: lost}}"))
+
+    assert sorted(given(found, "danh-hieu")) == wanted
+
+
+def by_group(groups: str, when: str = "[]", more: str = "") -> str:
+    quota = f"{{percent: 20, of: units, rounding: down, within: group, order: points, ties: none, unused: lost{more}}}"
+    return award(quota, when, f"facts: {{groups: {groups}}}")
+
+
+def test_the_only_candidate_without_a_group_is_refused() -> None:
+    with pytest.raises(SpecError, match="E615") as caught:
+        concluded(ranked(6), by_group("{staff: [u2, u3, u4, u5, u6]}"))
+
+    assert caught.value.bloc is not None  # points and ranks stand
+
+
+@pytest.mark.parametrize(
+    ("policy", "count", "wanted"),
+    [
+        (by_group("{staff: [u1, u2, u3, u4, u5, u6]}"), 6, ["u1"]),
+        (by_group("{staff: [u2, u3, u4, u5, u6], head: [u1]}"), 6, ["u2"]),
+        (by_group("{staff: [u2, u3, u4, u5, u6]}", when="[{group: staff}]"), 6, ["u2"]),
+        (by_group("{staff: [u2, u3, u4, u5, u6]}", more=", at_least: 1"), 6, ["u1", "u2"]),
+        (by_group("{staff: [u2, u3, u4, u5, u6]}"), 7, ["u2"]),  # two without a group share a quota
+    ],
+)
+def test_nobody_is_taken_for_forgotten_who_loses_nothing_by_it(policy: str, count: int, wanted: list[str]) -> None:
+    assert sorted(given(concluded(ranked(count), policy), "danh-hieu")) == wanted

@@ -135,7 +135,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     >>> old = cr.load(folder)
     >>> parts = cr.definition(old)
     >>> parts["covenant"]["rounding"]["decimals"] = 0
-    >>> new = cr.load(parts.pop("covenant"), **parts, reports=f"{folder}/reports.csv")
+    >>> new = cr.load(parts.pop("covenant"), **parts, reports=Path(folder, "reports.csv"))
     >>> len(cr.compare_editions(old, new).steps)
     1
     """

@@ -22,12 +22,15 @@ from covenant_rules.text.semantics import undone
 
 EVERYBODY = frozenset(To)
 EXEMPT = "exempt"  # the sort of the fact that nothing of a node applies to a unit
+POST = (
+    "post"  # that of the fact that a unit's post has a node; only loading writes such a condition
+)
 
 
 def is_unit_level_condition(condition: Condition) -> bool:
     """Say whether *condition* tests points, figures or a class, which for a person are those of their unit."""
-    is_class = isinstance(condition, Marked) and condition.what == "class"
-    is_result = is_class or isinstance(condition, Measured)
+    is_class_or_post = isinstance(condition, Marked) and condition.what in ("class", POST)
+    is_result = is_class_or_post or isinstance(condition, Measured)
     # When an old record is replayed, no condition passes from a person to their unit.
     return is_result and not undone("conditions-on-people")
 

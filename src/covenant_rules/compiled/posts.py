@@ -18,6 +18,8 @@ from covenant_rules.text.memo import once_per_value
 
 Posts = Mapping[str, Sequence[str]]  # the ids of each post's own contents and criteria
 _Part = TypeVar("_Part", Content, Criterion)
+# Under `full` and `zero`, another post's part has points of its own.
+_REMOVING = (NotApplicable.DROP, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
 
 
 def parts_of_post(parts: Sequence[_Part], post: str, posts: Posts) -> list[_Part]:
@@ -47,6 +49,25 @@ def parts_of_other_posts(
         elif all(criterion.id in lacking for criterion in scored):
             lacking.add(content.id)
     return frozenset(lacking)
+
+
+def lacking_parts(covenant: Covenant, posts: Iterable[str]) -> frozenset[str]:
+    """Return the contents and criteria of which somebody has nothing in any of these *posts*."""
+    by_post = [parts_of_other_posts(covenant, post, _REMOVING) for post in set(posts)]
+    return frozenset.intersection(*by_post) if by_post else frozenset()
+
+
+def points_of_fullest_post(content: Content, posts: Posts) -> Fraction:
+    """Return the most standard points that the criteria of one post add up to in *content*."""
+    by_post = (parts_of_post(content.criteria, post, posts) for post in posts)
+    return max(sum((criterion.points for criterion in own), Fraction(0)) for own in by_post)
+
+
+def states_sum_of_posts(content: Content, posts: Posts) -> bool:
+    """Say whether *content* states the points of all posts together, such as 140 where each has 70."""
+    if not posts or content.combine is not Combine.SUM or surplus_of(content):
+        return False
+    return points_of_fullest_post(content, posts) < min(content.points, sum_of_criteria(content))
 
 
 def subtotals(criteria: Iterable[Criterion]) -> defaultdict[str, Fraction]:

@@ -206,7 +206,9 @@ class Reports:
         if role is None and item_id.partition("@")[0] not in BUILT_IN_MEASURES:
             # A figure that was not declared is read only by lines that do not count. Any allowed value will do.
             return Constant(nearest_allowed(symbol.quantity, 0))
-        return self._add_supposed(symbol, registered or symbol.quantity.range)
+        return self._add_supposed(
+            symbol, symbol.quantity.range if registered is None else registered
+        )
 
     def _add_supposed(self, symbol: Symbol, limits: Interval) -> Symbol:
         """Add an unknown for a value that is not registered yet, and so may be anything within *limits*."""
@@ -233,7 +235,7 @@ class Reports:
         measures = own_measures(line, self.party.covenant)
         # The registration may lack a fact, like its date. That is no special row, so the cause is named as *absent* is.
         lacks_fact = any(
-            name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in measures
+            name in BUILT_IN_MEASURES and evidence.measure_value(name) is None for name in measures
         )
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._add_unknown(absent)
@@ -285,7 +287,9 @@ class Reports:
             measure, _, period = key[0].partition("@")
             if role is None and symbol.name not in self.figures:
                 # A figure that is not reported may still be linked, registered, or an absent juror's.
-                is_known = evidence.measure_value(symbol.name) or measure in BUILT_IN_MEASURES
+                is_known = (
+                    evidence.measure_value(symbol.name) is not None or measure in BUILT_IN_MEASURES
+                )
                 if not (is_known or evidence.is_excused_juror(measure, period or None)):
                     return False
         return True

@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
-from covenant_rules.compiled.covenant import Covenant
+from collections.abc import Container
+from fractions import Fraction
+
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiler.documents.problems import PathKey, Problems
+from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.model.values import Plain, Scalar
 
 UNKNOWN_NODE = "E515"
 NO_TREATMENT = "E518"
 UNKNOWN_POST = "E430"
 UNKNOWN_PERIOD = "E431"
+POINTS_ON_TOP = "E305"
+
+_ADDING = (NotApplicable.FULL, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
 
 
 def check_posts(covenant: Covenant, problems: Problems) -> None:
@@ -22,6 +29,43 @@ def check_posts(covenant: Covenant, problems: Problems) -> None:
                 problems.add_unknown_name(UNKNOWN_NODE, path, node=name, nodes=nodes)
             elif nodes[name].not_applicable is None:
                 problems.add(NO_TREATMENT, path, node=name)
+    _check_points_for_other_posts(covenant, problems)
+
+
+def _check_points_for_other_posts(covenant: Covenant, problems: Problems) -> None:
+    """Refuse full points or rescaling for another post's part, where a post's own parts fill the standard already.
+
+    A clerk would get 170 of 100. A ward without forest, whose own criteria leave that room, may have the full points.
+    """
+    reported = set()
+    for post, own in covenant.posts.items():
+        of_others = set[str]().union(*covenant.posts.values()) - set(own)
+        own_points = {
+            content.id: _own_points(content, of_others)
+            for content in covenant.contents
+            if content.id not in of_others
+        }
+        has_scale = covenant.scale is not None and covenant.combine is Combine.SUM
+        fills_scale = has_scale and sum(own_points.values()) >= (covenant.scale or 0)
+        for content in covenant.contents:
+            parts: list[Content | Criterion] = [content] if fills_scale else []
+            is_filled = fills_scale or own_points.get(content.id) == content.points
+            if is_filled and content.combine is Combine.SUM and content.id not in of_others:
+                parts += content.criteria
+            for part in parts:
+                adds_points = part.points > 0 and part.not_applicable in _ADDING
+                if adds_points and part.id in of_others and part.id not in reported:
+                    reported.add(part.id)
+                    path = (*problems.places.nodes[part.id], "not_applicable")
+                    problems.add(POINTS_ON_TOP, path, node=part.id, post=post)
+
+
+def _own_points(content: Content, of_others: Container[str]) -> Fraction:
+    """Return how many of the points of *content* a post has without the criteria *of_others*."""
+    own = [criterion.points for criterion in content.criteria if criterion.id not in of_others]
+    if content.combine is not Combine.SUM:
+        return content.points if any(own) else Fraction(0)
+    return min(sum(own, Fraction(0)), content.points)
 
 
 def read_posts(

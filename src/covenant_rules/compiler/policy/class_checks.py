@@ -18,6 +18,7 @@ from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.model.conditions import AllOf, Measured
 from covenant_rules.model.policy import ClassRule
+from covenant_rules.model.terms import rounds_total
 from covenant_rules.scoring.possible_points import can_exceed
 from covenant_rules.text.diagnostics import stops_reading
 from covenant_rules.text.language import exact_text
@@ -46,7 +47,7 @@ def check_classes(context: Context) -> None:
         if classes[number].id not in reached_otherwise:
             problems.add(UNREACHABLE_CLASS, ("classes", number, "points"), name=classes[number].id)
     uncovered = [points for (points,) in covered.uncovered]  # the table has one column
-    _check_uncovered_points(classes, limits, uncovered, problems)
+    _check_uncovered_points(context, limits, uncovered)
     _check_overlaps(classes, problems)
     _check_top(context)
 
@@ -70,10 +71,7 @@ def _check_top(context: Context) -> None:
 
 
 def _check_uncovered_points(
-    classes: Sequence[ClassRule],
-    limits: Sequence[Fraction],
-    uncovered: Sequence[Fraction],
-    problems: Problems,
+    context: Context, limits: Sequence[Fraction], uncovered: Sequence[Fraction]
 ) -> None:
     """Report the first range of points that no class holds, at the class that ends just below it, else the last.
 
@@ -82,17 +80,39 @@ def _check_uncovered_points(
     # Totals above the highest limit need no class. Lower ones do, unless the classes already reach down to 0.
     reaches_zero = limits[0] <= 0
     needs_class = Band(low=limits[0] if reaches_zero else None, high=limits[-1])
-    sample = next((points for points in uncovered if needs_class.holds(points)), None)
-    if sample is None:
+    # The best class of a covenant of 3 points may be `3 ..< 4`. It takes all above, and so 4 as well.
+    opened = with_open_ends(context.policy, context.bloc.covenant).classes
+    gaps = [
+        _gap_around(sample, limits)
+        for sample in uncovered
+        if needs_class.holds(sample) and not any(rule.points.holds(sample) for rule in opened)
+    ]
+    rounding = context.bloc.covenant.rounding
+    if context.policy.rounded and rounds_total(rounding):
+        gaps = [gap for gap in gaps if _holds_rounded_total(gap, rounding.decimals)]
+    if not gaps:
         return
-    # Widen that one sample to the nearest limits on both sides: 69.5 lies in the gap between 69 and 70.
-    # An end belongs to the gap only if it is the sample itself.
+    gap = gaps[0]
+    classes = context.policy.classes
+    ending_below = (number for number, rule in enumerate(classes) if rule.points.high == gap.low)
+    path = ("classes", next(ending_below, len(classes) - 1), "points")
+    context.problems.add(POINTS_WITHOUT_CLASS, path, points=gap.written(exact_text))
+
+
+def _gap_around(sample: Fraction, limits: Sequence[Fraction]) -> Band:
+    """Return the band between the nearest *limits*: for 69.5, that from 69 to 70. A limit is a band by itself."""
     low = max((limit for limit in limits if limit <= sample), default=None)
     high = min(limit for limit in limits if limit >= sample)
-    gap = Band(low, high, with_low=low == sample, with_high=high == sample)
-    ending_below = (number for number, rule in enumerate(classes) if rule.points.high == low)
-    path = ("classes", next(ending_below, len(classes) - 1), "points")
-    problems.add(POINTS_WITHOUT_CLASS, path, points=gap.written(exact_text))
+    return Band(low, high, with_low=low == sample, with_high=high == sample)
+
+
+def _holds_rounded_total(gap: Band, decimals: int) -> bool:
+    """Say whether a number of so many *decimals* lies in *gap*; with two, none lies between 69.99 and 70."""
+    if gap.low is None:
+        return True
+    step = Fraction(10) ** -decimals
+    below = gap.low // step * step
+    return gap.holds(below) or gap.holds(below + step)
 
 
 def _check_overlaps(classes: Sequence[ClassRule], problems: Problems) -> None:

@@ -16,6 +16,8 @@ def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
     tape = drawing.tape
     north = drawing.subset(units)
     south = [unit for unit in units if unit not in north and not tape.one_in(4)]
+    if north or south:  # one unit alone without a group, also within its bloc, would be refused
+        south = [unit for unit in units if unit not in north]
     # The summary report is due on the 15th.
     received = {unit: tape.of(("2026-12-15", "2026-12-16")) for unit in drawing.subset(units)}
     facts: Document = {

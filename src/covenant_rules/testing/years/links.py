@@ -140,7 +140,9 @@ def _results_of(source: BlocYear) -> list[Document]:
     """Return what a link can take from *source*: points, ranks, a period or some figures, classes and awards."""
     content = source.covenant["contents"][0]["id"]
     results: list[Document] = [{"take": "points"}, {"take": "rank"}]
-    results += [{"take": take, "of": content} for take in ("points", "percent")]
+    # A drawn content states the sum of all posts, so that a link to its points would be refused.
+    takes = ("percent",) if "posts" in source.covenant else ("points", "percent")
+    results += [{"take": take, "of": content} for take in takes]
     if periods := source.covenant.get("periods"):
         results.append({"take": "points", "period": periods[0]["id"]})
     else:

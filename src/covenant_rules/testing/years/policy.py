@@ -272,10 +272,13 @@ class PolicyWriter:
             {"points": self.limit(self.standard)},
             {"without_bonus": self.limit(self.standard)},
             {"months": self.limit(12)},
-            {"points": {"of": node["id"], "is": self.limit(node["points"])}},
-            {"percent": {"of": node["id"], "is": self.limit(100, lowest=1)}},
-            {"weakest": {"of": tape.of(("criteria", "contents")), "is": ">= 50"}},
         ]
+        if (
+            "posts" not in self.covenant
+        ):  # a test of a part is refused where some post lacks that part
+            comparisons.append({"points": {"of": node["id"], "is": self.limit(node["points"])}})
+            comparisons.append({"percent": {"of": node["id"], "is": self.limit(100, lowest=1)}})
+        comparisons.append({"weakest": {"of": tape.of(("criteria", "contents")), "is": ">= 50"}})
         quantities = self.drawing.quantities  # of the reported measures; computed ones are numbers
         measures = [
             name
