@@ -43,7 +43,6 @@ def covenant(source="share", **measures):
 @pytest.fixture
 def loads():
     recent._recent_criterion.cache_clear()
-    recent._recent_covenant.cache_clear()
     with patch.object(recent, "load", wraps=recent.load) as load:
         yield load
 

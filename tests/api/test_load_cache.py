@@ -252,6 +252,32 @@ def test_a_full_cache_holds_only_the_newest_and_those_that_recur(compiled, monke
     assert [is_compiled(points) for points in (90, 50, 110)] == [False, False, True]
 
 
+def monthly(number, lines=1):
+    criteria = [m.Criterion(f"c{line}", "Share", 10, rule="core.percentage") for line in range(lines)]
+    months = [m.Period(f"t{month}", f"Month {month}", 1) for month in range(1, 13)]
+    return cr.covenant_of(f"Staff {number}", criteria, periods=months)
+
+
+@pytest.mark.parametrize("use", [cr.load, lambda written: cr.evaluate(written, {})], ids=["load", "evaluate"])
+def test_six_monthly_covenants_stay_and_the_oldest_go(use, compiled):
+    for number in [*range(6), *range(6)]:
+        use(monthly(number))
+    assert compiled.call_count == 6
+
+    use(monthly(6))
+    use(monthly(1))
+    assert compiled.call_count == 7
+    use(monthly(0))
+    assert compiled.call_count == 8
+
+
+def test_a_long_monthly_covenant_takes_the_room_of_several(compiled):
+    for number in (0, 1, 2, 1, 0):
+        cr.load(monthly(number, lines=60))
+
+    assert compiled.call_count == 4
+
+
 def test_the_texts_that_are_kept_are_bounded(compiled, monkeypatch):
     size = len(cr.load(covenant(10)).texts["covenant.yaml"])
     monkeypatch.setattr(definition_cache, "MAX_CHARACTERS", 4 * size)

@@ -26,7 +26,7 @@ from covenant_rules.compiler.structuring import structure
 from covenant_rules.compiler.target_check import check_targets
 from covenant_rules.files import office_input
 from covenant_rules.files.changed_files import file_fingerprint
-from covenant_rules.files.definition_cache import DefinitionCache, refresh_rules
+from covenant_rules.files.definition_cache import DefinitionCache, refresh_rules, size_of
 from covenant_rules.files.moved_numbers import check_moved_in_file
 from covenant_rules.files.old_questions import take_old_questions
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, Files
@@ -131,7 +131,9 @@ def recent_definition(
     if key == _key_of_definition(files):  # else a file changed while it was read
         definition = evolve(definition, covenant=_with_known_formulas(definition, registry))
         texts = (*definition.texts.values(), *definition.awards.texts.values())
-        RECENT_DEFINITIONS.put(key, registry, definition, characters=sum(map(len, texts)))
+        covenant = definition.covenant
+        size = size_of(len(list(covenant.lines)), len(covenant.periods))
+        RECENT_DEFINITIONS.put(key, registry, definition, sum(map(len, texts)), size)
     return definition
 
 

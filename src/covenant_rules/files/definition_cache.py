@@ -1,7 +1,8 @@
 """A cache of compiled definitions, since programs load them again and again.
 
 A definition holds only for a registry whose plugins supply the same rules as when it was compiled.
-A *newcomer* is an entry that has been asked for only once.
+A *newcomer* is an entry that has been asked for only once. The *size* of an entry is how many covenants without
+periods would take as much memory.
 """
 
 from __future__ import annotations
@@ -21,7 +22,8 @@ from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
 from covenant_rules.text.diagnostics import CovenantError
 
-MAX_DEFINITIONS = 64  # a province has about fifty blocs
+MAX_DEFINITIONS = 64  # also the sum of their sizes; a province has about fifty blocs
+USUAL_LINES = 20  # of a covenant
 MAX_NEWCOMERS = 2  # that a full cache holds before anybody has asked for them again
 MAX_CHARACTERS = 4_000_000  # of all their texts; memory grows in step with them
 
@@ -30,13 +32,24 @@ Definition = TypeVar("Definition")
 
 @define
 class _Entry(Generic[Definition]):
-    """A cached definition. It is None for a dropped newcomer, whose key stays so that a second use is noticed."""
+    """A cached definition. It is None once it is dropped; the key stays, so that a second use is noticed.
+
+    Attributes:
+        attachment: what a caller made of the definition, and wants kept just as long.
+    """
 
     definition: Definition | None
     registry: Registry
     characters: int
+    size: int
     is_reused: bool
     revision: int
+    attachment: object = None
+
+    def drop(self) -> None:
+        """Let go of all that takes memory."""
+        self.definition = None
+        self.attachment = None
 
     def holds_for(self, registry: Registry) -> bool:
         """Say whether compiling with *registry* would give this same definition."""
@@ -85,8 +98,16 @@ class DefinitionCache(Generic[Definition]):
                 return definition
         return None
 
+    def attach(self, is_owner: Callable[[Definition], bool], attachment: object) -> None:
+        """Keep *attachment* as long as the owner that was used last, in place of any earlier one."""
+        with self._lock:
+            for entry in reversed(self._entries.values()):
+                if entry.definition is not None and is_owner(entry.definition):
+                    entry.attachment = attachment
+                    return
+
     def put(
-        self, key: Hashable, registry: Registry, definition: Definition, characters: int
+        self, key: Hashable, registry: Registry, definition: Definition, characters: int, size: int
     ) -> None:
         """Keep *definition*, whose texts have so many *characters*, unless it would push out many others."""
         if characters > MAX_CHARACTERS // 4:
@@ -96,7 +117,7 @@ class DefinitionCache(Generic[Definition]):
             # If the key is still there, this is its second use. The caller's `get` has then moved it to the end.
             is_reused = (key, registry) in entries
             entries[key, registry] = _Entry(
-                definition, registry, characters, is_reused, _revision(registry)
+                definition, registry, characters, size, is_reused, _revision(registry)
             )
             if len(entries) > MAX_DEFINITIONS:
                 self._drop_newcomers()
@@ -105,6 +126,16 @@ class DefinitionCache(Generic[Definition]):
             while len(entries) > MAX_DEFINITIONS or total > MAX_CHARACTERS:
                 least_recent = next(iter(entries))
                 total -= entries.pop(least_recent).characters
+            self._drop_beyond_size()
+
+    def _drop_beyond_size(self) -> None:
+        """Drop all definitions but the latest that fill the cache; the caller holds the lock."""
+        room = MAX_DEFINITIONS
+        for entry in reversed(self._entries.values()):
+            if room <= 0:
+                entry.drop()
+            elif entry.definition is not None:
+                room -= entry.size
 
     def drop_newcomers(self) -> None:
         """Keep only what a full cache keeps, for a caller who knows that it loads each covenant once."""
@@ -115,12 +146,22 @@ class DefinitionCache(Generic[Definition]):
         """Drop the definitions of all newcomers but the latest few; the caller holds the lock."""
         newcomers = [entry for entry in self._entries.values() if not entry.is_reused]
         for entry in newcomers[:-MAX_NEWCOMERS]:
-            entry.definition = None
+            entry.drop()
 
     def clear(self) -> None:
         """Forget all definitions."""
         with self._lock:
             self._entries.clear()
+
+
+def size_of(lines: int, periods: int) -> int:
+    """Return the size of a covenant. Each further period repeats the formulas and accounts of all its lines.
+
+    >>> size_of(20, periods=0), size_of(20, periods=12), size_of(100, periods=12)
+    (1, 12, 56)
+    """
+    further_periods = max(0, periods - 1)
+    return 1 + further_periods * max(lines, USUAL_LINES) // USUAL_LINES
 
 
 def refresh_rules(registry: Registry) -> None:

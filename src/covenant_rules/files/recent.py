@@ -1,6 +1,7 @@
 """Caches the blocs that `evaluate` loads, since a program passes the same criterion or covenant with every call.
 
 `load` compiles a covenant only once, but even without that work it takes many times as long as scoring a unit.
+So the bloc of a covenant is attached to its definition in the cache of `load`, and goes when that does.
 Nothing is cached for a value without a `value_key`, or in a *replay*, which recomputes a record as its release did.
 """
 
@@ -13,6 +14,7 @@ from functools import lru_cache, partial
 from os import PathLike
 from pathlib import Path
 from typing import Any
+from weakref import WeakValueDictionary
 
 from attrs import define, field, frozen
 
@@ -22,7 +24,7 @@ from covenant_rules.compiled.covenant import rules_of
 from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.lone_criterion import single_criterion_covenant
 from covenant_rules.files.changed_files import FileHashes
-from covenant_rules.files.definition_cache import MAX_DEFINITIONS
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.files.loader import load
 from covenant_rules.files.year_files import Files, is_workbook
 from covenant_rules.model.converters import ExactNumber
@@ -81,7 +83,7 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
         key = value_key(covenant)
         if key is None:
             return loader()
-        return _recent_covenant(_Request((key, value_key(registry)))).current(loader)
+        return _recent_covenant(_Request((key, value_key(registry))), loader)
 
     # A covenant on the disk is cached by the hashes of its files. For a missing one, `load` words the error.
     if not os.path.exists(covenant):  # noqa: PTH110  (`Path` raises for text that is no name)
@@ -99,7 +101,7 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
     # A file under nearly the right name, or a workbook beside the covenant, changes the diagnostics.
     neighbours = sorted(Path(str(files.covenant)).parent.glob("*"))
     contents = (*hashes.digests.items(), *neighbours)
-    return _recent_covenant(_Request((contents, value_key(registry)))).current(load_unchanged)
+    return _recent_covenant(_Request((contents, value_key(registry))), load_unchanged)
 
 
 def _installation() -> Hashable:
@@ -140,6 +142,18 @@ def _recent_criterion(_request: _Request) -> _Kept:
     return _Kept()
 
 
-@lru_cache(MAX_DEFINITIONS)
-def _recent_covenant(_request: _Request) -> _Kept:
-    return _Kept()
+# Only an index: the cache of definitions keeps these alive.
+_ATTACHED: WeakValueDictionary[_Request, _Kept] = WeakValueDictionary()
+
+
+def _recent_covenant(request: _Request, loader: Callable[[], Bloc]) -> Bloc:
+    kept = _ATTACHED.get(request) or _Kept()
+
+    def load_and_attach() -> Bloc:
+        bloc = loader()
+        digest = bloc.covenant.digest
+        RECENT_DEFINITIONS.attach(lambda definition: definition.covenant.digest == digest, kept)
+        _ATTACHED[request] = kept
+        return bloc
+
+    return kept.current(load_and_attach)
