@@ -136,6 +136,13 @@ CASES = {
         (share_of_units(percent=50), ["a", "b"]),
         (share_of_units(share="1/200"), ["a"]),
     ),
+    "E309 narrow gap": lambda: (
+        rate(89.5, "banded", table={">= 90": 100, "70 .. 89": 70, "otherwise": 0}),
+        (rate(89.5, "banded", table={">= 90": 100, "70 ..< 90": 70, "otherwise": 0}), [70]),
+        (rate(89.5, "banded", table={"> 89": 100, "70 .. 89": 70, "otherwise": 0}), [100]),
+        (rate(89, "banded", table={">= 90": 100, "70 .. 89": 70, "otherwise": 0}), [70]),
+        (rate(69.5, "banded", table={">= 90": 100, "70 .. 89": 70, "otherwise": 0}), [0]),
+    ),
     "E422 amount": lambda: (of_plan(4), (of_plan(100), [0]), (of_plan("4%"), [100])),
     "E434 sum twice": lambda: (
         divided({"old": 100}, None, None),
@@ -214,6 +221,17 @@ def test_a_ceiling_below_one_per_cent_and_a_threshold_as_penalty_are_scored():
         penalty="core.target_met", points=2, with_={"target": 5, "better": "higher"}, from_={"actual": "done"}
     )
     assert result_of(cr.load(**faults(5, FULL, threshold))) == [98]
+
+
+def test_a_frame_withholds_only_the_row_in_a_narrow_gap():
+    bloc = cr.load(rate(89, "banded", table={">= 90": 100, "70 .. 89": 70, "otherwise": 0})["path"])
+    scores = cr.score(bloc, {"unit": ["a", "b", "c"], "x": [89.0, 89.5, 90.0]})
+
+    assert [(cell.unit, cell.found.code) for cell in scores.bad] == [("b", "E309")]
+    for _ in range(45):  # from the 40th call on, the checks are compiled
+        cr.evaluate(bloc, {"x": 89})
+    with pytest.raises(cr.SpecError, match="E309"):
+        cr.evaluate(bloc, {"x": 89.5})
 
 
 def test_an_own_indicator_of_a_program_says_what_a_miss_earns():

@@ -6,6 +6,7 @@ import polars as pl
 import pytest
 from attrs import evolve
 from tests.support.diagnostic_cases import CASES
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -59,6 +60,20 @@ def test_a_year_that_could_not_be_read_is_not_carried():
 def test_a_refused_year_has_no_results(refused, result_of):
     with pytest.raises(cr.SpecError, match=YEAR_REVERSED):
         result_of(refused)
+
+
+def test_a_year_that_links_to_a_refused_one_opens_too():
+    deduction = m.Criterion("c", "Faults", 100, rule="core.if_any", with_={"lose": 100})
+    refused = opened(cr.load, cr.covenant_of("Bloc", [deduction]), reports=ROWS)
+    links = m.Links(
+        sources={"s": m.Source()}, units=["s"], figures={"c": m.Link(from_="s", take="points", rounding="half_up")}
+    )
+    with pytest.raises(cr.SpecError, match="E307") as caught:
+        cr.load(cr.covenant_of("Province", [RATE]), links=links, sources={"s": refused})
+
+    assert len(caught.value.bloc.registrations) == len(ROWS)
+    with pytest.raises(cr.SpecError, match="E307"):
+        cr.score(caught.value.bloc)
 
 
 def test_many_refusals_do_not_end_the_reading():

@@ -14,6 +14,7 @@ from tests.properties.shrinking import shrinking
 from tests.support.years import core, load_without_lints
 
 import covenant_rules as cr
+from covenant_rules.awards.conclude import apply_policy
 from covenant_rules.plugin import Citation, Sector
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.years.covenant import ROUNDING_MODES
@@ -106,7 +107,7 @@ class SmallYear:
         return load_without_lints(BlocYear(covenant, registrations, self.policy, rows, [], registry()))
 
     def conclude(self):
-        return cr.conclude(cr.score(self.load()))
+        return apply_policy(cr.score(self.load()))  # the drawn decisions need not take effect
 
     def with_figures(self, name, **figures):
         """Return the year with other figures of one unit; None withholds a figure."""

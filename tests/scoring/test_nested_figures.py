@@ -22,22 +22,23 @@ def against(target, actual, name="1.1", **keys):
 
 
 @pytest.mark.parametrize(
-    ("source", "if_capped", "if_not"),
+    ("source", "if_capped"),
     [
-        ({"mean": ["rate", "other"]}, 70, 95),
-        ({"median": ["rate", "other"]}, 70, 95),
-        ({"sum": {"rate": 1, "other": -1}}, 60, 110),
-        ({"greatest": ["rate", "other"]}, 100, 150),
-        ({"mean": [{"least": ["rate", "rate"]}, "other"]}, 70, 95),
-        (share("rate", "other") | {"high": 500}, 250, 375),
+        ({"mean": ["rate", "other"]}, 70),
+        ({"median": ["rate", "other"]}, 70),
+        ({"sum": {"rate": 1, "other": -1}}, 60),
+        ({"greatest": ["rate", "other"]}, 100),
+        ({"mean": [{"least": ["rate", "rate"]}, "other"]}, 70),
+        (share("rate", "other") | {"high": 500}, 250),
     ],
     ids=str,
 )
-def test_only_a_capped_rate_is_held_to_its_limit_inside_another_figure(source, if_capped, if_not):
+def test_a_rate_beyond_its_limit_inside_another_figure_is_capped_or_refused(source, if_capped):
     """The target of 500 is beyond what most of the capped figures can reach, and must load all the same."""
-    for capped, value in ((True, if_capped), (False, if_not)):
-        terms = covenant(against(500, source), measures=measures(capped=capped))
-        assert totals(score(terms, {"a": FIGURES})) == {"a": Fraction(value, 5)}
+    terms = covenant(against("500%", source), measures=measures(capped=True))
+    assert totals(score(terms, {"a": FIGURES})) == {"a": Fraction(if_capped, 5)}
+    with pytest.raises(cr.SpecError, match="E650"):
+        score(covenant(against("500%", source), measures=measures(capped=False)), {"a": FIGURES})
 
 
 def test_a_cap_does_not_narrow_the_targets_of_a_figure_that_a_rule_computes():
@@ -51,9 +52,8 @@ def test_a_cap_does_not_narrow_the_targets_of_a_figure_that_a_rule_computes():
     assert totals(score(terms, {"a": FIGURES})) == {"a": 50}
 
 
-def test_a_mean_of_rates_is_a_percentage_up_to_the_limit_of_its_rates():
+def test_a_mean_of_rates_is_held_to_the_limit_of_a_percentage():
     terms = covenant(criterion(source={"mean": ["rate", "other"]}), measures=measures())
-    assert totals(score(terms, {"a": FIGURES})) == {"a": 95}
     with pytest.raises(cr.CovenantError, match="E521"):
         score(terms, {"a": FIGURES | {"other": 60}})
 

@@ -40,7 +40,10 @@ def checked_stage(bloc: Bloc, stage: str | None) -> str:
     chosen = choose_stage(bloc, stage)
     problems = list(_beyond_limits(bloc, chosen))
     if not problems:
-        problems = [gap.error() for gap in figures_in_gaps(bloc, chosen)]
+        # A narrow gap has points to compute with, so only the reader refuses it.
+        problems = [
+            gap.error() for gap in figures_in_gaps(bloc, chosen) if not gap.lookup.is_of_narrow_gaps
+        ]
     if problems:
         raise ReportError(problems)
     return chosen

@@ -19,6 +19,7 @@ from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import EVERYTHING, Band, Table
 from covenant_rules.rules.indicators import CHOICES
 from covenant_rules.rules.rule import Better, Rule, fits_points
+from covenant_rules.scoring.band_gaps import narrow_gaps
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
 from covenant_rules.testing.years.sources import draw_evidence, draw_measure
@@ -286,7 +287,7 @@ def _draw_setting(
         names = parameter.table.evidence or evidence  # by default, it is over all evidence
         columns = {name: evidence[name] for name in names}
         table = samples.draw_table(tape, columns, (least, MOST_TABLE_POINTS), parameter.table.shape)
-        if _has_fractions_for_percents(table, columns):
+        if narrow_gaps(table) or _has_fractions_for_percents(table, columns):
             return _draw_setting(drawing, parameter, evidence, line_id, least)
         return write_table(table, parameter.table.shape, columns)
     quantity = parameter.quantity
