@@ -11,6 +11,7 @@ from tests.office.drafting.tables import as_docx, rows_of
 from tests.office.rule_review.review_worksheet import Workbook
 from tests.office.rule_text.drawn_rules import CORE
 from tests.office.rule_text.worded import imported, totals
+from tests.support.refusals import load_as_read
 from tests.support.shared import shared_file
 
 import covenant_rules as cr
@@ -45,7 +46,7 @@ def open_titles(draft):
 def filled_total(tmp_path, covenant, rows):
     path = tmp_path / "a.docx"
     path.write_bytes(as_docx(rows_of("TT|Nội dung|Điểm chuẩn|Tự chấm\n" + rows)))
-    return cr.score(cr.load(covenant, registry=CORE, reports=path))["a"].total
+    return cr.score(load_as_read(covenant, registry=CORE, reports=path))["a"].total
 
 
 def signed_paper(bloc):
@@ -502,3 +503,13 @@ def test_a_figure_for_information_is_proposed_with_its_unit_of_measure(rules):
     draft = cr.import_table(as_docx(rows), name="bang.docx", rules=rules)
 
     assert "proposed: Hỏi “Rừng trồng mới (ha)”" in draft.covenant.replace('"', "")
+
+
+@pytest.mark.parametrize(("heading", "highest", "is_doubted"), [("Điểm thưởng", 13, False), ("Khuyến khích", 16, True)])
+def test_a_signed_amount_above_a_list_after_parts_is_its_cap_or_is_marked(heading, highest, is_doubted):
+    rows = f"I|Chung|10\n1|Báo cáo|10\na|Kế hoạch|6\nb|Sơ kết|4\nc|{heading}|+3\n-|Sáng kiến|+2\n-|Mô hình|+1"
+    draft = draft_of(rows)
+
+    assert draft.highest_total == highest
+    assert ("may be the cap" in marks(rows)) == is_doubted
+    assert "W905" not in {warning.code for warning in cr.load(draft.covenant.encode()).warnings}

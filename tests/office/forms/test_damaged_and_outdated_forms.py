@@ -217,6 +217,7 @@ def test_every_code_of_forms_is_shown_here():
     below = {"E907", "E927", "E928", "E929", "E930", "E931", "W902", "W903", "W904", "W940", "W941"}
     below |= {f"E{number}" for number in range(940, 949)}  # of drafts and of sheets in workbooks
     below |= {f"W{number}" for number in range(905, 909)}  # of the review of a draft
+    below |= {f"E{number}" for number in (*range(932, 940), 949)}  # of edited workbooks and filled tables
     assert shown | below >= {code for code in catalogue() if "901" <= code[1:] < "950" and code[0] in "EW"}
     assert len(damage) >= 30
 

@@ -1,10 +1,11 @@
-"""A filled table gives the total that its writer meant, or says that it may not."""
+"""A filled table gives the total that its writer meant, or is refused until a written sum confirms it."""
 
 from collections import Counter
 
 import pytest
 from tests.office.drafting.tables import as_csv, rows_of
 from tests.office.forms.fillings import draw_filling
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 
@@ -21,7 +22,7 @@ def load(tmp_path):
     def load_rows(rows):
         (tmp_path / "a.csv").write_bytes(as_csv(rows))
         covenant = cr.import_table(as_csv([row[:-1] for row in rows]), name="bang.csv").definition()
-        return cr.load(covenant, registry=cr.Registry.of(), reports=tmp_path / "a.csv")
+        return load_as_read(covenant, registry=cr.Registry.of(), reports=tmp_path / "a.csv")
 
     return load_rows
 
@@ -38,7 +39,7 @@ def warnings_of(bloc):
 
 
 def points_and_warned_lines(bloc):
-    assert {warning.code for warning in warnings_of(bloc)} <= {"W955"}
+    assert {warning.code for warning in warnings_of(bloc)} <= {"E938", "E939"}
     return cr.score(bloc)["a"].total - REST, [warning.span.line for warning in warnings_of(bloc)]
 
 
@@ -49,20 +50,19 @@ def points_and_warned_lines(bloc):
         ("-|Điểm trừ về báo cáo|-5|3;-|Nộp chậm|-2|2;-|Sai mẫu|-1|1", 10 - 3 - 2 - 1, 4),
         ("a|Điểm trừ về báo cáo|-5|2;-|Nộp chậm|-2|2", 10 - 2 - 2, 4),
         ("a|Điểm trừ về báo cáo|-3|3;-|Nộp chậm|-2|2;-|Sai mẫu|-1|1", 10 - 3 - 2 - 1, 4),
-        # The list of bonuses becomes criteria.
-        ("a|Kế hoạch|6|6;b|Sơ kết|4|4;c|Điểm thưởng|+3|3;+|Sáng kiến|+2|2;+|Mô hình|+1|1", 10 + 3 + 2 + 1, 6),
+        ("a|Điểm trừ||;-|Nộp chậm|2|2", 10 - 2, 5),
         ("-|Có sáng kiến cộng 2 điểm||2", 2, 4),
         (PLAIN_PENALTY, 2, 4),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm||1", 6 + 1, 7),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm|5|1", 6 + 1, 7),
     ],
 )
-def test_a_doubtful_score_counts_and_is_named(load, details, points, line):
+def test_a_doubtful_score_is_refused(load, details, points, line):
     assert points_and_warned_lines(load(table(details))) == (points, [line])
 
 
 @pytest.mark.parametrize(("details", "points"), [(SUBTOTAL, 4), (PLAIN_PENALTY, 2)])
-def test_a_sum_that_agrees_ends_the_warning(load, details, points):
+def test_a_sum_that_agrees_ends_the_refusal(load, details, points):
     for sums in ({"own": points}, {"content": points}, {"total": points + REST}):
         assert points_and_warned_lines(load(table(details, **sums))) == (points, []), sums
 
@@ -77,6 +77,7 @@ def test_the_standard_or_another_sum_confirms_nothing(load, sums, lines):
     [
         ("-|Nộp chậm|-2|2;+|Sai mẫu|-2|2", 6),
         ("-|Nộp chậm|-5|2;-|Sai mẫu|-5|2", 6),
+        ("a|Kế hoạch|6|6;b|Sơ kết|4|4;c|Điểm thưởng|+3|3;+|Sáng kiến|+2|2;+|Mô hình|+1|1", 10 + 3),
         ("-|Nộp chậm|-5|2;-|Sáng kiến|+2|2", 10),
         ("-|Nộp chậm|-2|2;-|Sai mẫu|-1|1;-|Vắng họp|-1|1", 6),
         ("-|Kế hoạch|6|4;|Điểm trừ:||;-|Sơ kết|4|4", 8),
@@ -115,13 +116,18 @@ def test_a_level_whose_points_stand_in_another_column_is_not_named(load, drawing
     assert points_and_warned_lines(load(rows_of(drawing))) == (7, [])
 
 
+def test_a_copied_standard_confirms_no_level_and_bonus_that_happen_to_reach_it(load):
+    details = "a|Điểm thưởng về thành tích||5;-|Xong trước hạn|+3|3;-|Sáng kiến|+2|2"
+    assert points_and_warned_lines(load(table(details, own=10))) == (10, [4])
+
+
 def test_a_score_is_no_subtotal_of_the_next_criterions_rows(load):
     rows = rows_of(f"{HEADER}\n1|Báo cáo|10|\na|Nộp chậm|-5|2\n2|Dự họp|90|\n-|Vắng họp|-2|2")
 
     assert points_and_warned_lines(load(rows)) == (10 - 2 - 2, [])
 
 
-def test_the_warning_gives_the_points_and_a_fix_that_works(load):
+def test_the_refusal_gives_the_points_and_a_fix_that_works(load):
     (warning,) = warnings_of(load(table(SUBTOTAL)))
 
     assert "gets 4 points" in warning.message("en")
@@ -143,10 +149,10 @@ def outcome_of(filling, load):
 @pytest.mark.slow
 @pytest.mark.parametrize("has_sums", [True, False])
 def test_drawn_tables_are_right_or_named(load, has_sums):
-    """The same cells can mean two totals, so without a written sum a few may pass."""
+    """The same cells can mean two totals, so without a written sum some right ones are asked for it."""
     fillings = [filling for filling in map(draw_filling, range(200)) if filling.has_sums == has_sums]
     outcomes = Counter(outcome_of(filling, load) for filling in fillings)
 
-    assert outcomes["wrong in silence"] <= (0 if has_sums else len(fillings) // 50), outcomes
-    assert outcomes["warned in vain"] <= len(fillings) // 50, outcomes
-    assert outcomes["right"] >= len(fillings) * 2 // 3, outcomes
+    assert outcomes["wrong in silence"] == 0, outcomes
+    assert outcomes["warned in vain"] <= len(fillings) // (50 if has_sums else 5), outcomes
+    assert outcomes["right"] >= len(fillings) * 3 // 5, outcomes

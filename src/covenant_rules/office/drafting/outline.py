@@ -17,6 +17,7 @@ from itertools import zip_longest
 from attrs import define, field, frozen
 
 from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.signs import may_head_list
 from covenant_rules.office.drafting.words import says, sign_of
 from covenant_rules.office.scoring_tables.numbering import Label
 from covenant_rules.office.scoring_tables.rows import points_in_title
@@ -92,7 +93,8 @@ class _Placer:
         """Put *item* under its parent, or under the root, and make it the last row."""
         parent = self._parent_of(item, self._open_rows_for(item))
         self.last = (parent or self.root).add(item)
-        if item.points is None and (item.adjustment_cells or says("amount", item.title)):
+        has_amount = item.adjustment_cells or says("amount", item.title)
+        if item.points is None and has_amount and not may_head_list(item):
             self.amount_rows.add(item)
 
     def _open_rows_for(self, item: Item) -> list[Item]:

@@ -7,10 +7,18 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from fractions import Fraction
+from itertools import zip_longest
 
 from covenant_rules.office.drafting.arithmetic import is_proved
 from covenant_rules.office.drafting.items import Item, Question, question_about
-from covenant_rules.office.drafting.words import Effect, names_both_signs, number, sign_of
+from covenant_rules.office.drafting.words import (
+    Effect,
+    names_both_signs,
+    number,
+    says,
+    sign_of,
+    sign_of_heading,
+)
 from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.statements import Cap, Clause, Origin
 
@@ -116,12 +124,51 @@ def _names_own_loss(row: Item) -> bool:
     return amounts == {("penalty", row.points)} or row.text.rstrip(":").endswith(" trừ")
 
 
+def question_possible_caps(root: Item, questions: list[Question]) -> None:
+    """Question each row such as `c) Khuyến khích | +3` (encouragement) that stands above a list of amounts.
+
+    After a criterion's parts it becomes a criterion, but its amount may as well be the cap of that list.
+    """
+    for parent in root.walk():
+        if not parent.points or parent.points != parent.sum_below:
+            continue
+        for row, following in zip_longest(parent.children, parent.children[1:]):
+            below = row.children[0] if row.children else following
+            if (
+                row.effect
+                and below
+                and below.effect == row.effect
+                and _label_kind(below) != _label_kind(row)
+            ):
+                questions.append(question_about(row, "may_cap_list"))
+
+
+def _label_kind(row: Item) -> str:
+    return row.label.style or row.label.bullet
+
+
+def may_head_list(row: Item) -> bool:
+    """Say whether a row is a bare heading with one amount, as `Điểm thưởng | +3`, after parts that fill the standard.
+
+    Elsewhere such a row is a bonus or penalty itself.
+    """
+    parent = row.parent
+    follows_parts = parent is not None and bool(parent.points) and parent.points == parent.sum_below
+    is_bare = sign_of_heading(row.title) and not says("amount", row.title)
+    cell = row.bonus or row.penalty
+    return bool(follows_parts and is_bare and number(cell) and not says("per", cell))
+
+
 def _give_sign(item: Item, sign: Effect) -> None:
     """Make *item* a bonus or a penalty, and so the rows under it, unless their own titles say the other."""
     item.sign = sign
     # What it prints is no standard points any more, but the most that it gives or takes.
     item.limit = item.points or _limit_in_title(item, sign)
     item.points = None
+    has_list = any(child.adjustment_cells or says("amount", child.title) for child in item.children)
+    if has_list and may_head_list(item):  # its `+3` caps the list, as a plain `3` does
+        item.limit = number(item.bonus or item.penalty)
+        item.bonus, item.penalty, item.plus_points = "", "", None
     if sign == "penalty" and "/" in item.unread_points:
         # `2 điểm/lần` (2 points each time) could not be standard points, but can be read as a penalty.
         item.penalty = item.unread_points

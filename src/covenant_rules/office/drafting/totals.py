@@ -21,7 +21,11 @@ from covenant_rules.office.drafting.arithmetic import (
 from covenant_rules.office.drafting.items import Item, Question, question_about
 from covenant_rules.office.drafting.outline import Total, outline_by_numbers
 from covenant_rules.office.drafting.regrouping import Regrouper
-from covenant_rules.office.drafting.signs import sign_adjustments, sign_mixed_sections
+from covenant_rules.office.drafting.signs import (
+    question_possible_caps,
+    sign_adjustments,
+    sign_mixed_sections,
+)
 from covenant_rules.office.drafting.words import sign_of
 from covenant_rules.office.scoring_tables.printed import match_points, section_of_total_row
 
@@ -74,6 +78,7 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
         settle_choices(section)
     sign_mixed_sections(root, questions)
     sign_adjustments(root, printed_sums)
+    question_possible_caps(root, questions)
     settle_choices(root)
     _cut_after_total(root, grand_totals)
 

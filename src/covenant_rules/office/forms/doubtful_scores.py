@@ -1,6 +1,6 @@
 """Find the scores in a filled scoring table that their writer may have meant otherwise than they are read.
 
-The same cells can mean two totals, so these checks change no number. They only find the rows to warn about.
+The same cells can mean two totals, so these checks change no number. They find the rows that need a written sum.
 Take these rows under a criterion of 10 points, with the printed amount and then the score:
 
     a | Điểm trừ về báo cáo (penalties for reports) | -5 | 3
@@ -23,7 +23,7 @@ from fractions import Fraction
 from itertools import accumulate, pairwise
 
 from covenant_rules.compiled.covenant import Criterion
-from covenant_rules.office.drafting.words import N, number, says
+from covenant_rules.office.drafting.words import PATTERNS, N, number, says
 from covenant_rules.office.forms.scoring_lists import (
     Scores,
     amounts_in_words,
@@ -81,7 +81,9 @@ def _looks_like_heading(row: PrintedRow, below: PrintedRow, scores: Scores) -> b
     if kind_of_label(row) != kind_of_label(below):
         return True
     has_same_sign = (scores[row] > 0) == (scores[below] > 0)
-    prints_own_amount = prints_plain_amount(row) or _explains_score(row, scores[row])
+    # Two parts of 6 and 4 may both have earned 4.
+    are_parts = prints_plain_amount(row) and prints_plain_amount(below)
+    prints_own_amount = are_parts or _explains_score(row, scores[row])
     return has_same_sign and not prints_own_amount and _explains_score(below, scores[below])
 
 
@@ -92,6 +94,21 @@ def _explains_score(row: PrintedRow, score: Fraction) -> bool:
     in_words = re.findall(N, row.text)
     amounts = map(number, cells + in_words)
     return any(score % amount == 0 for amount in amounts if amount)
+
+
+def prints_own_sign(row: PrintedRow, sign: int) -> bool:
+    """Say whether a row prints a bonus (*sign* 1) or a penalty (-1) itself: as `-2`, in such a column, or in words."""
+    columns = row.table.columns
+    cells = (row.points_text, row.cell(columns.bonus))
+    takes = any(cell.startswith(tuple("-–−")) for cell in cells) or bool(row.cell(columns.penalty))
+    adds = row.points_text.startswith("+") or (bool(row.cell(columns.bonus)) and not takes)
+    for amount in re.finditer(
+        PATTERNS["amount"].expression, f"{row.text}\n{row.cell(columns.method)}".casefold()
+    ):
+        is_loss = bool(amount["loss"]) or amount["sign"] == "-"
+        takes |= is_loss
+        adds |= not is_loss
+    return takes if sign < 0 else adds
 
 
 def fit_standard(

@@ -177,7 +177,11 @@ def _difference(
 
     # A difference in the bare numbers is only a guess, so a person's confirmation ends it.
     guess = None
-    if not is_confirmed:
+    # Where a person enters points for a table's list of amounts, the rule has only their maximum.
+    is_entered_list = _is_entered_by_person(criterion) and has_printed_cells(
+        criterion.wording or ""
+    )
+    if not (is_confirmed or is_entered_list):
         guess = changed_number(criterion) or contradicted_target(criterion, covenant)
     return guess or outdated_question(criterion, covenant), False
 

@@ -63,7 +63,7 @@ _HINTS = (
     (r"^(loai |muc )?(xuat sac|gioi|tot)$", Hint.STANDARD),
     # “Tự chấm” (self-scored)
     (r"cham|danh gia|tham (dinh|tra)|phuc tra|diem (dat|thuc|cua|do)|thong nhat|chinh thuc|hoi dong", Hint.SCORE),
-    (r"self|apprais\w+", Hint.SCORE),
+    (r"tu nhan|self|apprais\w+", Hint.SCORE),
     # “Điểm” (points), but not `thời điểm` (time) or `địa điểm` (place)
     (r"(?<!thoi )(?<!dia )diem|points?|score", Hint.POINTS),
     # “Hệ số” (coefficient)
