@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.compiled.covenant import Effect, Group
+from covenant_rules.compiled.covenant import Content, Effect, Group
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Constant
 from covenant_rules.model.caps import Limits, Parts, apply_caps_stepwise
@@ -39,7 +39,11 @@ def numbers(found):
 def child(award, *, bonus=0, penalty=0, applies=1, standard=10, weight=1, treatment=None):
     """Return a criterion as its content sees it."""
     found = parts(award, bonus, penalty, applies)
-    return Child(found, Fraction(standard), Fraction(weight), treatment)
+    return Child("part", found, Fraction(standard), Fraction(weight), treatment)
+
+
+def put_together(children, combine):
+    return combined(children, Content("1", Text.same("Parent"), Fraction(10), (), combine))
 
 
 def limits(**caps):
@@ -192,7 +196,7 @@ def test_what_a_parent_sees_of_a_child():
 )
 def test_children_are_put_together(combine, expected):
     """2 + 4 - 2 and, with weight 3, 6 + 1 - 3: sums, weighted means, or the better of them."""
-    found = combined([child(2, bonus=4, penalty=2), child(6, bonus=1, penalty=3, weight=3)], combine)
+    found = put_together([child(2, bonus=4, penalty=2), child(6, bonus=1, penalty=3, weight=3)], combine)
     assert numbers(found) == expected
     assert found.applies == ONE
 
@@ -200,8 +204,8 @@ def test_children_are_put_together(combine, expected):
 def test_the_best_child_is_chosen_whole():
     """Of 5, 9 and 7 points the second's award, bonus and penalty are taken; in any order."""
     children = [child(5), child(8, bonus=2, penalty=1), child(7)]
-    assert numbers(combined(children, Combine.BEST_OF)) == (8, 2, 1, 9)
-    assert numbers(combined(children[::-1], Combine.BEST_OF)) == (8, 2, 1, 9)
+    assert numbers(put_together(children, Combine.BEST_OF)) == (8, 2, 1, 9)
+    assert numbers(put_together(children[::-1], Combine.BEST_OF)) == (8, 2, 1, 9)
 
 
 @pytest.mark.parametrize("combine", [Combine.BEST_OF, Combine.MEAN])
@@ -210,10 +214,10 @@ def test_a_child_that_left_has_no_say(combine):
     left = child(0, applies=0, treatment=NotApplicable.DROP)
     stays = child(0, applies=0, treatment=NotApplicable.ZERO)
     for pair in ([left, child(-4)], [child(-4), left]):
-        assert numbers(combined(pair, combine))[3] == -4
+        assert numbers(put_together(pair, combine))[3] == -4
     expected = 0 if combine is Combine.BEST_OF else -2
-    assert numbers(combined([stays, child(-4)], combine))[3] == expected
-    assert numbers(combined([left, left], combine)) == (0, 0, 0, 0)
+    assert numbers(put_together([stays, child(-4)], combine))[3] == expected
+    assert numbers(put_together([left, left], combine)) == (0, 0, 0, 0)
 
 
 # What is removed, and who makes up for it
@@ -256,4 +260,4 @@ def test_one_that_does_not_count_leaves_the_best_so_far():
     on = {id(item): tree.constant(n) for item, n in zip(items, (1, 0, 1), strict=True)}
     assert combine_lines(values, items, Combine.BEST_OF, lambda item: on[id(item)]) == tree.constant(8)
     children = [child(8), child(0, applies=0, treatment=NotApplicable.DROP), child(3)]
-    assert numbers(combined(children, Combine.BEST_OF)) == (8, 0, 0, 8)
+    assert numbers(put_together(children, Combine.BEST_OF)) == (8, 0, 0, 8)

@@ -90,6 +90,7 @@ def test_a_cap_takes_nothing_where_there_is_no_bonus():
 def test_a_mean_of_rounded_points_is_rounded_on_request(stage):
     """(10 + 10 + 0) / 3; without the request `check` says that the total has more decimals."""
     given = year(stage, [(30, 0, 0), (30, 0, 0), (0, 0, 0)], {"combine": "mean"})
+    given["covenant"]["contents"][0]["points"] = 10
     is_advised = "W273" in {problem.code for problem in cr.check(given["covenant"])}
     assert is_advised == (stage in ("line", "criterion"))
     assert total(given) == Fraction("20/3" if is_advised else "6.67")

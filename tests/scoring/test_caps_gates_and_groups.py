@@ -144,7 +144,7 @@ def test_combining_criteria_and_contents(combine, expected, level, tmp_path):
     """Nodes of 8 and 5 points become their sum, mean or best, in a content and in the sheet."""
     one, two = (criterion([given("award", "x")], name="1.1"), criterion([given("award", "y")], name="2.1"))
     if level == "content":
-        text, more = content(one, two, more=f"    combine: {combine}\n", points=20), ""
+        text, more = content(one, two, more=f"    combine: {combine}\n", points=20 if combine == "sum" else 10), ""
     else:
         text, more = content(one) + content(two, name="2"), f"combine: {combine}\n"
     assert total(tmp_path, text, more=more, x=8, y=5) == expected

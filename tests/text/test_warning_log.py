@@ -133,7 +133,7 @@ def test_no_message_that_is_logged_with_its_values_has_a_place_for_a_unit():
     """A new placeholder must be added here, once it is sure that no unit or report fills it."""
     of_rules = {
         *("at_high", "at_low", "band", "counted", "day", "description", "high", "line", "low"),
-        *("meant", "moved", "name", "names", "node", "percent", "point", "points", "rule"),
+        *("meant", "name", "names", "node", "percent", "point", "points", "rule"),
         *("shared", "sum", "used", "value"),
     }
     placeholders = set()

@@ -297,7 +297,7 @@ def test_levels_answers_and_dates_are_witnessed_as_people_report_them():
 def test_the_contents_of_a_mean_are_held_to_their_mean():
     contents = [content("1", [criterion(10, percentage("x"))]), content("2", [criterion(20, percentage("y"))])]
 
-    proof = cr.prove(covenant([], XY, contents=contents, combine="mean"))
+    proof = cr.prove(covenant([], XY, contents=contents, combine="mean", scale=15))
 
     assert proof
     assert only(asked(proof, "at_most")).limit == 15
