@@ -53,6 +53,7 @@ def points_and_warned_lines(bloc):
         ("a|Điểm trừ||;-|Nộp chậm|2|2", 10 - 2, 5),
         ("-|Có sáng kiến cộng 2 điểm||2", 2, 4),
         (PLAIN_PENALTY, 2, 4),
+        ("a|Điểm thưởng về thành tích|+6|2;-|Mô hình mới|2|;-|Xong trước hạn|3|", 2, 4),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm||1", 6 + 1, 7),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm|5|1", 6 + 1, 7),
     ],
