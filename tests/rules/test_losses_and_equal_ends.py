@@ -8,6 +8,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.compiled.targets import targets_of
 
 SIGNED = {name: m.Measure(name.title(), "number", low=-1000, high=1000) for name in ("profit", "plan")}
 PROFITS = (10, -50, -60, -200)
@@ -72,3 +73,17 @@ def test_levels_keep_their_order_in_a_store_that_sorts_keys():
     written = m.Criterion("c", "Level", 10, rule="core.levels", with_={"levels": {"poor": 0, "fair": 7, "good": 10}})
     stored = m.read(m.Criterion, json.loads(json.dumps(m.to_dict(written), sort_keys=True)))
     assert list(cr.covenant_of("Levels", [stored]).measures["c"].names) == ["poor", "fair", "good"]
+
+
+@pytest.mark.parametrize(
+    ("rule", "settings", "direction"),
+    [
+        ("core.achievement", {"target": 20}, 1),
+        ("core.scaled", {"worst": 20, "best": 80}, 1),
+        ("core.scaled", {"worst": 80, "best": 20}, -1),
+    ],
+)
+def test_the_formula_shows_which_way_is_better(rule, settings, direction):
+    """Floors, the words for a target and the checks for fractions all ask this."""
+    (line,) = cr.load(firms(rule, settings)).covenant.lines
+    assert {target.direction for target in targets_of(line)} == {direction}

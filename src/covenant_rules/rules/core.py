@@ -84,9 +84,8 @@ def achievement(actual: Whatever, /, *, target: LikeActual, points: Points) -> P
 
     Under a planned loss, each per cent by which it is exceeded costs one per cent. A loss misses a target of zero.
     """
-    # A result of 0 or more meets any such target, even one that is not registered yet.
-    is_met = actual >= minimum(target, 0)
-    of_loss = when(is_met, 1, clamp(2 - ratio(actual, target, if_zero=2), 0, 1))
+    planned_loss = maximum(-target, 0)
+    of_loss = when(actual >= 0, 1, clamp(2 + ratio(actual, planned_loss, if_zero=-2), 0, 1))
     return points * when(target <= 0, of_loss, clamp(ratio(actual, target, if_zero=1), 0, 1))
 
 
@@ -102,7 +101,7 @@ def reduction(actual: Whatever, /, *, target: PositiveLikeActual, points: Points
 def scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
     """Give nothing at *worst*, the standard at *best*, in proportion between; either may be the higher."""
     share = clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
-    return points * when(equals(worst, best), when(equals(actual, best), 1, 0), share)
+    return points * maximum(share, equals(worst, best) * equals(actual, best))
 
 
 @core.rule(vi="Đạt chỉ tiêu", en="Target met")
