@@ -17,7 +17,7 @@ from covenant_rules.compiler.thresholds import LEAST_SUSPECT_FRACTION
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit, intersect_quantities
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import EVERYTHING, Band, Table
-from covenant_rules.rules.indicators import CHOICES
+from covenant_rules.rules.indicators import CHOICES, LEADER_RULE
 from covenant_rules.rules.rule import Better, Rule, fits_points
 from covenant_rules.scoring.band_gaps import narrow_gaps
 from covenant_rules.testing import samples
@@ -257,6 +257,12 @@ def _draw_arguments(
     wanted = {name: rule.quantity_of(name) for name in names}
     if rule.id == GRADED:  # a mark above the standard points would be refused
         wanted = {name: quantity.within(Fraction(0), points) for name, quantity in wanted.items()}
+    if (
+        rule.id == LEADER_RULE
+    ):  # and so would a negative target here, which is drawn within the result's limits
+        wanted = {
+            name: quantity.within(Fraction(0), quantity.high) for name, quantity in wanted.items()
+        }
     evidence = {name: draw_evidence(drawing, rule, wanted[name]) for name in names}
     quantities = {name: piece.quantity for name, piece in evidence.items()}
     least = -3 if effect == "award" else 0  # only a scoring line may go below 0
