@@ -1,6 +1,6 @@
 """The law of the last word, as promises of the stateful test.
 
-1. A saved entry counts, or the form names the row that counts in its place.
+1. A saved entry counts, or the form names the stronger one to which it gave way.
 2. No entry erases another, so withdrawing one restores the total.
 3. Only a contradiction is refused, and the refusal names the way out.
 """
@@ -13,7 +13,7 @@ from hypothesis.stateful import invariant, precondition, rule
 from covenant_rules_server.models import Figure
 from covenant_rules_server.state import results
 
-from .entries import APPRAISER, MEETING, UNIT, Calculation, Entry, overruled, standing
+from .entries import APPRAISER, MEETING, UNIT, Calculation, Entry, standing
 from .office import Office, periods
 from .pages import Page
 from .sample_years import POINT_KINDS, TITLES, UNITS
@@ -30,9 +30,8 @@ of_unit = st.sampled_from([entry for entry in REPORTED + STATED + EXEMPT if entr
 of_office = st.sampled_from(REPORTED + STATED + AGREED + EXEMPT + 2 * RULINGS)
 has_points = precondition(lambda self: self.kind in POINT_KINDS)
 
-HIDDEN = "chưa tính đến"
 SET_ASIDE = "không được tính"
-EXEMPTION_ENDED = ("không áp dụng cho", "không được miễn")
+COLLISION = "dòng sau không có tác dụng"
 WAY_OUT = "hội nghị thống nhất"
 LOCKS = ("Phiếu đã", "Phiếu tổng kết năm đã", "Mục này")
 
@@ -97,6 +96,10 @@ class LastWord(Office):
             *self.calculation(unit).impossible_points(self.months, entries),
             *self.calculation(unit).impossible_points([refused.period], in_month),
         ]
+        if COLLISION in self.refusal:
+            has_agreed = any(entry.kind == "agreed" for entry in entries)
+            assert has_agreed, f"{log}: the last collides, though no meeting spoke: {self.refusal}"
+            return
         is_contradiction = any(entry.who == min(refused.who, APPRAISER) for entry in impossible)
         agreed_key = refused.key.replace("points:", "agreed:")
         is_under_agreed = refused.kind == "points" and any(entry.key == agreed_key for entry in entries)
@@ -114,7 +117,7 @@ class LastWord(Office):
             points = results.scorecard(self.snapshot(period), unit).contents[content].points
             if (points.low, points.high) not in right:
                 notices = self.notices(unit, period, content)
-                assert any(words in notices for words in (HIDDEN, SET_ASIDE, *EXEMPTION_ENDED)), (
+                assert SET_ASIDE in notices, (
                     f"{self.logs[unit]}: content {content} has {points} in silence, for {right[0][0]}..{right[0][1]}"
                 )
                 had_to_tell = True
@@ -133,8 +136,6 @@ class LastWord(Office):
         unit = self.last_unit
         for content in ("1", "2"):
             self.check_forms(unit, content)
-        if self.kind in POINT_KINDS and not overruled(standing(self.logs[unit])):
-            assert HIDDEN not in self.notices(unit, "", "1"), f"{self.logs[unit]}: a notice, though nothing is hidden"
 
     def write(self, who, period, subject, value):
         """Enter a row on the form of `a`, in a month if it is a figure."""

@@ -755,8 +755,7 @@ def test_html_speaks_one_language(unknown):
 
 
 def test_stated_points_tell_what_was_written_beside_them(tmp_path):
-    """Where a criterion does not apply and its points, none, are stated too, they stand as stated, with their note."""
-    rows = "a,final,not_applicable:1.1,có,không có án\na,final,points:1.1,0,biên bản\n"
+    rows = "a,final,points:1.1,0,biên bản\n"
     (entry,) = account(tmp_path, UNKNOWN, UNKNOWN_UNITS, rows).entries
     assert entry.id == "1.1:stated"
     assert entry.text.vi == "điểm ghi sẵn trong báo cáo, không tính từ số liệu (biên bản)"

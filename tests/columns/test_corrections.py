@@ -52,7 +52,7 @@ def drawn_rows(dice):
 
 def outcome(scores, stage):
     counting = STAGES[: STAGES.index(stage) + 1]
-    of_stages = [w for w in scores.warnings if w.code in ("W656", "W658") and w.values["stage"].en in counting]
+    of_stages = [w for w in scores.warnings if w.code == "W656" and w.values["stage"].en in counting]
     refused = {cell.unit for cell in scores.bad}
     return {
         "types": scores.table.schema,
@@ -60,11 +60,11 @@ def outcome(scores, stage):
         # A folder names a second bloc at the first figure of its stage, which may stand in another row.
         "bad": {(cell.unit, cell.found.code, cell.found.code == "E641" or cell.row) for cell in scores.bad},
         "split": [(w.span.line, w.message("en")) for w in scores.warnings if w.code == "W771"],
-        "nothing to correct": [w.message("en") for w in of_stages if w.code == "W656"],
-        "kept": sorted(
-            (w.values["unit"].en, w.values["stage"].en, w.values["earlier"].en, sorted(w.values["rows"].en.split(", ")))
-            for w in of_stages
-            if w.code == "W658" and w.values["unit"].en not in refused
+        "nothing to correct": [w.message("en") for w in of_stages],
+        "authorities": sorted(
+            w.message("en")
+            for w in scores.warnings
+            if w.code == "W658" and stage == STAGES[-1] and w.values["unit"].en not in refused
         ),
     }
 
@@ -85,18 +85,6 @@ def both_ways(seed):
 def test_corrections_are_the_same_in_both_ways(seed):
     in_columns, by_unit = both_ways(seed)
     assert in_columns == by_unit
-
-
-@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
-def test_agreed_points_that_stay_are_named_at_the_first_correction(way):
-    rows = [
-        {"unit": "An", "stage": "self", "agreed:a": 33, "note": "Hội nghị"},
-        {"unit": "An", "stage": "final", "late": 1},
-    ]
-    with replaced(way):
-        scores = cr.score(covenant(periods=False), frame(rows))
-    (warning,) = (warning for warning in scores.warnings if warning.code == "W658")
-    assert (warning.span.line, warning.span.column, warning.values["rows"].en) == (2, 5, "`agreed:a`")
 
 
 @pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])

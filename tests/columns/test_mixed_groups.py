@@ -18,8 +18,7 @@ from tests.support.years import load_without_lints
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.columns import scorer
-from covenant_rules.columns.checking import checks
+from covenant_rules.columns.checking import covering_rows
 from covenant_rules.columns.exact.plan import Plan
 from covenant_rules.scoring import compiled
 
@@ -47,8 +46,6 @@ def compare(seed):
         as_if_large |= {"columns.exact.plan.FEW_ROWS": 0, "columns.scores.divided_rows.FEW_ROWS": 0}
     if seed % 3 == 0:
         as_if_large["columns.tables.CHUNK"] = 7
-    if seed % 5 == 0:
-        as_if_large["columns.checking.doubtful_rows.ROWS_PER_FORMULA"] = 1
     with replaced(as_if_large):
         assert_mixed_equals_own(signed, table)
         accepted = without_refused_cells(signed, table)
@@ -185,18 +182,12 @@ def subtotals(row_count, *, has_blanks):
 
 
 @pytest.mark.parametrize("has_blanks", [True, False])
-def test_only_rows_with_a_doubt_are_counted_beyond_the_listed_ones(has_blanks):
-    warnings = cr.score(*subtotals(240, has_blanks=has_blanks)).warnings
+def test_only_the_subtotals_that_do_not_add_up_are_judged_one_by_one(has_blanks):
+    with patch.object(covering_rows, "settle", wraps=covering_rows.settle) as judged:
+        scores = cr.score(*subtotals(240, has_blanks=has_blanks))
 
-    assert sum(warning.code == "W645" for warning in warnings) == scorer.MAX_WARNED_ROWS
-    assert [warning.values["count"].en for warning in warnings if warning.code == "W772"] == ["20"]
-
-
-def test_the_doubtful_rows_of_large_sets_are_not_judged_one_by_one():
-    with patch.object(checks, "check_reports", wraps=checks.check_reports) as judged:
-        cr.score(*subtotals(600, has_blanks=False))
-
-    assert judged.call_count == scorer.MAX_WARNED_ROWS
+    assert [(cell.unit, cell.found.code) for cell in scores.bad] == [(f"u{n}", "E508") for n in range(1, 240, 2)]
+    assert judged.call_count == len(scores.bad)
 
 
 def test_a_blank_that_loses_points_is_named_only_where_no_points_cover_it():

@@ -93,7 +93,7 @@ CASES = [
     ),
     ("W647", lambda mark: (with_jury("mean", "a", True), {"a": {mark: 90}}), "m0", "m1"),
     ("W648", lambda mark: (with_posts(), {"a": {f"not_applicable:{mark}": "có"}}), "1.2@t1", "1.2"),
-    ("W649", lambda node: (with_posts(), {"a": {f"agreed:{node}": 90}}, {"a": {"post": "clerk"}}), "1.2", "1.1"),
+    ("E509", lambda node: (with_posts(), {"a": {f"agreed:{node}": 90}}, {"a": {"post": "clerk"}}), "1.2", "1.1"),
     ("E650", lambda done: (COMPUTED, {"a": {"done": done, "received": 30}}), 40, 30),
     ("W650", lambda done: (RATIO, {unit: {"done": done, "received": 30} for unit in "xy"}, MERGED), 40, 30),
     ("E650", lambda done: (NESTED, {"a": {"done": done, "received": 30, "rate": 50}}), 40, 30),

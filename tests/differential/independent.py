@@ -22,7 +22,7 @@ __all__ = ["RULES", "rounded", "score", "within"]
 
 def score(covenant, registrations, reports):
     """Return the units of a year, scored and ranked."""
-    values = final_values(covenant, reports.rows)
+    values = final_values(covenant, reports.rows, registrations["units"])
     blocs = defaultdict(list)
     for registration in registrations["units"]:
         blocs[registration.get("bloc")].append(registration)

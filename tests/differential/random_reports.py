@@ -119,7 +119,7 @@ class Reporter:
         ]
         if stage == "self":
             rows += list(self.corrections(rows))
-        return Reports(rows, tasks, late)
+        return Reports(without_collisions(rows, self.sheets, self.units), tasks, late)
 
 
 def after_a_meeting(reports, units, seed):
@@ -137,4 +137,62 @@ def after_a_meeting(reports, units, seed):
             measure = f"agreed:{node['id']}{dice.of('', card.report.suffix)}"
             value = f"{float(points):.2f}"
             rows.append({"unit": unit.name, "stage": "final", "measure": measure, "value": value, "note": "why"})
-    return reports._replace(rows=rows)
+    sheets = {unit.name: unit.sheet for unit in units}
+    registrations = [unit.periods[0].report.registration for unit in units]
+    return reports._replace(rows=without_collisions(rows, sheets, registrations))
+
+
+def without_collisions(rows, sheets, registrations):
+    """Return *rows* without what the rule for colliding entries would settle; `entry_law.py` judges that rule.
+
+    Points go where they cover another decision, lie in an exempt content, or are for another post. Under the
+    remaining points and exemptions, no figure or rejection is corrected.
+    """
+    for registration in registrations:
+        unit, sheet = registration["unit"], sheets[registration["unit"]]
+        for content in sheet["contents"]:
+            for node in [*content["criteria"], content]:
+                rows = _without_colliding_points(rows, unit, sheet, content, node)
+        wholes = {name for kind, name in _decisions_of(rows, unit) if kind != "waiver"}
+        lines = [
+            line
+            for content in sheet["contents"]
+            for criterion in content["criteria"]
+            if wholes & {content["id"], criterion["id"]}
+            for line in single_lines(criterion["lines"])
+        ]
+        covered = {
+            name for line in lines for name in nested(inputs_of(line), sheet["measures"]) if isinstance(name, str)
+        }
+        reporters = [unit, *registration.get("merged_from", [])]
+        if "corrects" in sheet:
+            rows = [
+                row
+                for row in rows
+                if not (row["stage"] == "final" and row["unit"] in reporters and _subject(row)[1] in covered)
+            ]
+    return rows
+
+
+def _without_colliding_points(rows, unit, sheet, content, node):
+    criteria = node.get("criteria", [node])
+    decided = {(kind, name) for kind, name in _decisions_of(rows, unit)}
+    rivals = {("not_applicable", part["id"]) for part in (content, *criteria)}
+    rivals |= {("waiver", line["id"]) for part in criteria for line in single_lines(part["lines"])}
+    if node is content:
+        rivals |= {(kind, part["id"]) for part in criteria for kind in ("points", "agreed")}
+    of_posts = {name for names in sheet.get("posts", {}).values() for name in names}
+    is_dated = any("not_applicable" in part and "valid" in str(part["lines"]) for part in criteria)
+    if rivals.isdisjoint(decided) and of_posts.isdisjoint({content["id"], node["id"]}) and not is_dated:
+        return rows
+    points = {("points", node["id"]), ("agreed", node["id"])}
+    return [row for row in rows if row["unit"] != unit or _subject(row) not in points]
+
+
+def _subject(row):
+    kind, _, name = row["measure"].partition("@")[0].rpartition(":")
+    return kind, name
+
+
+def _decisions_of(rows, unit):
+    return {_subject(row) for row in rows if row["unit"] == unit and ":" in row["measure"]}

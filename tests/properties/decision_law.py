@@ -1,11 +1,12 @@
-"""The law that no decision is ignored in silence.
+"""The law that no decision is ignored.
 
 A *decision* is a row of agreed points, a waiver or an exemption. It moves the unit's result when it is changed or
-removed, or is absorbed, or is named in a warning. The rows that might count in its place are its *rivals*.
+removed, or is absorbed, or is refused, or falls in a period of leave. The rows that might count in its place are its
+*rivals*.
 """
 
 from tests.properties.act_laws import Verdict
-from tests.properties.colliding_rows import kind_of, lines_in, name_of, period_of, place_of
+from tests.properties.colliding_rows import kind_of, lines_in, name_of, period_of
 from tests.properties.written_years import Year, parts_of
 
 import covenant_rules as cr
@@ -41,13 +42,18 @@ def judge_late_waiver(year, part, criterion):
         for period, card in ((period, standings[unit].card) for period, standings in year.by_period.items())
     ]
     figures = [row for row in year.rows if name_of(row) != rate]
-    entered = Year(year.covenant, year.signed, [*figures, *agreed, waiver], year.read)
+    try:
+        entered = Year(year.covenant, year.signed, [*figures, *agreed, waiver], year.read)
+    except cr.CovenantError as error:
+        is_collision = {problem.code for problem in error.diagnostics} == {"E508"}
+        return Verdict("refused" if is_collision else "broken", "a waiver under confirmed points", error.text("en"))
     counted = entered.standings[unit].card.total
     example = f"{counted} for {due}, with {waiver['measure']} under agreed:{part['id']}"
+    if not any(row["value"] for row in year.rows if name_of(row) == penalty):
+        return Verdict("held", "waives nothing", example)
     if counted == due:
         return Verdict("held", "gives the total that is due", example)
-    is_named = any(warning.code == "W645" for warning in entered.bloc.warnings)
-    return Verdict("warned of" if is_named else "broken", "a waiver under confirmed points", example)
+    return Verdict("broken", "a waiver under confirmed points", example)
 
 
 def _is_rival(year, row, decision):
@@ -84,6 +90,10 @@ def _judge(year, decision, rivals):
     ignoring = _ignoring_rows(year, decision, rivals, moved)
     if not ignoring:
         return "held", "moves the result" if moved else "is absorbed by a limit, or changes nothing anyway"
+    if _is_refused_if_changed(year, decision):
+        return "held", "agrees with the rows above it, which would be refused beside another number"
+    if any(not name_of(row) for row in ignoring):
+        return "held", "is set aside by leave"
     if _equals_its_periods(year, decision, ignoring):
         return "held", "is absorbed by its periods, whose mean is equal"
     counted = year.standings[unit].card.total
@@ -93,9 +103,24 @@ def _judge(year, decision, rivals):
         may_be_of_blanks = are_points and counted.within(freed.total)
         if counted == freed.total or (may_be_of_blanks and not _fits_time_before(year, decision, ignoring, freed)):
             return "held", "is absorbed by rows that give an equal total"
+    if _is_equal_in_its_periods(year, decision, ignoring):
+        return "held", "is absorbed by rows that give an equal total in each period where it matters"
     above = " and ".join(sorted({_describe(year, row) for row in ignoring}))
     reason = f"{_describe(year, decision)}, {'in part ' if moved else ''}under {above}"
-    return "warned of" if _is_named(year, [decision, *ignoring]) else "broken", reason
+    return "broken", reason
+
+
+def _is_equal_in_its_periods(year, decision, ignoring):
+    rows = _without(year.rows, ignoring)
+    counted, freed = (_cards(year, each, decision["unit"]) for each in (year.rows, rows))
+    periods = _periods_moved(year, rows, decision) - {""}
+    return bool(periods and freed) and all(counted[period].total == freed[period].total for period in periods)
+
+
+def _is_refused_if_changed(year, decision):
+    others = [row for row in year.rows if row is not decision]
+    changed = ([*others, decision | {"value": points}] for points in FAR_POINTS)
+    return kind_of(decision) == "agreed" and not any(_cards(year, rows, decision["unit"]) for rows in changed)
 
 
 def _fits_time_before(year, decision, ignoring, freed):
@@ -169,24 +194,3 @@ def _periods_moved(year, rows, decision):
     else:
         first, second = results(rows), results(others)
     return {period for period in first | second if first.get(period) != second.get(period)}
-
-
-def _is_named(year, rows):
-    """Say whether a warning names the unit, and one of the *rows* as lost, or as counting in place of another."""
-    places = set(map(place_of, rows))
-    has_leave = not all(map(name_of, rows))
-    has_exemption = any(kind_of(row) == "not_applicable" for row in rows)
-    for warning in year.bloc.warnings:
-        values = {name: text.en for name, text in warning.values.items()}
-        if values.get("unit") != rows[0]["unit"]:
-            continue
-        if warning.code == "W646" and has_leave:
-            return True
-        if warning.code == "W649" and has_exemption and values["node"] in places:
-            return True
-        if warning.code == "W645":
-            # A doubt reads like "in 1.1, 1.2, the stated points count as written, so a waiver … change nothing".
-            for doubt in values["counted"].split("; "):
-                if "change nothing" in doubt and places.intersection(doubt.replace(",", "").split()):
-                    return True
-    return False

@@ -28,11 +28,8 @@ pytestmark = pytest.mark.slow
 
 @contextmanager
 def own_formulas():
-    """Let each unit keep its own formula, as in a replay, and compare the whole year for each subtotal."""
-    with (
-        patch("covenant_rules.scoring.shared_formula.is_replay", lambda: True),
-        patch("covenant_rules.scoring.covered_decisions.is_plain_sum", lambda *_: False),
-    ):
+    """Let each unit keep its own formula, as in a replay."""
+    with patch("covenant_rules.scoring.shared_formula.is_replay", lambda: True):
         yield
 
 

@@ -62,20 +62,35 @@ def _measures_of(node):
 
 
 def _with_contradictions_agreed(year):
-    """Return the year in which a meeting has agreed the points that the figures contradict."""
-    try:
-        load_without_lints(year)
-    except cr.CovenantError as error:
-        refused = {f"points:{problem.values['node'].en}" for problem in error.diagnostics if problem.code == "E522"}
-        rows = [
-            row | {"measure": row["measure"].replace("points:", "agreed:"), "note": "The meeting"}
-            if row["measure"] in refused
-            else row
-            for row in year.rows
-        ]
-        year = evolve(year, rows=rows)
-        load_without_lints(year)
-    return year
+    """Return the year in which a meeting has agreed the points that the figures contradict, and none collide."""
+    while True:
+        try:
+            load_without_lints(year)
+        except cr.CovenantError as error:
+            rows = _mended(year.rows, error.diagnostics)
+            if rows == year.rows:
+                raise
+            year = evolve(year, rows=rows)
+        else:
+            return year
+
+
+def _mended(rows, errors):
+    impossible = {f"points:{error.values['node'].en}" for error in errors if error.code == "E522"}
+    colliding = {
+        (error.values["unit"].en, text.en)
+        for error in errors
+        if error.code in ("E508", "E509")
+        for text in error.values.values()
+        if text.en.startswith(("points:", "agreed:"))
+    }
+    return [
+        row | {"measure": row["measure"].replace("points:", "agreed:"), "note": "The meeting"}
+        if row["measure"] in impossible
+        else row
+        for row in rows
+        if (row["unit"], row["measure"]) not in colliding
+    ]
 
 
 def year_with_shared_figures(seed):
@@ -115,6 +130,7 @@ def year_with_shared_figures(seed):
         for content in contents:
             if dice.random() < 0.15:
                 cells[f"agreed:{content['id']}"] = dice.randint(20, 30)
+                continue
             for part in content["criteria"]:
                 cells |= dice.choice([{}, {f"agreed:{part['id']}": 7}, {f"not_applicable:{part['id']}": "yes"}, {}])
         rows += [report_row(unit, f"{name}@{month}", value, "The meeting") for name, value in cells.items()]

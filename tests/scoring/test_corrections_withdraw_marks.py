@@ -66,8 +66,8 @@ def total(bloc):
     return cr.score(bloc)["an"].total
 
 
-def inherited(bloc):
-    return [warning.values["rows"].en for warning in bloc.warnings if warning.code == "W658"]
+def changed_waivers(bloc):
+    return [warning.values["new"].en for warning in bloc.warnings if warning.code == "W658"]
 
 
 def by_table(reports, folder):
@@ -135,7 +135,7 @@ def test_zero_is_a_number_of_points():
 def test_a_later_correction_inherits_the_withdrawal():
     bloc = load([*year({"agreed:1.1": 58}, {"agreed:1.1": "no"}), *rows("appeal", {"late": 0})])
 
-    assert (total(bloc), inherited(bloc)) == (88, [])
+    assert total(bloc) == 88
 
 
 def test_a_rejection_without_a_figure_stays_withdrawn_in_a_record():
@@ -145,27 +145,33 @@ def test_a_rejection_without_a_figure_stays_withdrawn_in_a_record():
 
 
 @pytest.mark.parametrize("key", ["waiver:late", "not_applicable:1.1", "agreed:1.1", "agreed:1"])
-def test_a_corrected_unit_is_told_what_it_inherits(key):
+def test_a_corrected_unit_keeps_what_an_empty_cell_does_not_withdraw(key):
     value, with_it = DECISIONS[key]
 
     silent = load(year({key: value}, {"rate": 80, key: ""}))
     repeated = load(year({key: value}, {"rate": 80, key: value}))
 
-    assert (total(silent), inherited(silent)) == (with_it, [f"`{key}`"])
-    assert (total(repeated), inherited(repeated)) == (with_it, [])
+    assert total(silent) == total(repeated) == with_it
 
 
 def test_a_new_figure_ends_a_rejection_and_another_figure_does_not():
-    assert inherited(load(year({"invalid:rate": "yes"}, {"rate": 80}))) == []
-    assert inherited(load(year({"invalid:rate": "yes"}, {"late": 0}))) == ["`invalid:rate`"]
+    assert not load(year({"invalid:rate": "yes"}, {"rate": 80})).at(STAGE)["an"].invalid
+    assert "rate" in load(year({"invalid:rate": "yes"}, {"late": 0})).at(STAGE)["an"].invalid
 
 
-@pytest.mark.parametrize(("given", "withdrawn"), [("waiver:late@h1", "waiver:late"), ("agreed:1.1", "agreed:1.1@h1")])
-def test_a_no_for_another_period_is_told(given, withdrawn):
+@pytest.mark.parametrize(
+    "route", [lambda bloc: bloc, lambda bloc: cr.verify(cr.record(bloc)).standings.bloc], ids=["loaded", "recorded"]
+)
+@pytest.mark.parametrize(
+    ("given", "withdrawn", "left"), [("waiver:late@h1", "waiver:late", []), ("agreed:1.1", "agreed:1.1@h1", ["1.1@h2"])]
+)
+def test_a_no_for_another_time_withdraws_the_periods_that_it_names(given, withdrawn, left, route):
     periods = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
     reports = [*rows("final", {given: "1"}), *rows(STAGE, {withdrawn: "no"})]
 
-    assert inherited(load(reports, COVENANT | {"periods": periods})) == [f"`{given}`"]
+    report = route(load(reports, COVENANT | {"periods": periods})).at(STAGE)["an"]
+
+    assert [*report.waivers, *report.stated] == left
 
 
 def test_a_no_that_corrects_nothing_may_have_meant_zero():
@@ -200,11 +206,11 @@ def test_the_prefilled_form_takes_no(key, language, tmp_path):
     assert all(no.casefold() + '"' in formula.casefold() for formula in allowed)
     assert bool(allowed) == (key != "waiver:late")
     bloc = with_form(reports, filled.getvalue(), tmp_path)
-    assert (total(bloc), inherited(bloc)) == (78, [])
+    assert (total(bloc), changed_waivers(bloc)) == (78, [])
 
 
-@pytest.mark.parametrize(("cell", "named"), [("Hủy", ["`waiver:late` (“UBND” → “Hủy”)"]), ("UBND", [])])
+@pytest.mark.parametrize(("cell", "named"), [("Hủy", ["Hủy"]), ("UBND", [])])
 def test_a_waiver_that_stays_under_another_authority_is_named(cell, named):
     bloc = load(year({"waiver:late": "UBND"}, {"waiver:late": cell}))
 
-    assert (total(bloc), inherited(bloc)) == (88, named)
+    assert (total(bloc), changed_waivers(bloc)) == (88, named)

@@ -44,8 +44,16 @@ def ledger_sum(ledger, *node):
 
 
 @pytest.mark.parametrize("treatment", ["rescale", "full", "zero"])
-@pytest.mark.parametrize("mark", [EXEMPT, AGREED])
-@pytest.mark.parametrize("february", [{}, {"rate@t2": 60}, {"not_applicable:1.1@t2": "yes"}])
+@pytest.mark.parametrize(
+    ("mark", "february"),
+    [
+        (EXEMPT, {}),
+        (EXEMPT, {"rate@t2": 60}),
+        (EXEMPT, {"not_applicable:1.1@t2": "yes"}),
+        (AGREED, {}),
+        (AGREED, {"rate@t2": 60}),
+    ],
+)
 def test_card_and_ledger_count_january_alone(treatment, mark, february):
     """80 % of 50 points in one of two months are 20."""
     result = cr.score(load({"a": mark | february}, treatment))["a"]

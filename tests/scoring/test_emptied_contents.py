@@ -1,7 +1,7 @@
 """A content of which exemptions leave no criterion, beside sums, means and the best."""
 
 import pytest
-from tests.scoring.years import TWO_MONTHS, covenant, criterion, score, totals
+from tests.scoring.years import TWO_MONTHS, covenant, criterion, parts, score, totals
 
 import covenant_rules as cr
 
@@ -64,7 +64,11 @@ def test_a_content_is_emptied_for_one_period_alone():
 
 
 def test_agreed_points_keep_a_content_in_the_mean():
-    assert totals(score(two_contents("sum", "mean", "rescale"), {"a": EXEMPT | {"agreed:1": 20}})) == {"a": 50}
+    year = parts({"a": EXEMPT | {"agreed:1": 20}})
+    rows = [row | {"stage": "final" if row["measure"] == "agreed:1" else "self"} for row in year["reports"]]
+    terms = two_contents("sum", "mean", "rescale") | {"corrects": {"final": "self"}}
+
+    assert totals(cr.score(cr.load(terms, **year | {"reports": rows}), stage="final")) == {"a": 50}
 
 
 def test_the_account_takes_the_mean_without_the_emptied_content():

@@ -30,14 +30,13 @@ def test_a_rejection_for_a_predecessor_leaves_the_figure_missing_and_is_named():
         assert warnings_of(cr.load(TERMS, **parts(figures | {"a": settled}, UNITS)), "W510") == []
 
 
-def test_a_rejection_that_outlasts_a_predecessors_correction_is_named():
+def test_a_predecessors_correction_ends_the_merged_units_rejection():
     year = parts(FIGURES | {"a": REJECTED}, UNITS)
     rows = [row | {"stage": "self"} for row in year["reports"]]
     rows.append(rows[0] | {"stage": "final", "value": "40"})
     bloc = cr.load(TERMS | {"corrects": {"final": "self"}}, **year | {"reports": rows})
-    assert totals(cr.score(bloc)) == {"a": 0}
-    (warning,) = warnings_of(bloc, "W658")
-    assert "`invalid:rate`" in warning
+    corrected = FIGURES | {rows[0]["unit"]: {"rate": 40}}
+    assert totals(cr.score(bloc)) == totals(score(TERMS, corrected, UNITS)) != {"a": 0}
 
 
 def test_a_predecessors_rejection_is_named_where_only_a_tie_breaker_reads_the_figure():

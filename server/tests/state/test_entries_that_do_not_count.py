@@ -12,7 +12,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.progress import progress_of
 from covenant_rules_server.state.snapshots import Snapshot
 
-from ..last_word import HIDDEN, SET_ASIDE
+from ..last_word import SET_ASIDE
 from ..sample_years import open_sample
 
 OWN_POINTS = {"points:1.1": "54", "points:1.2": "10", "points:1.3": "10"}
@@ -79,12 +79,10 @@ def test_a_units_entry_for_the_year_does_not_pass_over_the_appraisers_points_for
     form = Form("points with months")
     form.enter("appraiser", {"points:1.1@t1": "30"}, "t1")
     form.enter("a", {"not_applicable:1.1": "có"})
-    assert (form.undecided(), form.undecided("t1")) == (("points:1.1@t1",), ())
-    is_told = [SET_ASIDE in form.page("head", "units/a", period).text for period in ("", "t1", "t2")]
-    assert is_told == [True, True, False]
+    months = [results.scorecard(Snapshot.of(form.sample.rounds[month]), "a") for month in ("t1", "t2")]
 
-    form.enter("appraiser", {"not_applicable:1.1": ""})
-    assert form.undecided() == ()
+    assert [card.criteria["1.1"].points.exact for card in months] == [30, 60]
+    assert (form.undecided(), form.undecided("t1")) == ((), ())
 
 
 def test_a_new_edition_keeps_points_that_were_set_aside(database):
@@ -100,55 +98,52 @@ def test_a_new_edition_keeps_points_that_were_set_aside(database):
     ("own", "decided", "way_out", "right"),
     [
         ({"points:1": "74"}, {"points:1.1": "48"}, {"points:1": "68"}, 68),
-        ({"points:1": "74"}, {"points:1.1": "48"}, {"points:1": "", "points:1.2": "10", "points:1.3": "10"}, 68),
+        ({"points:1": "74"}, {"points:1.1": "48"}, {"points:1.2": "10", "points:1.3": "10"}, 68),
         ({"points:1": "74"}, {"agreed:1.1": "48"}, {"agreed:1": "68"}, 68),
         ({"points:1": "74"}, {"result": "40"}, {"points:1": "69"}, 69),
         ({"points:1": "20"}, {"rate": "0"}, {"points:1": "19"}, 19),
-        ({"not_applicable:1": "có"}, {"agreed:1.1": "48"}, {"agreed:1": "68"}, 68),
         (OWN_POINTS, {"late": "2"}, {"points:1.2": "6"}, 70),
         (OWN_POINTS | {"points:1.2": "12"}, {"late": "1"}, {"extra": "2"}, 76),
         (OWN_POINTS, {"extra": "1"}, {"points:1.2": "", "late": "0"}, 76),
         (OWN_POINTS | {"points:1": "74"}, {"late": "2"}, {"points:1": "", "points:1.2": "6"}, 70),
     ],
 )
-def test_a_weaker_row_that_hides_an_entry_is_named_until_it_is_mended(database, own, decided, way_out, right):
+def test_a_weaker_row_gives_way_and_its_part_waits(database, own, decided, way_out, right):
     form = Form()
     form.enter("a", own)
-    before = form.points()
     form.enter("appraiser", decided)
-    assert form.points() == before
-    assert all(HIDDEN in form.page(who, path).text for who, path in (("a", "units/a"), ("head", "")))
+    assert form.points() is None
+    assert SET_ASIDE in form.page("a", "units/a").text
 
     form.enter("appraiser", way_out)
-    assert (form.points(), HIDDEN in form.page("head", "").text) == (right, False)
+    assert form.points() == right
 
 
-def test_the_notice_names_the_appraisers_entry_and_not_the_parts_of_a_subtotal(database):
+def test_a_corrected_criterion_counts_under_the_units_subtotal(database):
     form = Form()
     form.enter("a", OWN_POINTS | {"points:1": "74"})
     page = form.enter("appraiser", {"points:1.2": "6"})
-    assert "Tên-Anh: “1 Hồ sơ” vẫn tính" in page.text
-    assert f"{HIDDEN} “1.2 Báo cáo”. " in page.text
+    assert form.points() == 70
+    assert f"Tên-Anh: “1 Hồ sơ” {SET_ASIDE}, vì đã có “1.2 Báo cáo”. " in page.text
 
 
-def test_the_advice_for_a_content_that_differs_from_its_criteria_works(database):
+def test_later_points_for_a_content_count_in_place_of_its_criteria(database):
     form = Form()
     form.enter("a", OWN_POINTS)
-    page = form.enter("appraiser", {"points:1": "70"})
-    assert "Nếu điểm đã đúng thì để nguyên; nếu chưa, thường trực ghi điểm đúng của mục ấy" in page.text
-
-    page = form.enter("appraiser", {"agreed:1": "70"})
-    assert (form.points(), page.main.find_class("warning")) == (70, [])
+    form.enter("appraiser", {"points:1": "70"})
+    assert form.points() == 70
 
 
-def test_agreed_points_over_a_waiver_are_named_until_they_allow_for_it(database):
+def test_a_waiver_under_agreed_points_is_refused_until_they_allow_for_it(database):
     form = Form()
     form.enter("a", {"rate": "90", "late": "2", "extra": "0", "points:1.3": "10"})
-    page = form.enter("appraiser", {"agreed:1": "70", "waiver:fine": "Trưởng khối"})
-    assert "Nếu số điểm ấy đã tính đến các quyết định đó thì để nguyên" in page.text
+    form.enter("appraiser", {"agreed:1": "70"})
+    page = form.enter("appraiser", {"waiver:fine": "Trưởng khối"})
+    assert "1 mục chưa lưu được" in page.text
 
-    page = form.enter("appraiser", {"agreed:1": "74"})
+    page = form.enter("appraiser", {"waiver:fine": "Trưởng khối", "agreed:1": "74"})
     assert (form.points(), page.main.find_class("warning")) == (74, [])
+    assert Figure.objects.filter(measure="waiver:fine").count() == 1
 
 
 def add_rows_without_points(parts):
@@ -179,7 +174,7 @@ def test_a_form_whose_entries_all_count_has_no_notice(database, own, decided):
     form.enter("a", own)
     page = form.enter("appraiser", decided)
     assert Figure.objects.count() == len(own) + len(decided)
-    assert not [words for words in (HIDDEN, SET_ASIDE) if words in page.text]
+    assert SET_ASIDE not in page.text
 
 
 def test_a_veto_under_stated_points_is_still_asked_for(database):
@@ -197,4 +192,4 @@ def test_another_unit_is_not_told(database):
     form.sample.people["a"].fill("a", then="hand-in")
     form.enter("appraiser", {"points:1.1": "48"})
     page = form.page("b", "units/a")
-    assert (page.status, HIDDEN in page.text, HIDDEN in form.page("b", "").text) == (200, False, False)
+    assert (page.status, SET_ASIDE in page.text, SET_ASIDE in form.page("b", "").text) == (200, False, False)

@@ -4,7 +4,7 @@ Start at `snapshots.py`. A *snapshot* is a round at one moment: the texts that `
 `answers.py`.
 
 - A unit's form: `questions.py` says what it asks, `gaps.py` what it lacks, and `conflicts.py` tries what was typed.
-  `stated_points.py` and `hidden_entries.py` find the saved entries that do not count.
+  `stated_points.py` finds the saved points that figures contradict.
 - The form of targets: `targets.py` and `target_questions.py`. `typed_targets.py` writes it into the registrations.
 - Results: `reports.py` hands the figures to the library, and `results.py` scores them. See also `warnings.py`,
   `winners.py`, `export.py` and the board's `summary.py`. `facts.py` has the tables of violations and the like.

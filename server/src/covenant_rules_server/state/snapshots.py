@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
@@ -155,9 +156,10 @@ def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> A
     if period:
         figures = figures.filter(year_end_only=False)
     stages: dict[str, dict[str, Answer]] = {SELF: {}, FINAL: {}}
-    for stage, key, value, note, pk in figures.values_list("stage", "measure", "value", "note", "pk"):
+    batches: dict[datetime, int] = {}  # the figures of one save share their time
+    for stage, key, value, note, pk, at in figures.values_list("stage", "measure", "value", "note", "pk", "at"):
         if not key.startswith(RETIRED) and (not period or period_of(key) in ("", period)):
-            stages[stage][key] = Answer(value, note, pk)
+            stages[stage][key] = Answer(value, note, pk, batches.setdefault(at, pk))
     return Answers(unit, stages[SELF], stages[FINAL])
 
 

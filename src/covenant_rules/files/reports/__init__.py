@@ -1,8 +1,9 @@
 """Build and check the reports of a bloc from cells, and lay out the forms that ask for them.
 
 Start at `builder.py`. `readers.py` gives it the cells of any file or frame. It gathers them in `drafts.py`, the special
-rows through `special_rows.py`, and makes reports of the drafts. `consistency.py` then checks what several cells say
-together, and `likely_slips.py` warns of valid cells that are probably wrong. Larger checks have their own files, such
+rows through `special_rows.py`, and makes reports of the drafts. `settling.py` decides what holds where entered points
+cover another entry. `consistency.py` then checks what several cells say together,
+and `likely_slips.py` warns of valid cells that are probably wrong. Larger checks have their own files, such
 as `outliers.py` (a figure far from those of other units) and `far_results.py` (far from its target).
 `form_layout.py` decides the rows of a form, and `entries.py` turns what was typed into rows that a program can store.
 

@@ -68,6 +68,7 @@ HOW_SCORED_COLUMN, SELF_SCORE_COLUMN = COLUMNS.index("how"), COLUMNS.index(SELF_
 REMARK_KEY_PREFIX = "#"
 YES = "có"
 NO = "không"
+AWAITED = "chờ"  # in place of stated points that were set aside
 
 
 class Kind(StrEnum):
@@ -354,6 +355,8 @@ def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str
     for name, points in report.stated.items():
         prefix = AGREED if name in report.agreed else Kind.POINTS
         answers[f"{prefix}:{name}"] = (points, "")
+    for name in sorted(report.awaited):
+        answers[f"{Kind.POINTS}:{name}"] = (AWAITED, "")
     for name, points in report.self_scores.items():
         answers[f"{SELF_SCORE}:{name}"] = (points, "")
     for name, waiver in report.waivers.items():

@@ -28,6 +28,8 @@ def keys_of(report: Report) -> Iterator[str]:
 def special_keys(report: Report | Draft) -> Iterator[str]:
     """Yield the keys of the special rows that hold in *report*, which a correction can withdraw."""
     yield from _decisions(report)
+    for node in report.awaited:
+        yield f"{STATED}:{node}"
     for measure in report.invalid:
         yield f"{INVALID}:{measure}"
 

@@ -10,6 +10,7 @@ What follows the colon is the row's *name*, which may end in a period: `1.2@h1`.
 `self_score:ID` the points that the unit gives itself for a criterion, which are compared and never counted.
 
 The value `no` says that a row other than a self-score does not hold, so a correction does not inherit it.
+`pending` under `points:` withdraws the points too, and lets the blanks under them wait.
 """
 
 from __future__ import annotations
@@ -33,6 +34,7 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.special_answers import (
+    awaits_points,
     is_clear_answer,
     row_holds,
     withdraws_points,
@@ -92,6 +94,9 @@ class SpecialRowReader:
         prefix, _, name = cell.measure.partition(":")
         if prefix in (STATED, AGREED) and withdraws_points(cell.value):
             self._check_no_points(cell, name, draft)
+        elif prefix == STATED and awaits_points(cell.value):
+            if self._node(cell, name):
+                draft.awaited[name] = True
         elif prefix in (STATED, AGREED):
             self._take_points(cell, draft, decimal_mark)
         elif prefix == SELF_SCORE:

@@ -104,5 +104,14 @@ def withdraws_points(value: object) -> bool:
     return value is False or (isinstance(value, str) and _bare(value) in ("no", "khong", "false"))
 
 
+def awaits_points(value: object) -> bool:
+    """Say whether *value* says that stated points were set aside, and that their figures are still to come.
+
+    >>> awaits_points("Chờ"), awaits_points("pending"), awaits_points("no")
+    (True, True, False)
+    """
+    return isinstance(value, str) and _bare(value) in ("cho", "pending")
+
+
 def _bare(value: object) -> str:
     return fold_for_search(clean_name(cell_text(value))).strip(" .-–—")

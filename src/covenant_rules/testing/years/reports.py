@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
@@ -26,7 +27,9 @@ def draw_reports(
         rows += absences
         if not worked:
             continue
-        decisions = list(_draw_decisions(drawing, covenant, name, worked))
+        decisions = _without_collisions(
+            list(_draw_decisions(drawing, covenant, name, worked)), covenant
+        )
         rows += decisions
         # A graded criterion is reported under its own id, and stated points take the place of that figure.
         stated = {row["measure"].removeprefix("points:") for row in decisions}
@@ -91,6 +94,27 @@ def _draw_decisions(
             yield report_row(unit, f"self_score:{node['id']}", node["points"])
     for line in drawing.subset(drawing.penalties, once_in=5):
         yield report_row(unit, f"waiver:{id_at_period(line, tape.of(periods))}", "Hội đồng", REASON)
+
+
+def _without_collisions(decisions: Sequence[Row], covenant: Document) -> list[Row]:
+    """Return a unit's *decisions* without the points that would be refused beside another of them, or for its post."""
+    # The id of a line begins with that of its criterion, as `1.2/3` and `1.2-3` do.
+    subjects = [re.split("[@/-]", row["measure"].partition(":")[2])[0] for row in decisions]
+    of_posts = {node for nodes in covenant.get("posts", {}).values() for node in nodes}
+    related = {}
+    for content in covenant["contents"]:
+        criteria = {criterion["id"] for criterion in nodes_of(content)}
+        related[content["id"]] = criteria
+        related |= {criterion: {content["id"]} for criterion in criteria}
+    kept = []
+    for row, subject in zip(decisions, subjects, strict=True):
+        if row["measure"].startswith(("agreed:", "points:")):
+            others = list(subjects)
+            others.remove(subject)
+            if not {subject, *related[subject]}.isdisjoint([*others, *of_posts]):
+                continue
+        kept.append(row)
+    return kept
 
 
 def _takes_any_stated_points(node: Document) -> bool:

@@ -1,0 +1,236 @@
+"""The rows whose entered points cover another cell, settled by the rule of `files/reports/settling.py`.
+
+Columns only pick the rows for which the rule may do something. Points alone, and subtotals that add up, need nothing.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
+from itertools import pairwise
+from typing import NamedTuple
+
+import numpy as np
+import polars as pl
+
+from covenant_rules.columns.checking.checks import blocs_of_rows, filled_cells, report_of_row
+from covenant_rules.columns.checking.given_points import EARNED, are_impossible
+from covenant_rules.columns.exact.arrays import Mask
+from covenant_rules.columns.exact.plan import Plan
+from covenant_rules.columns.not_plain import NotPlainError
+from covenant_rules.columns.reading.cells import Finding
+from covenant_rules.columns.reading.names import YES_NO_KINDS, ColumnMeaning, Kind
+from covenant_rules.columns.reading.situations import Situation
+from covenant_rules.columns.reading.sources import ROW
+from covenant_rules.columns.reading.unit_registry import UnitRegistry
+from covenant_rules.columns.scores.row_group import POSITION, RowGroup
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.files.reports.covers import POINTS, Key, rows_over
+from covenant_rules.files.reports.history import History, entries_of
+from covenant_rules.files.reports.settling import hides_tie_breaker, settle
+from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.scoring.division import Division, division_of
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.lifted_exemptions import lifted_exemptions
+from covenant_rules.scoring.participation import has_row_for
+from covenant_rules.text.diagnostics import SpecError
+from covenant_rules.text.memo import once_per_value
+
+
+class Stage(NamedTuple):
+    """A chunk as it stood after one stage: as it was *written*, and as *numbers* with their *scales*."""
+
+    written: pl.DataFrame
+    numbers: pl.DataFrame
+    scales: Mapping[str, int]
+
+    def rows_of(self, meaning: ColumnMeaning) -> pl.Series:
+        """Return the row of the table from which each cell of a column comes; null for an empty one."""
+        return self.written.get_column(f"{ROW}:{meaning.name}", default=self.written[ROW])
+
+
+def settle_rows(
+    groups: Iterable[RowGroup],
+    stages: Sequence[Stage],
+    registry: UnitRegistry,
+    meanings: Mapping[str, ColumnMeaning],
+    aggregates: Sequence[Symbol],
+) -> tuple[dict[str, list[int]], list[Finding]]:
+    """Return by column the positions of the cells that do not count, and the errors of the rule.
+
+    The *groups* are of the last of the *stages*, which corrects those before it.
+
+    Raises:
+        NotPlainError: the rule does more than empty a cell, or the bloc's figures were computed with that cell.
+    """
+    removed = defaultdict(list)
+    refusals = []
+    for group in groups:
+        candidates = _candidates(group, meanings) | _corrected_rows(group, stages, meanings)
+        if not candidates.any():
+            continue
+        rows = blocs_of_rows(group.filter(candidates), registry, meanings, aggregates)
+        for position, bloc, _warnings in rows:
+            evidence = evidence_of(bloc, DEFAULT_STAGE).of(bloc.reports[0].unit)
+            settlement = settle(evidence, _history(position, stages, meanings))
+            if settlement.narrowed or settlement.awaited or (aggregates and settlement.removed):
+                raise NotPlainError(cause="covered")
+            for key in settlement.removed:
+                removed[_column_of(key)].append(position)
+            for error, (at, *_others) in settlement.refusals:
+                refusals.append((position, _column_of(at), error))
+    return removed, refusals
+
+
+def _history(
+    position: int, stages: Sequence[Stage], meanings: Mapping[str, ColumnMeaning]
+) -> History:
+    """Return the history of one row. A cell that comes from another row of the table than before was entered anew."""
+    agreed = [meaning for meaning in meanings.values() if meaning.is_agreed]
+    entered = []
+    for before, stage in pairwise([stages[0], *stages]):
+        cells = filled_cells(stage.numbers.row(position, named=True), stage.scales, meanings)
+        own_keys = [
+            meaning.heading
+            for meaning in agreed
+            if stage.rows_of(meaning)[position] != before.rows_of(meaning)[position]
+        ]
+        entered.append((entries_of(report_of_row("", cells, meanings)), own_keys))
+    return History.of_stages(entered)
+
+
+def _corrected_rows(
+    group: RowGroup, stages: Sequence[Stage], meanings: Mapping[str, ColumnMeaning]
+) -> Mask:
+    """Return the rows that have points or an exemption and a cell under them, of which a correction changed either."""
+    rows = np.zeros(len(group.table), bool)
+    if len(stages) == 1:
+        return rows
+    positions = group.table[POSITION]
+
+    @cache
+    def filled_and_corrected(name: str) -> tuple[Mask, Mask]:
+        first, last = (
+            stage.rows_of(meanings[name])[positions] for stage in (stages[0], stages[-1])
+        )
+        is_filled = first.is_not_null() | last.is_not_null()
+        return is_filled.to_numpy(), first.ne_missing(last).to_numpy()
+
+    for name in meanings:
+        for cover in meanings.keys() & _covering_columns(group.covenant, name):
+            has_cell, is_new_cell = filled_and_corrected(name)
+            has_cover, is_new_cover = filled_and_corrected(cover)
+            rows |= has_cell & has_cover & (is_new_cell | is_new_cover)
+    return rows
+
+
+def _covering_columns(covenant: Covenant, name: str) -> set[str]:
+    """Return the columns whose cells may count in place of those of the column *name*."""
+    key = Key.of(name)
+    kinds = (Kind.STATED, Kind.NOT_APPLICABLE)
+    columns = {f"{kind}:{row}" for kind in kinds for row in rows_over(covenant, name)}
+    if key.prefix and not key.period:  # the same special row for one period
+        columns.update(name + period.mark for period in covenant.periods)
+    return columns - {name}
+
+
+def _column_of(key: str) -> str:
+    """Return the name of an entry's column; agreed points stand under that of stated ones."""
+    parts = Key.of(key)
+    return f"{Kind.STATED}:{parts.row}" if parts.prefix in POINTS else key
+
+
+def _candidates(group: RowGroup, meanings: Mapping[str, ColumnMeaning]) -> Mask:
+    """Return the rows of *group* that the rule may change or refuse."""
+    rows = np.zeros(len(group.table), bool)
+    if not group.entered.keys:
+        return rows
+    subtotals = set()
+    for name, meaning in meanings.items():
+        for column in meanings.keys() & _covering_columns(group.covenant, name):
+            cover = meanings[column]
+            if _is_plain_subtotal(group.covenant, cover, meaning):
+                subtotals.add(cover.key)
+            elif _may_collide(group.covenant, cover, meaning):
+                rows |= _is_filled(group, cover) & _is_filled(group, meaning)
+    for key in group.entered.keys:
+        rows |= group.entered.has_cell(key) & _is_exempt_by_registration(group, key)
+    for key in subtotals & group.entered.keys:
+        if not meanings[f"{Kind.STATED}:{key}"].is_agreed or _has_agreed_inside(
+            group, key, meanings
+        ):
+            rows |= _does_not_add_up(group, key)
+    return rows
+
+
+def _is_plain_subtotal(covenant: Covenant, cover: ColumnMeaning, covered: ColumnMeaning) -> bool:
+    """Say whether a column has the points of a content, and another those of a criterion for the same single period."""
+    outer, inner = Key.of(cover.name), Key.of(covered.name)
+    if not (cover.kind is covered.kind is Kind.STATED) or hides_tie_breaker(covenant, cover.key):
+        return False
+    is_same_period = outer.period == inner.period and bool(outer.period or not covenant.periods)
+    return is_same_period and (cover.is_agreed or not covered.is_agreed)
+
+
+def _may_collide(covenant: Covenant, cover: ColumnMeaning, covered: ColumnMeaning) -> bool:
+    """Say whether the rule looks at a cell of *cover* and one of *covered* within one stage."""
+    if cover.kind is not Kind.STATED:
+        return covered.is_agreed
+    if covered.kind in (Kind.MEASURE, Kind.INVALID):
+        may_level = len(covenant.periods) > 1 and "@" not in cover.key
+        return may_level or hides_tie_breaker(covenant, cover.key)
+    return True
+
+
+def _has_agreed_inside(group: RowGroup, key: str, meanings: Mapping[str, ColumnMeaning]) -> bool:
+    agreed = (name for name, meaning in meanings.items() if meaning.is_agreed)
+    return any(key in rows_over(group.covenant, name) for name in agreed)
+
+
+def _is_filled(group: RowGroup, meaning: ColumnMeaning) -> Mask:
+    if meaning.kind is Kind.STATED:
+        return group.entered.has_cell(meaning.key)
+    cells = group.table[meaning.name]
+    is_filled = cells.fill_null(0) != 0 if meaning.kind in YES_NO_KINDS else cells.is_not_null()
+    return is_filled.to_numpy()
+
+
+def _is_exempt_by_registration(group: RowGroup, key: str) -> Mask:
+    """Return the rows whose post or dates may exempt them from what the points *key* are for."""
+    node, _, period = key.partition("@")
+    contents = group.covenant.contents
+    around = [each.id for each in contents if any(own.id == node for own in each.criteria)]
+
+    def is_exempt(situation: Situation) -> bool:
+        participation = situation.evidence.participation
+        if not (situation.evidence.registration.posts or participation.lapsed):
+            return False
+        periods = [each for each in participation.counted_periods if period in ("", each)]
+        exempt = participation.exempt
+        is_inside = any(
+            has_row_for(exempt, content, each) for content in around for each in periods
+        )
+        return is_inside or bool(lifted_exemptions(participation, node, periods))
+
+    return group.ask(is_exempt)
+
+
+def _does_not_add_up(group: RowGroup, key: str) -> Mask:
+    """Return the rows whose subtotal *key* is not what the points and figures of its criteria can give."""
+    rows = np.zeros(len(group.table), bool)
+    points, scale = group.points(key)
+    for alike, keys in group.entered.by_points_inside(group.covenant, key, len(rows)):
+        formula = _plan_of_sum(division_of(group.covenant, keys, key))
+        try:
+            inputs = group.inputs(formula.symbols()).filter(alike)
+            rows[alike] = are_impossible(points[alike], scale, formula, inputs)
+        except SpecError:  # some row has a figure between two bands
+            rows[alike] = True
+    return rows
+
+
+@once_per_value
+def _plan_of_sum(division: Division) -> Plan:
+    return Plan({EARNED: division.earned.points})
