@@ -137,23 +137,28 @@ def test_settled_points_are_keys_and_sums():
     assert sorted(points) == [Fraction("27.3"), 70]
     assert Decimal("-Infinity") < points[1] == pytest.approx(27.3)
     assert points[0] * np.int64(2**62) == 70 * 2**62
-    assert points_for(0)
+
+
+def test_only_settled_points_of_0_are_false():
+    assert [bool(points_for(rate)) for rate in (0, 1, None)] == [False, True, True]
+    assert not scored({"a": 39})["a"].card.penalty
 
 
 @pytest.mark.parametrize("operation", [*ORDERINGS, *ARITHMETIC])
-def test_a_float_is_refused_and_a_text_is_no_number(operation):
+def test_a_float_is_the_decimal_that_it_prints_as_and_a_text_is_no_number(operation):
     points = points_for(39)
-    for operands in ((points, 27.3), (27.3, points)):
-        with pytest.raises(TypeError, match=r'Decimal\("27.3"\)'):
-            operation(*operands)
+    exact = Fraction("27.3")
+    assert operation(points, 27.3) == operation(27.3, points) == operation(exact, exact)
     with pytest.raises(TypeError):
         operation(points, "27.3")
 
 
-def test_the_decimal_that_is_advised_for_a_computed_limit_has_no_noise():
-    assert repr(0.68 * 60) == "40.800000000000004"
-    with pytest.raises(TypeError, match=r'Decimal\("40.8"\)'):
-        operator.ge(points_for(39), 0.68 * 60)
+def test_a_computed_limit_has_no_noise_and_may_be_infinite():
+    points = points_for(39)
+
+    assert repr(0.07 * 390) == "27.300000000000004"
+    assert points >= 0.07 * 390 == points
+    assert float("-inf") < points < float("inf")
 
 
 def test_points_are_not_cut_to_whole_numbers():

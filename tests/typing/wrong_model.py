@@ -21,7 +21,7 @@ standings = cr.score(cr.load(numbered))
 points = standings[:2][0].card.score(2).points
 is_high: bool = (100 - points) / 2 >= 40
 
-print(points >= 27.3)  # type: ignore[operator]
+print(points >= "27.3")  # type: ignore[operator]
 m.Quota(at_most=1)  # type: ignore[call-arg]
 m.Quota(at_most=1, order="rnak")  # type: ignore[arg-type]
 m.Criterion(1.1, "Dự họp", 4)  # type: ignore[arg-type]
