@@ -51,7 +51,6 @@ CASES = [
     ("E430", lambda post: (with_posts(), {}, {"a": {"post": post}}), "boss", "leader"),
     ("E431", lambda period: (with_posts(), {}, {"a": {"post": {period: "clerk"}}}), "t9", "t1"),
     ("E515", lambda node: (with_posts() | {"posts": {"clerk": [node]}}, {"a": {}}), "9", "1.1"),
-    ("E518", lambda node: (with_posts() | {"posts": {"clerk": [node]}}, {"a": {}}), "1", "1.1"),
     ("E432", lambda unit: (covenant(), {}, {"a": {"merged_from": ["y"], "shares": {unit: 40}}}), "z", "y"),
     ("E433", lambda part: (covenant(), {}, divided(40, part)), 61, 60),
     ("E433", lambda part: (covenant(), {}, divided(40, part)), 0, 30),

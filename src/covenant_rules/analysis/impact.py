@@ -130,6 +130,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     Raises:
         ReportError: the stage has no reports in one of them, or is not clear.
 
+    >>> from pathlib import Path
     >>> import covenant_rules as cr
     >>> folder = "specs/kien-giang/cum-1/2017-illustration"
     >>> old = cr.load(folder)

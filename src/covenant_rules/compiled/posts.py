@@ -11,6 +11,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from typing import TypeVar
 
+from attrs import evolve
+
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiled.unscored import scored_among
 from covenant_rules.model.terms import Combine, NotApplicable
@@ -20,6 +22,18 @@ Posts = Mapping[str, Sequence[str]]  # the ids of each post's own contents and c
 _Part = TypeVar("_Part", Content, Criterion)
 # Under `full` and `zero`, another post's part has points of its own.
 _REMOVING = (NotApplicable.DROP, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
+
+
+def dropped_for_other_posts(part: _Part, posts: Posts) -> _Part:
+    """Return a content or criterion with `drop` if it is some post's own, and says nothing of the other posts."""
+    if part.not_applicable is not None or not any(part.id in own for own in posts.values()):
+        return part
+    return evolve(part, not_applicable=NotApplicable.DROP, only_posts_drop=True)
+
+
+def may_be_claimed(part: Content | Criterion) -> bool:
+    """Say whether a report may exempt its unit from *part*, which the covenant must allow in so many words."""
+    return part.not_applicable is not None and not part._only_posts_drop  # noqa: SLF001
 
 
 def parts_of_post(parts: Sequence[_Part], post: str, posts: Posts) -> list[_Part]:

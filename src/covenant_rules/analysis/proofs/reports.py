@@ -24,6 +24,7 @@ from covenant_rules.analysis.proofs.space import Space
 from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Covenant, Line, own_measures, underlying_measures
+from covenant_rules.compiled.posts import may_be_claimed
 from covenant_rules.compiled.switches import (
     Role,
     formula_in_period,
@@ -198,7 +199,7 @@ class Reports:
             if role is Role.WAIVED:  # a report may waive this penalty
                 return self._add_special_row(SpecialRow.WAIVER, item_id)
             applies_as_registered = role is Role.APPLIES and registered == SWITCH_ON
-            if applies_as_registered and _is_content_or_criterion(item_id):
+            if applies_as_registered and _may_be_claimed(item_id, self.party.evidence.covenant):
                 # It applies unless the report exempts it.
                 return tree.apply(Op.NOT, self._add_special_row(SpecialRow.NOT_APPLICABLE, item_id))
         if registered is not None and registered.exact is not None:
@@ -425,7 +426,7 @@ def _is_set_by_special_row(symbol: Symbol) -> bool:
     """Say whether a special row can switch *symbol*, as a waiver does `waived:1.2/1` and an exemption `applies:1.2`."""
     role, key = split_variable_name(symbol.name)
     if role is Role.APPLIES:
-        return _is_content_or_criterion(key[0])
+        return not key[0].startswith("@")  # a registration decides on a period, such as `@h1`
     return role in (Role.WAIVED, Role.ABSENT)
 
 
@@ -433,9 +434,11 @@ def _when_rejected(line: Line) -> Unknown:
     return line.when_invalid or line.when_missing
 
 
-def _is_content_or_criterion(item_id: str) -> bool:
-    """Say whether *item_id* is a content or criterion, and not a period like `@h1`, which a registration decides."""
-    return not item_id.startswith("@")
+def _may_be_claimed(item_id: str, covenant: Covenant) -> bool:
+    """Say whether a report may claim an exemption from *item_id*; a registration decides on a period like `@h1`."""
+    name, _, _ = item_id.partition("@")
+    node = covenant.nodes.get(name)
+    return bool(name) if node is None else may_be_claimed(node)
 
 
 def measures_read_by(line: Line, covenant: Covenant) -> list[str]:

@@ -18,6 +18,7 @@ from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc
 from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.one_target import setting_names
+from covenant_rules.compiled.posts import may_be_claimed
 from covenant_rules.compiled.setting_units import AMOUNT_UNITS, Setting, SettingUnit, setting_unit
 from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules.files.reports.builder import attach_reports
@@ -260,7 +261,7 @@ def _special_columns(covenant: Covenant, period: str | None) -> Iterator[ColumnM
         yield ColumnMeaning(
             Kind.STATED, id_at_period(name, period), STATED_POINTS, standard=node.points
         )
-        if node.not_applicable is not None:
+        if may_be_claimed(node):
             yield ColumnMeaning(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     # A juror who was absent is marked as not applicable.
     for name in covenant.jurors:

@@ -11,7 +11,6 @@ from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.model.values import Plain, Scalar
 
 UNKNOWN_NODE = "E515"
-NO_TREATMENT = "E518"
 UNKNOWN_POST = "E430"
 UNKNOWN_PERIOD = "E431"
 POINTS_ON_TOP = "E305"
@@ -20,15 +19,13 @@ _ADDING = (NotApplicable.FULL, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEE
 
 
 def check_posts(covenant: Covenant, problems: Problems) -> None:
-    """Report criteria of a post that do not exist, or do not say what becomes of them for other posts."""
+    """Report criteria of a post that do not exist, or that would give other posts more than the standard."""
     nodes = covenant.nodes
     for post, names in covenant.posts.items():
         for number, name in enumerate(names):
             path = ("posts", post, number)
             if name not in nodes:
                 problems.add_unknown_name(UNKNOWN_NODE, path, node=name, nodes=nodes)
-            elif nodes[name].not_applicable is None:
-                problems.add(NO_TREATMENT, path, node=name)
     _check_points_for_other_posts(covenant, problems)
 
 

@@ -8,7 +8,7 @@ its key begins with `#`.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
 from functools import cached_property
@@ -34,19 +34,19 @@ from covenant_rules.compiled.covenant import (
     Effect,
     Heading,
     Line,
-    measures_needed_by,
     underlying_measures,
 )
 from covenant_rules.compiled.links import LinkedValue
+from covenant_rules.compiled.posts import may_be_claimed
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiled.titles import states_points
 from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.files.reports.locating import special_keys
+from covenant_rules.files.reports.post_rows import OtherPosts, measures_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import STATED_POINTS, UNPRINTED_UNITS, Quantity, Unit
-from covenant_rules.formula.tree import Node
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import require_type
@@ -188,6 +188,7 @@ def questions(
 ) -> tuple[Page, ...]:
     """Return a unit's form as data: a page for each content, and one for special cases.
 
+    A person is asked only for what counts for their post in each period.
     What is filled in beside the `key` of a row is the `value` of a report whose `measure` is that key.
 
     Args:
@@ -250,34 +251,43 @@ def lay_out_pages(
     language: Language,
     more: Mapping[str, Sequence[str]],
     stage: str,
+    *,
+    with_all_posts: Container[str] = (),
 ) -> tuple[Page, ...]:
     """Return the pages of a form for *units*, without the words on how a row is scored, which reading does not need.
 
     Each page has the rows of all units in turn. *more* has by unit the further keys that must get a row.
+    A person has only the rows of their own post, unless they are among the units *with_all_posts*.
     """
     registrations = Vocabulary.of(bloc).reporters
     # Besides what earns points, a form asks for what awards and ties need, and what a unit's successors need.
     deciding = _deciding_figures(bloc)
+    asked_of_all = _figures_without_points(bloc)
     for_successors = _figures_of_successors(bloc)
     # At mid-year, last year's figures are asked for the same months only.
     same_months = same_months_figures(bloc.covenant) if is_half_year(stage) else set()
-    forms = [
-        _UnitForm(
-            covenant=fill(bloc.covenant, registrations[unit]),
+    forms = []
+    for unit in units:
+        covenant = fill(bloc.covenant, registrations[unit])
+        others = OtherPosts(covenant, {} if unit in with_all_posts else registrations[unit].posts)
+        own_deciding = [key for key in deciding if key in asked_of_all or not others.have_key(key)]
+        form = _UnitForm(
+            covenant=covenant,
+            other_posts=others,
             unit=unit,
             registration=registrations[unit],
             language=language,
             more=more.get(unit, ()),
-            deciding=list(dict.fromkeys([*deciding, *for_successors.get(unit, ())])),
+            deciding=list(dict.fromkeys([*own_deciding, *for_successors.get(unit, ())])),
             linked=_linked(bloc, unit, stage),
             same_months=same_months,
         )
-        for unit in units
-    ]
+        forms.append(form)
     pages = []
     for index, content in enumerate(bloc.covenant.contents):
         rows = tuple(row for form in forms for row in form.content_rows(index))
-        pages.append(Page(say("papers.content", language, content.id), content, rows))
+        if rows or not forms:  # or the whole content is another post's
+            pages.append(Page(say("papers.content", language, content.id), content, rows))
     last_rows = tuple(row for form in forms for row in form.last_page_rows())
     return (*pages, Page(say("papers.others", language), None, last_rows))
 
@@ -324,7 +334,7 @@ def special_keys_of_periods(covenant: Covenant) -> Iterator[str]:
             yield f"{Kind.NOT_APPLICABLE}:{period.mark}"
         for name, node in covenant.nodes.items():
             yield f"{Kind.POINTS}:{name}{period.mark}"
-            if node.not_applicable is not None:  # the covenant allows an exemption from it
+            if may_be_claimed(node):
                 yield f"{Kind.NOT_APPLICABLE}:{name}{period.mark}"
         for line in covenant.lines:
             if line.effect in (Effect.PENALTY, Effect.VETO):
@@ -488,6 +498,7 @@ class _UnitForm:
 
     Attributes:
         covenant: the covenant with the unit's slots filled.
+        other_posts: what gets no row, unless it is among *more*.
         more: further keys that must get a row.
         deciding: the keys that are needed even if they earn no points, as for an award.
         linked: the figures that links give, which are not asked for.
@@ -496,6 +507,7 @@ class _UnitForm:
     """
 
     covenant: Covenant
+    other_posts: OtherPosts
     unit: str
     registration: Registration
     language: Language
@@ -516,8 +528,11 @@ class _UnitForm:
     def content_rows(self, index: int) -> list[Row]:
         """Return the rows of one content: the unit's name, the content, and its criteria under their headings."""
         content = self.covenant.contents[index]
+        own = tuple(each for each in content.criteria if not self.other_posts.have_part(each.id))
+        if not own:
+            return []
         rows = [self._unit_row(content.id), self._node_row(content, Kind.CONTENT)]
-        for headings, criterion in content.outline():
+        for headings, criterion in evolve(content, criteria=own).outline():
             rows += [self._node_row(heading, Kind.SECTION) for heading in headings]
             rows += self._criterion_rows(criterion)
         return rows
@@ -576,11 +591,16 @@ class _UnitForm:
         if is_unfilled_slot:
             key = f"{REMARK_KEY_PREFIX}{criterion.id}:unfilled"
             yield self._row(key, Kind.REMARK, title=word("papers.unfilled"))
-        names = (name for line in criterion.lines for name in _measures(line, self.covenant))
+        periods = [
+            period
+            for period in self.covenant.period_ids
+            if not self.other_posts.have_part(criterion.id, period)
+        ]
+        names = (name for line in criterion.lines for name in measures_of(line, self.covenant))
         for measure in dict.fromkeys(names):
             if measure in self.covenant.measures:
                 targets = self._targets(lines_by_measure[measure])
-                for period in self.covenant.period_ids:
+                for period in periods:
                     yield self._figure_row(id_at_period(measure, period), criterion.id, targets)
 
     def _figure_row(self, key: str, criterion: str, target: str) -> Row:
@@ -636,7 +656,11 @@ class _UnitForm:
         A numbered section for each kind of special row follows. Each further key joins the section of its kind.
         """
         sections = {
-            kind: [self._last_page_row(f"{kind}:{name}") for name in self._names(kind)]
+            kind: [
+                self._last_page_row(f"{kind}:{name}")
+                for name in self._names(kind)
+                if not self.other_posts.have_key(f"{kind}:{name}")
+            ]
             for kind in ASKED
         }
         deciding = [
@@ -695,7 +719,7 @@ class _UnitForm:
         lines = self.lines.values()
         match kind:
             case Kind.NOT_APPLICABLE:
-                return [name for name, node in nodes.items() if node.not_applicable is not None]
+                return [name for name, node in nodes.items() if may_be_claimed(node)]
             case Kind.WAIVER:
                 return [line.id for line in lines if line.effect in (Effect.PENALTY, Effect.VETO)]
             case Kind.POINTS:
@@ -811,7 +835,7 @@ def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
             names = [
                 name
                 for line in lines
-                for name in _measures(line, covenant)
+                for name in measures_of(line, covenant)
                 if name in covenant.measures
             ]
             keys = (id_at_period(name, period) for name in names for period in covenant.period_ids)
@@ -833,10 +857,3 @@ def _deciding_figures(bloc: Bloc) -> list[str]:
         id_at_period(name, period) for name in covenant.measures for period in covenant.period_ids
     )
     return [key for key in all_keys if key in needed]
-
-
-def _measures(line: Line, covenant: Covenant) -> Iterator[str]:
-    """Yield the measures that a line rests on: its settings' too, and those that it compares with the bloc's."""
-    settings = [formula for formula in line.bound.values() if isinstance(formula, Node)]
-    for formula in (*(source.node for source in line.sources.values()), *settings):
-        yield from measures_needed_by(formula, covenant)

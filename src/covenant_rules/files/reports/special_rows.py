@@ -21,6 +21,7 @@ from attrs import frozen
 
 from covenant_rules.compiled.bloc import Waiver, shared_covenant
 from covenant_rules.compiled.covenant import Content, Criterion, Effect, Line
+from covenant_rules.compiled.posts import may_be_claimed
 from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import (
     AGREED,
@@ -225,7 +226,7 @@ class SpecialRowReader:
             node = self._node(cell, name)
             if node is None:
                 return
-            if node.not_applicable is None:  # the covenant does not say what the node earns then
+            if not may_be_claimed(node):
                 self.problems.append(
                     diagnostic(EXEMPTION_NOT_FORESEEN, cell.value_span, node=node.id)
                 )

@@ -13,7 +13,8 @@ from typing import NamedTuple
 
 from attrs import define, field
 
-from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.bloc import Bloc, fill
+from covenant_rules.compiled.posts import surplus_of
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.files.reports.form_layout import (
     COLUMNS,
@@ -28,6 +29,7 @@ from covenant_rules.files.reports.form_layout import (
     task_sums,
     without_hints,
 )
+from covenant_rules.files.reports.post_rows import OtherPosts
 from covenant_rules.files.tabular.cells import Cell
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.rows import skipped_rows_warning
@@ -39,6 +41,7 @@ from covenant_rules.office.forms.filled_forms import (
     KEY,
     NUMBER,
     OUTSIDE_INPUT_CELLS,
+    POINTS,
     TARGET,
     TITLE,
     VALUE,
@@ -59,7 +62,7 @@ from covenant_rules.text.diagnostics import (
     diagnostic,
     truncated_list,
 )
-from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.text.language import Language, Text, number_text, say, word
 from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
@@ -138,12 +141,41 @@ def _expected_rows(form: FilledForm) -> ExpectedRows:
             if not key.startswith(REMARK_KEY_PREFIX):
                 asked_keys[unit].append(key)
     units = list(asked_keys)
-    pages = lay_out_pages(form.bloc, units, passport.language, asked_keys, passport.stage)
+    pages = lay_out_pages(
+        form.bloc,
+        units,
+        passport.language,
+        asked_keys,
+        passport.stage,
+        with_all_posts=_units_with_rows_of_other_posts(form),
+    )
     rows = {(row.unit, row.key): (page.name, row) for page in pages for row in page.rows}
     if passport.version == VERSION:
         return rows
     # A form of version 1 was worded otherwise, and keeps in its hidden sheet what it printed.
     return form_v1.printed_rows(form.passport_sheet, rows, same_covenant=form.is_current)
+
+
+def _units_with_rows_of_other_posts(form: FilledForm) -> set[str]:
+    """Return the people whose pages have the rows of all posts, as forms did up to 0.24.0.
+
+    The last page does not tell, since it has a row for whatever a prefilled report says.
+    """
+    if not form.bloc.covenant.posts:
+        return set()
+    reporters = Vocabulary.of(form.bloc).reporters
+    units = set()
+    on_last_page = set()
+    for unit, key in form.rows:
+        if key == f"{REMARK_KEY_PREFIX}unit:":  # the first row there
+            on_last_page.add(unit)
+        if unit in on_last_page or unit in units or unit not in reporters:
+            continue
+        other_posts = OtherPosts(fill(form.bloc.covenant, reporters[unit]), reporters[unit].posts)
+        is_heading = key.startswith(REMARK_KEY_PREFIX)
+        if other_posts.have_part(key[1:]) if is_heading else other_posts.have_key(key):
+            units.add(unit)
+    return units
 
 
 def _new_ids(
@@ -336,6 +368,8 @@ class _Reader:
             expected = row.texts[index]
             if index == TITLE and self._has_declared_title(row, box.text):
                 continue
+            if index == POINTS and self._are_points_of_all_posts(row, box.text):
+                continue
             if index == TITLE and self._is_rewording(row, box.text):
                 self.reworded.append((box, expected))
             elif index == TARGET:
@@ -360,6 +394,14 @@ class _Reader:
         self.form.add_problem(
             OTHER_TARGET, box, row=name, old=box.text or "—", new=row.target or "—"
         )
+
+    def _are_points_of_all_posts(self, row: Row, text: str) -> bool:
+        """Say whether *text* adds up all posts of the content on *row*, as earlier forms did for bare criteria."""
+        covenant = self.form.bloc.covenant
+        content, *others = covenant.contents
+        if others or row.number != content.id:
+            return False
+        return text == number_text(content.points + surplus_of(content), self.language)
 
     def _has_declared_title(self, row: Row, title: str) -> bool:
         """Say whether *title* is what *row* printed before a rule gave its figure a title."""

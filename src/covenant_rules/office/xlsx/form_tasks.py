@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import product
+from collections.abc import Iterator, Sequence
+from itertools import compress, product
 
-from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.bloc import Bloc, fill
+from covenant_rules.files.reports.post_rows import OtherPosts
 from covenant_rules.files.tabular.cells import TASK, UNIT
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -30,7 +31,8 @@ def write_task_sheet(book: Book, bloc: Bloc, units: Sequence[str], language: Lan
         sheet.write_string(HEADER_ROW, column, head, book.style("head"))
     # One unit's form has room for several tasks. A form for all units gives each one row, and more can be added.
     repeats = ROWS_FOR_ONE_UNIT if len(units) == 1 else 1
-    rows = (labels for labels in product(*labels_by_column.values()) for _ in range(repeats))
+    combinations = compress(product(*labels_by_column.values()), _are_asked(bloc, units))
+    rows = (labels for labels in combinations for _ in range(repeats))
     for row, labels in enumerate(rows, HEADER_ROW + 1):
         # The unit, list and period are printed; the task and its numbers are left to fill in.
         for column, label in enumerate(labels):
@@ -40,6 +42,16 @@ def write_task_sheet(book: Book, bloc: Bloc, units: Sequence[str], language: Lan
             sheet.write_blank(row, column, None, style)
     footer = clean_text(bloc.covenant.title.in_(language))
     set_up_page(sheet, footer=footer, head_row=HEADER_ROW)
+
+
+def _are_asked(bloc: Bloc, units: Sequence[str]) -> Iterator[bool]:
+    """Yield for each unit, list and period in turn whether it gets rows: not if only other posts are rated by it."""
+    covenant = bloc.covenant
+    for unit in units:
+        registration = Vocabulary.of(bloc).reporters[unit]
+        other_posts = OtherPosts(fill(covenant, registration), registration.posts)
+        for name, period in product(covenant.tasks, covenant.period_ids):
+            yield not other_posts.have_list(name, period)
 
 
 def _preprinted_labels(
