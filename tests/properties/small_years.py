@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 from tests.differential.independent import RULES, rounded
 from tests.properties.award_reference import READY_CONDITIONS, READY_QUOTAS, VETO_LINE, Meeting, Unit
 from tests.properties.shrinking import shrinking
+from tests.support.refusals import opened
 from tests.support.years import core, load_without_lints
 
 import covenant_rules as cr
@@ -107,7 +108,8 @@ class SmallYear:
         return load_without_lints(BlocYear(covenant, registrations, self.policy, rows, [], registry()))
 
     def conclude(self):
-        return apply_policy(cr.score(self.load()))  # the drawn decisions need not take effect
+        """Decide the year even if its drawn policy contradicts itself, as the replay of an old record would."""
+        return apply_policy(cr.score(evolve(opened(self.load), refusals=())))
 
     def with_figures(self, name, **figures):
         """Return the year with other figures of one unit; None withholds a figure."""
