@@ -98,7 +98,7 @@ CASES = [
     ("E650", lambda done: (NESTED, {"a": {"done": done, "received": 30, "rate": 50}}), 40, 30),
     ("E651", lambda done: (RATIO, {"a": {"done": done, "received": 0}}), 5, 0),
     ("W652", lambda rate: (merging("sum", CAPPED), rates(x=90, y=rate), MERGED), 11, 10),
-    ("W653", lambda rate: (banded({"0": 100, "1": 50, "otherwise": 0}), rates(x=0, y=rate), MERGED), 1, 2),
+    ("W653", lambda rate: (banded({"0": 100, "1": 50, "otherwise": 75}), rates(x=0, y=rate), MERGED), 1, 2),
     ("W654", lambda unit: (covenant(criterion(graded=1)), {unit: {"1.1": 90}}, MERGED), "x", "a"),
     ("W655", lambda rate: (covenant(), rates(a=1, b=95, c=rate)), 90, 20),
     ("W655", lambda rate: (covenant(CAPPED, measures={"rate": MONEY}), rates(a=rate, b=1900, c=1800)), "2.5", "150"),

@@ -7,16 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from covenant_rules import model
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.model import covenant as shapes
 from covenant_rules.rules.indicators import AGAINST, TARGET
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 
 MISS_NOT_SAID = "E308"
 
 
-def require_below(criteria: Iterable[model.Criterion]) -> None:
+def require_below(criteria: Iterable[shapes.Criterion]) -> None:
     """Raise an error for each of *criteria* that scores an own indicator against a target, without `below`."""
     errors = [
         diagnostic(MISS_NOT_SAID, criterion=criterion.id)
@@ -28,7 +28,7 @@ def require_below(criteria: Iterable[model.Criterion]) -> None:
 
 
 def check_below_in_slots(
-    units: Iterable[model.Registration], covenant: Covenant, problems: Problems
+    units: Iterable[shapes.Registration], covenant: Covenant, problems: Problems
 ) -> None:
     """Refuse the first own indicator in each slot for which neither the slot nor the unit says `below`."""
     rules = {
@@ -41,6 +41,6 @@ def check_below_in_slots(
                 del rules[slot]
 
 
-def _lacks_below(written: model.Criterion | model.Filling, slot_rule: Mapping[str, str]) -> bool:
+def _lacks_below(written: shapes.Criterion | shapes.Filling, slot_rule: Mapping[str, str]) -> bool:
     is_own_indicator = written.indicator is not None and written.use is None
     return is_own_indicator and {"below", AGAINST}.isdisjoint([*(written.with_ or ()), *slot_rule])
