@@ -39,7 +39,9 @@ def test_every_form_of_an_account_works_the_mean_out(parts):
 )
 def test_an_exempt_part_is_weighed_only_if_it_counts(treatment, working):
     parts = [*CRITERIA, criterion("3", weight=50, not_applicable=treatment)]
-    assert working in standings_of(parts, {"1": 90, "2": 60, "not_applicable:3": "no such task"})["u"].ledger.text("en")
+    assert working in standings_of(parts, {"1": 90, "2": 60, "not_applicable:3": "yes", "note": "no such task"})[
+        "u"
+    ].ledger.text("en")
 
 
 @pytest.mark.parametrize("parts", [CRITERIA, CONTENTS])

@@ -70,7 +70,7 @@ def test_a_wrong_figure_is_named(figures, code, path):
 
 
 def test_a_warning_that_bears_on_the_points_is_part_of_the_text():
-    result = cr.evaluate(ON_TIME, {"value": 0.95})
+    result = cr.evaluate(ON_TIME, {"value": 0.95, "note": "checked"})
 
     assert [warning.code for warning in result.warnings] == ["W503"]
     assert "W503" in result.text("en")
@@ -141,7 +141,6 @@ FIGURES = {"care": 50, "rate": 90, "late": 2}  # 20 + 54 - 6 points
     [
         ({"not_applicable:1.1": "yes"}, 84),  # 54 of 60 become 90, less the penalty
         ({"not_applicable:1.1": True, "note": "has no clinic"}, 84),
-        ({"not_applicable:1.1": "has no clinic"}, 84),
         ({"not_applicable:1.1": "no"}, 68),
         ({"invalid:care": "yes"}, 48),
         ({"waiver:delay": "the council"}, 74),

@@ -44,9 +44,11 @@ def test_the_warnings_are_those_of_loading_the_last_rows(slipped):
         assert codes(bloc) == codes(cr.load(COVENANT, reports=rows))
 
 
-def test_a_unit_that_came_from_a_misspelling_stays_with_its_warning():
+def test_a_unit_that_came_from_a_misspelling_stays_with_its_refusal():
     rows = [{"unit": "An Bình", "1": 95}, {"unit": "an binh", "2": 1}]
-    bloc = cr.with_frame(cr.load(COVENANT, reports=rows), ROWS[:1])
+    with pytest.raises(cr.CovenantError) as refusal:
+        cr.load(COVENANT, reports=rows)
+    bloc = cr.with_frame(refusal.value.bloc, ROWS[:1])
 
     assert len(bloc.registrations) == 2
-    assert "W527" in codes(bloc)
+    assert [error.code for error in bloc.refusals] == ["E527"]

@@ -27,7 +27,8 @@ def year(treatment, span, rates, *, exempt_from="1.1", tie_breakers=(), **parts)
     ]
     for mark in ["@h2"] if span == "h2" else marks:
         del rows[0][f"care{mark}"]
-    rows[0][f"not_applicable:{exempt_from}{'@h2' if span == 'h2' else ''}"] = "has no clinic"
+    rows[0][f"not_applicable:{exempt_from}{'@h2' if span == 'h2' else ''}"] = "yes"
+    rows[0]["note"] = "has no clinic"
     return cr.load(definition, reports=rows, **parts)
 
 
@@ -172,17 +173,14 @@ def test_a_criterion_whose_lines_are_out_of_force_triggers_no_veto():
 
 
 @pytest.mark.parametrize("mark", ["not_applicable:1.1", "invalid:care"])
-def test_the_value_of_a_mark_may_be_its_reason(mark):
+def test_the_value_of_a_mark_is_not_its_reason(mark):
     definition = covenant([share("care", 40, not_applicable="rescale", when_invalid="zero"), share("rate", 60)])
     row = {"unit": "an", "rate": 50} | ({"care": 100} if mark == "invalid:care" else {})
-    bloc = cr.load(definition, reports=[row | {mark: "decided in March"}])
-    (report,) = cr.verify(cr.record(bloc)).standings.bloc.reports
+    with pytest.raises(cr.CovenantError, match="E535"):
+        cr.load(definition, reports=[row | {mark: "decided in March"}])
 
+    bloc = cr.load(definition, reports=[row | {mark: "yes", "note": "decided in March"}])
     assert cr.score(bloc)["an"].total == (30 if mark == "invalid:care" else 50)
-    assert list((report.not_applicable | report.invalid).values()) == ["decided in March"]
-    assert "W619" in [warning.code for warning in bloc.warnings]
-    with pytest.raises(cr.CovenantError, match="E519"):
-        cr.load(definition, reports=[row | {mark: "yse"}])
 
 
 @pytest.mark.bulk

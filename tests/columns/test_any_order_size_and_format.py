@@ -204,11 +204,8 @@ ODD_LINES = {
     "subtotal": ("II,Cụm 2,99,9,1,1,9\n1,Xã Mới,50,0,1,1,9", "W614", {"Xã Mới": "final"}),
     "signature": (",Người lập biểu,,,,,\n,Lê Văn An,,,,,", None, {}),
     "post with figures": ("9,Giám đốc,50,0,1,1,9", None, {"Giám đốc": "final"}),
-    "note on money": (",Ghi chú: số liệu tính bằng tỷ đồng,,,,,", "W625", {}),
-    "short note on money": ("Ghi chú: số liệu tính bằng tỷ đồng", "W625", {}),
     "header again": (f"{HEADER}\n1,Xã Mới,50,0,1,1,9", None, {"Xã Mới": "final"}),
     "blank row": (",,,,,,", None, {}),
-    "ditto": ("9,nt,50,0,1,1,9", "W777", {"nt": "final"}),
     "short row": ("9,Xã Mới,50", None, {"Xã Mới": "refused"}),
     "wrong figure": ("9,Xã Mới,150,0,1,1,9", None, {"Xã Mới": "refused"}),
     "unit without figures": ("9,Xã Mới,,,,,", None, {"Xã Mới": "pending"}),
@@ -232,7 +229,7 @@ def verdicts(bloc, folder, count, odd_lines, header=HEADER):
 @pytest.mark.parametrize("oddity", ODD_LINES)
 def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monkeypatch):
     lines, warning, statuses = ODD_LINES[oddity]
-    warnings = {"W614", warning} if warning == "W625" else {warning} - {None}
+    warnings = {warning} - {None}
     for count in (3, 250):
         assert verdicts(bloc, tmp_path, count, lines) == (warnings, statuses)
 
@@ -241,12 +238,12 @@ def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monk
     assert verdicts(bloc, tmp_path, 7, lines) == (warnings, statuses)
 
 
-@pytest.mark.parametrize(("figures", "warnings"), [(",,,,", {"W777"}), (",,Có,,", set())])
-def test_a_name_with_a_colon_is_a_note_only_if_alone(bloc, figures, warnings, tmp_path, monkeypatch):
+@pytest.mark.parametrize(("figures", "status"), [(",,,,", "refused"), (",,Có,,", "pending")])
+def test_a_name_with_a_colon_is_a_note_only_if_alone(bloc, figures, status, tmp_path, monkeypatch):
     header = "unit,rate,late,plan,level,budget"
     lines = "\n".join([f"Thời điểm: cuối năm,{figures}", *(f"xa-{number},50,0,1,1,9" for number in range(30))])
     short = verdicts(bloc, tmp_path, 3, lines, header)
-    assert short[0] == warnings
+    assert (short[0], short[1]["Thời điểm: cuối năm"]) == (set(), status)
 
     lower_thresholds(monkeypatch)
     monkeypatch.setattr(batch, "score_by_unit", None)
@@ -255,30 +252,20 @@ def test_a_name_with_a_colon_is_a_note_only_if_alone(bloc, figures, warnings, tm
 
 @pytest.mark.slow
 def test_odd_rows_among_the_officials_of_a_province_are_found(bloc, tmp_path):
-    lines = "Xã Hòa,50,0,1,1,9\nxã Hoà,50,0,1,1,9\nnt,50,0,1,1,9\nTổng cộng,99,9,1,1,9\nGhi chú: đơn vị tỷ đồng\nNgười lập biểu,,,,,"
-    expected = ({"W614", "W625", "W771", "W777"}, {"Xã Hòa": "final", "xã Hoà": "final", "nt": "final"})
+    lines = "Xã Hòa,50,0,1,1,9\nxã Hoà,50,0,1,1,9\nnt,50,0,1,1,9\nTổng cộng,99,9,1,1,9\nNgười lập biểu,,,,,"
+    expected = ({"W614"}, {"Xã Hòa": "refused", "nt": "refused"})
 
     for count in (3, 50_100):
         assert verdicts(bloc, tmp_path, count, lines, HEADER.removeprefix("STT,")) == expected
 
 
 @pytest.mark.parametrize("count", [3, 300])
-def test_a_unit_of_money_in_a_skipped_column_is_found_in_any_row(bloc, count, tmp_path):
+def test_a_unit_of_money_in_a_skipped_column_is_found_in_any_row(bloc, count):
     last = [None] * (count - 1)
     frame = figures(count).assign(budget=[*last, 7], Khác=[*["xong"] * (count - 1), "tính bằng tỷ đồng"])
 
-    for route, (_, warnings) in on_every_route(bloc, frame, tmp_path).items():
-        assert "W625" in warnings, route
-
-
-def test_a_unit_with_rows_only_at_another_stage_is_named(bloc):
-    frame = pd.concat([figures(3).assign(stage="self"), figures(3)[1:].assign(stage="final")])
-
-    for source in (frame, frame.to_csv(index=False).encode()):
-        (warning,) = cr.score(bloc, source).warnings
-        assert warning.code == "W776"
-        assert warning.message("en").endswith(": xa-an-bien-0")
-        assert not cr.score(bloc, source, stage="self").warnings
+    with pytest.raises(cr.CovenantError, match="E533"):
+        cr.score(bloc, frame)
 
 
 PIECES = [

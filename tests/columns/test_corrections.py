@@ -59,7 +59,6 @@ def outcome(scores, stage):
         "rows": scores.table.rows(),
         # A folder names a second bloc at the first figure of its stage, which may stand in another row.
         "bad": {(cell.unit, cell.found.code, cell.found.code == "E641" or cell.row) for cell in scores.bad},
-        "split": [(w.span.line, w.message("en")) for w in scores.warnings if w.code == "W771"],
         "nothing to correct": [w.message("en") for w in of_stages],
         "authorities": sorted(
             w.message("en")

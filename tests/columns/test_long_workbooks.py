@@ -106,7 +106,6 @@ PROVEN = [
 PROVEN_NAMES = [
     {"unit": normalize("NFD", " Xã  Mỹ Đức\u200b")},
     {"unit": "3. Xã Mới"},
-    {"unit": "nt"},
     {"unit": "Tổng hợp"},
     {"unit": "Trường"},
     {"unit": "Xã An\nBình"},
@@ -246,15 +245,13 @@ def test_texts_that_stand_in_their_cells_are_read_as_columns(tmp_path):
     assert way_taken(bloc(), path) == QUICK
 
 
-@pytest.mark.parametrize(
-    "cell", [Cell(1500, "$#,##0"), Cell(1500, '"Tỷ đồng" #,##0'), Cell(10_000 / 3, "$0.000")], ids=ascii
-)
-def test_a_currency_or_scale_before_the_digits_is_named(cell, tmp_path):
+@pytest.mark.parametrize("cell", [Cell(1500, "$#,##0"), Cell(10_000 / 3, "$0.000")], ids=ascii)
+def test_a_foreign_currency_before_the_digits_is_refused(cell, tmp_path):
     path = office_book(tmp_path, with_slip({"budget": cell}))
 
-    assert way_taken(bloc(), path) == QUICK
-    with shortcuts_at_once():
-        assert "W169" in {warning.code for warning in cr.batch(bloc(), path, tmp_path / "out.csv").warnings}
+    assert way_taken(bloc(), path) == SLOW
+    with shortcuts_at_once(), pytest.raises(cr.CovenantError, match="E532"):
+        cr.batch(bloc(), path, tmp_path / "out.csv", strict=True)
 
 
 def test_every_hidden_row_is_counted(tmp_path):
@@ -446,10 +443,11 @@ def test_a_signer_who_is_a_unit_is_seen_in_a_merged_cell(tmp_path):
 
 
 @pytest.mark.parametrize(("above", "blank"), [([{"unit": "Toàn tỉnh", "budget": 9000}], None), ([], "-")])
-def test_a_stray_unit_of_money_is_told_although_the_first_amounts_come_late(above, blank, tmp_path):
+def test_a_stray_unit_of_money_is_refused_although_the_first_amounts_come_late(above, blank, tmp_path):
     rows = [row | {"budget": blank} if number < LATE else row for number, row in enumerate(clean_rows(Random(0)))]
     labels = LABELS | {"budget": "Thu ngân sách"}
     path = write(tmp_path / "in.xlsx", [labels, *above, *rows, {"first": "Ghi chú: số thu tính bằng tỷ đồng"}])
 
     assert way_taken(bloc(), path) == SLOW
-    assert "W625" in {warning.code for warning in cr.batch(bloc(), path, tmp_path / "out.csv").warnings}
+    with pytest.raises(cr.CovenantError, match="E533"):
+        cr.batch(bloc(), path, tmp_path / "out.csv")

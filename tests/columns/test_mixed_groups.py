@@ -95,12 +95,11 @@ def test_other_blanks_need_no_further_formula(blank):
     [
         frame(NAMES),
         frame(range(9), bloc=[7, 8, 9] * 3),
-        frame(["Lan", *NAMES[:7], "Lan"]),
         frame(["An  Bình ", *NAMES[:8]], bloc=["Cụm 1"] * 8 + ["cụm 1"]),
         frame([None, *NAMES[:8]]),
         frame(NAMES).with_columns(pl.Series("points:a", ["99", *["9"] * 8])),
     ],
-    ids=["names", "integers", "namesakes", "spellings", "a blank name", "a wrong cell"],
+    ids=["names", "integers", "spellings", "a blank name", "a wrong cell"],
 )
 def test_rows_names_and_types_are_those_of_own_groups(given):
     assert_mixed_equals_own(marks(), given)

@@ -30,16 +30,13 @@ def test_a_cell_names_its_numbered_unit_by_a_text(tmp_path):
 
 @pytest.mark.parametrize("extra", [{}, {"self_score:1.1": [20]}], ids=["columns", "unit by unit"])
 @pytest.mark.parametrize(("reason", "status"), [
-    ("Đơn vị mới thành lập", "final"), ("Không có hồ sơ trong năm", "final"), ("Chưa được giao chỉ tiêu", "final"),
-    ("không phát sinh", "final"), ("Không áp dụng vì mới lập", "final"), ("no cases this year", "final"),
+    ("có", "final"), ("Không áp dụng", "final"), ("Đơn vị mới thành lập", "refused"), ("không phát sinh", "refused"),
     ("không có", "pending"), ("không đúng", "refused"), ("không được miễn", "refused"), ("không có miễn trừ", "refused"),
     ("chưa có thông tin", "refused"), ("no exemption granted", "refused"),
 ])  # fmt: skip
-def test_a_reason_exempts_and_a_denial_does_not(tmp_path, reason, status, extra):
+def test_only_a_clear_yes_exempts(tmp_path, reason, status, extra):
     scores = cr.score(sheet(tmp_path), {"unit": ["a"], "rate": [90], "not_applicable:2.1": [reason], **extra})
     assert scores.table.select("status", "total").row(0) == (status, 30 if status == "final" else None)
-    if status == "final":
-        assert [warning.code for warning in scores.warnings] == ["W619"]
 
 
 # A sector's yes or no has two values in a frame too, though it declares no limits.

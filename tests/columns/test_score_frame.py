@@ -235,13 +235,13 @@ def test_rows_without_unit_and_strangers_are_refused(covenant):
 
 
 def test_a_registered_unit_has_one_row(covenant):
-    """A second row of a registered unit is refused, the first is scored; ids of others are not compared."""
+    """The rows of one unit are joined, so a figure that stands in both refuses it."""
     frame = {"unit": ["a", "b", "a"], "rate": [9, 9, 18]}
     signed = [Registration(unit, Text.same(unit)) for unit in "ab"]
     scores = cr.score(covenant, frame, registrations=signed)
     assert [(one.row, one.found.code) for one in scores.bad] == [(3, "E511")]
-    assert statuses(scores) == [("a", "pending"), ("b", "pending"), ("a", "refused")]
-    assert len(cr.score(covenant, frame)) == 3
+    assert statuses(scores) == [("a", "refused"), ("b", "pending")]
+    assert statuses(cr.score(covenant, frame)) == statuses(scores)
 
 
 def test_the_rows_of_one_stage_are_scored(covenant):

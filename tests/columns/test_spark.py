@@ -455,15 +455,32 @@ def test_warnings_are_listed_once_and_only_on_request(frame_from):
     """The last blocs have only another stage, so that some partition lacks the scored one."""
     rows = [("an", "k0", "final", 90), ("an", "k0", "final", 90), ("binh", "k0", "final", 0.9)]
     rows += [("chi", "k0", "final", 150), *((f"late-{number}", f"k{number}", "self", 80) for number in range(6))]
-    frame = frame_from("unit bloc stage share Blok", [(*row, "x") for row in rows])
+    frame = frame_from("unit bloc stage share Phone", [(*row, "x") for row in rows])
     covenant = cr.covenant_of("C", [SHARE])
 
     listed = spark.refused(frame, covenant, language="en", warnings=True).collect()
 
-    assert sorted(row.code for row in listed if row.code != "W776") == ["E156", "W504", "W614", "W771"]
-    absent = [unit for row in listed if row.code == "W776" for unit in row.reason.split(": ")[1].split(", ")]
-    assert sorted(absent) == [f"late-{number}" for number in range(6)]
-    assert [row.code for row in spark.refused(frame, covenant, language="en").collect()] == ["E156"]
+    errors = ["E156", "E511", "E530"]
+    assert sorted(row.code for row in listed) == [*errors, "W614"]
+    assert sorted(row.code for row in spark.refused(frame, covenant, language="en").collect()) == errors
+    awaited = spark.score(frame, covenant, strict=False).where("status = 'pending'").collect()
+    assert sorted(row.unit for row in awaited) == [f"late-{number}" for number in range(6)]
+
+
+def test_a_column_of_rates_is_judged_whole_across_partitions(frame_from):
+    """Beside 3 % in another bloc, 0.9 is an ordinary per cent."""
+    frame = frame_from("unit bloc share", [("an", f"k{n}", 0.9) for n in range(5)] + [("binh", "k9", 3.0)])
+
+    assert spark.refused(frame, cr.covenant_of("C", [SHARE]), language="en").collect() == []
+
+
+def test_a_unit_that_moved_is_refused_although_its_blocs_are_apart(frame_from):
+    rows = [("an", "k0", "share", 50), ("an", "k1", "fees", 100)]
+    rows += [(f"u{n}", f"k{n}", measure, 50) for n in range(4) for measure in ("share", "fees")]
+
+    listed = spark.refused(frame_from("unit bloc measure value", rows), cr.covenant_of("C", TWO_RATES), language="en")
+
+    assert [(row.unit, row.code) for row in listed.collect()] == [("an", "E641")]
 
 
 def test_a_timestamp_is_its_local_day_and_all_blocs_may_be_blank(frame_from):

@@ -105,7 +105,7 @@ def test_a_slip_is_harmless_or_told(size, year, data):
         # Only a row that lacks its name or a known period may refuse the whole table.
         assert any(row["unit"] is None or row.get("period", "h1") not in WEIGHTS for row in rows)
         return
-    if not scores.bad and all(warning.code != "W771" for warning in scores.warnings):
+    if not scores.bad:
         assert results_of(scores) == true_results(year)
     final = scores.table.filter(status="final").select("unit", "bloc").rows()
     for cell in scores.bad:
@@ -141,12 +141,11 @@ def test_a_row_without_a_bloc_refuses_just_the_namesakes_that_lack_it(size):
 
 
 @at_each_size
-def test_twenty_of_the_units_that_moved_are_named(size):
+def test_all_units_that_moved_are_refused(size):
     table = half_years(*((f"u{n}", *label) for n in range(22) for label in (("x", "h1"), ("y", "h2"))))
     with replaced(size):
-        warnings = cr.score(covenant(periods=True), table).warnings
-    named = [(w.values["unit"].en, w.values["count"].en, w.span.line) for w in warnings if w.code == "W771"]
-    assert named == [(f"u{n}", "22", 2 * n + 2) for n in range(20)]
+        bad = cr.score(covenant(periods=True), table).bad
+    assert [(cell.unit, cell.row, cell.found.code) for cell in bad] == [(f"u{n}", 2 * n + 2, "E641") for n in range(22)]
 
 
 @at_each_size

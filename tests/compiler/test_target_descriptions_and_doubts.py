@@ -182,7 +182,8 @@ def test_a_target_holds_in_each_period():
 
 def test_a_rate_near_its_ceiling_is_no_fraction():
     assert not codes(one_slot(own(1, "lower"), {"m": 0.5}, measures=RATE))
-    assert codes(one_slot(own(75), {"m": 0.5}, measures=RATE)) == ["W503"]
+    with pytest.raises(cr.CovenantError, match="E530"):
+        one_slot(own(75), {"m": 0.5}, measures=RATE)
     dropout = {"use": "districts.dropout", "with": {"primary_at_most": 1, "lower_secondary_at_most": 2}}
     figures = dict.fromkeys(year_of(dropout, [{}]).covenant.measures, 0.5)
     assert "W503" not in codes(year_of(dropout, [{}], figures))

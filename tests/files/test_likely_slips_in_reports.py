@@ -24,7 +24,7 @@ LATE = covenant(
     {"late": COUNT, "rate": SHARE},
     when_missing="zero",
 )
-WATCHED = {"W421", "W526", "W527", "W529", "W619"}
+WATCHED = {"W421", "E526", "E527", "W529", "E535"}
 
 
 def told(warnings):
@@ -43,20 +43,27 @@ def totals(bloc):
     return {standing.unit: standing.total for standing in cr.score(bloc)}
 
 
+def refusals_of_frame(sheet, frame):
+    try:
+        return {cell.found.code for cell in cr.score(cr.load(sheet), frame).bad}
+    except cr.CovenantError as error:
+        return {problem.code for problem in error.diagnostics}
+
+
 @pytest.mark.parametrize(
     ("sheet", "table", "expected"),
     [
-        (RATES, "unit,on_time,pleased,invalid:pleased\na,90,90,số liệu hợp lệ", ["W619"]),
+        (RATES, "unit,on_time,pleased,invalid:pleased\na,90,90,số liệu hợp lệ", ["E535"]),
         (RATES, "unit,on_time,pleased,invalid:pleased\na,90,90,hợp lệ", []),
-        (RATES, f"Đơn vị,{ON_TIME} (điểm),{PLEASED} (điểm)\nXã An,57,38", ["W526"]),
-        (RATES, f"unit,{ON_TIME},{PLEASED},Tổng điểm\nan,57,38,95", ["W526"]),
+        (RATES, f"Đơn vị,{ON_TIME} (điểm),{PLEASED} (điểm)\nXã An,57,38", ["E526"]),
+        (RATES, f"unit,{ON_TIME},{PLEASED},Tổng điểm\nan,57,38,95", ["E526"]),
         (RATES, f"unit,{ON_TIME},{PLEASED},Tổng điểm\nan,57%,38%,49", []),
         (RATES, f"unit,{ON_TIME},{PLEASED},Tổng điểm\nan,57,38,49\nbinh,61,41,53", []),
         (RATES, f"unit,{ON_TIME},{PLEASED}\nan,57,38", []),
         (RATES | {"when_missing": "pending"}, "unit,points:1.1,pleased\nan,57,38", []),
         (RATES, "unit,agreed:1.1,pleased,note\nan,57,38,council", []),
         *(
-            (RATES, f"unit,on_time,pleased\n{name},90,\nXã Tân Hòa,,80", ["W527"])
+            (RATES, f"unit,on_time,pleased\n{name},90,\nXã Tân Hòa,,80", ["E527"])
             for name in ("UBND xã Tân Hòa", "Tân Hòa", "Xa Tan Hoa", "Xã Tân Hòa tỉnh Đồng Tháp")
         ),
         (RATES, "unit,on_time,pleased\nPhường Tân Hòa,90,70\nXã Tân Hòa,,80", []),
@@ -67,10 +74,16 @@ def totals(bloc):
         (LATE | {"when_missing": "pending"}, "unit,late,rate\na,3,90\nb,,90", []),
     ],
 )
-def test_every_route_gives_the_same_warning(sheet, table, expected, tmp_path):
+def test_every_route_gives_the_same_diagnostic(sheet, table, expected, tmp_path):
     path = tmp_path / "reports.csv"
     path.write_text(table, "utf-8")
     frame = pl.read_csv(path)
+    if expected and expected[0].startswith("E"):
+        for reports in (path, frame.to_dicts()):
+            with pytest.raises(cr.CovenantError, match=expected[0]):
+                cr.load(sheet, reports=reports)
+        assert refusals_of_frame(sheet, frame) == set(expected)
+        return
     of_file = cr.load(sheet, reports=path).warnings
 
     assert codes(of_file) == expected
@@ -79,11 +92,12 @@ def test_every_route_gives_the_same_warning(sheet, table, expected, tmp_path):
     assert told(cr.score(cr.load(sheet), frame).warnings) == told(of_file)
 
 
-@pytest.mark.parametrize(("name", "expected"), [("An Binh", ["W527"]), ("An Bình", []), ("Tân Phú", [])])
+@pytest.mark.parametrize(("name", "expected"), [("An Binh", ["E527"]), ("An Bình", []), ("Tân Phú", [])])
 def test_a_correction_under_another_spelling_is_named(name, expected):
     table = f"unit,stage,on_time\nAn Bình,self,95\nHòa Lợi,self,90\n{name},appraised,80"
 
-    assert codes(load(RATES | {"corrects": {"appraised": "self"}}, table).warnings) == expected
+    problems = cr.check(RATES | {"corrects": {"appraised": "self"}}, reports=table.encode())
+    assert codes(problems) == expected
 
 
 def test_a_unit_without_a_row_is_named_only_where_all_reports_are_seen():

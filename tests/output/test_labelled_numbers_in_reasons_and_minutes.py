@@ -173,7 +173,7 @@ def exempt_year(how):
     figures = {
         "a": {"rate": 95, "other": 95},
         "b": {"rate": 60, "other": 60},
-        "c": {"rate": 80, "not_applicable:1.2": "has no clinic"},
+        "c": {"rate": 80, "not_applicable:1.2": "yes", "note": "has no clinic"},
     }
     return scored(sheet, figures)
 

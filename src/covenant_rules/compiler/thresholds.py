@@ -43,13 +43,13 @@ def highest_threshold(covenant: Covenant, key: str, unit: Registration | None = 
         registered = all_targets(unit)
     measure = key.partition("@")[0]
     lines = [line for line in covenant.lines if measure in line.measures]
-    highest = [max(_thresholds(line, measure, registered), default=HUNDRED) for line in lines]
+    highest = [max(thresholds_of(line, measure, registered), default=HUNDRED) for line in lines]
     if not highest or min(highest) <= 0:
         return HUNDRED  # a threshold of 0 says nothing about the scale
     return max(highest)
 
 
-def _thresholds(line: Line, measure: str, registered: Targets) -> Iterator[Fraction]:
+def thresholds_of(line: Line, measure: str, registered: Targets) -> Iterator[Fraction]:
     """Yield the targets and the limits of tables with which *line* compares *measure* alone."""
     for target in targets_of(line):
         value = target.value(registered)

@@ -33,6 +33,7 @@ from covenant_rules.text.semantics import undone
 TWO_READINGS = "E160"
 OTHER_UNIT_OF_MEASURE = "E162"
 READ_AS_DECIMAL = "W164"
+DECIMAL_OR_THOUSANDS = "E531"
 EXPONENT = "E166"
 _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DOT_BEFORE_THREE_DIGITS = re.compile(r"[^0-9]*?([+-]?[1-9][0-9]{0,2}\.[0-9]{3})[^0-9]*")
@@ -95,6 +96,12 @@ def thousands_warning(typed: object, number: Fraction, quantity: Quantity) -> Di
     return diagnostic(READ_AS_DECIMAL, value=match[1], grouped=thousands, decimal=advised)
 
 
+def thousands_refusal(typed: object, number: Fraction, quantity: Quantity) -> Diagnostic | None:
+    """Return `thousands_warning` as an error, for a reported figure. A covenant's target keeps its reading."""
+    warning = thousands_warning(typed, number, quantity)
+    return warning and evolve(warning, code=DECIMAL_OR_THOUSANDS)
+
+
 def has_percent_sign(text: str) -> bool:
     """Say whether a number is written as a per cent, by the sign or in words.
 
@@ -103,6 +110,20 @@ def has_percent_sign(text: str) -> bool:
     """
     _, unit = split_amount(text)
     return bool(unit) and conversion_factor(unit, Quantity(Unit.PERCENT), "") is not None
+
+
+def with_sign_if_small(digits: str, value: Fraction, quantity: Quantity) -> str:
+    """Return the *digits* of a figure, with the sign of a per cent below 1, which could else be a fraction.
+
+    >>> with_sign_if_small("0.75", Fraction("0.75"), Quantity("percent"))
+    '0.75%'
+    """
+    return f"{digits}%" if is_small_rate(value, quantity) and "/" not in digits else digits
+
+
+def is_small_rate(value: Fraction, quantity: Quantity) -> bool:
+    """Say whether a figure is a per cent between 0 and 1."""
+    return quantity.unit is Unit.PERCENT and 0 < value < 1
 
 
 def _read_words(text: str, quantity: Quantity, title: str) -> Fraction:
@@ -159,7 +180,7 @@ def _choose_reading(
     if is_decimal_impossible:
         return thousands
     if declares_three_decimals and separator == "." and factor == 1:
-        return decimal  # `1.200` km is just how a measure of three decimals is written
+        return decimal  # as targets and records have it; `thousands_refusal` refuses a new figure
     return None
 
 

@@ -1,6 +1,7 @@
 """Tables of reports as offices make them. Inputs are made up, and expected values are model-labelled."""
 
 import struct
+from contextlib import nullcontext
 from datetime import date
 from fractions import Fraction
 from pathlib import Path
@@ -217,10 +218,11 @@ def test_text_with_tabs_is_no_web_page(name, note, encoding, tmp_path):
     assert values(load(tmp_path / name)) == {"a": {"vu": 3}}
 
 
-def test_a_note_under_ids_is_named_beside_a_ditto_mark_and_counts_above_the_table():
+def test_a_note_under_ids_is_refused_beside_a_ditto_mark_and_counts_above_the_table():
     note = "Đơn vị tính: triệu đồng"
-    below = load(f"unit,thu\na,2\n{note},\nnt,3\nTổ: 1,4\n", registered=False)
-    assert {warning.span.line for warning in below.warnings if warning.code == "W777"} == {3, 4}
+    with pytest.raises(cr.CovenantError) as refusal:
+        load(f"unit,thu\na,2\n{note},\nnt,3\nTổ: 1,4\n", registered=False)
+    assert {error.span.line for error in refusal.value.diagnostics if error.code == "E534"} == {3, 4}
     assert values(load(f"{note},\nunit,thu\na,2\n", registered=False)) == {"a": {"thu": 2 * 10**6}}
 
 
@@ -346,7 +348,7 @@ def test_figures_of_another_year_or_of_an_unclear_unit_are_refused(table, code):
 
 
 @pytest.mark.parametrize(
-    ("blocks", "warns"),
+    ("blocks", "is_refused"),
     [
         (["Đơn vị|thu\na|2\nGhi chú: tính bằng tỷ đồng|"], True),
         (["Số liệu tính bằng tỷ đồng", "Đơn vị|thu\na|2"], True),
@@ -358,9 +360,9 @@ def test_figures_of_another_year_or_of_an_unclear_unit_are_refused(table, code):
         (["ĐVT: tỷ đồng", "Đơn vị|thu\na|2"], False),
     ],
 )
-def test_a_unit_of_money_that_was_not_applied_is_named(blocks, warns):
-    bloc = load(as_docx(*(rows_of(block) if "|" in block else block for block in blocks)))
-    assert ("W625" in {warning.code for warning in bloc.warnings}) == warns
+def test_a_unit_of_money_that_was_not_applied_is_refused(blocks, is_refused):
+    with pytest.raises(cr.CovenantError, match="E533") if is_refused else nullcontext():
+        load(as_docx(*(rows_of(block) if "|" in block else block for block in blocks)))
 
 
 def test_units_may_head_their_measures():

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from covenant_rules.files.tabular.cells import plain_cell
 from covenant_rules.files.tabular.grid import CellNumber
 from covenant_rules.files.tabular.special_answers import row_holds
-from covenant_rules.files.tabular.values import _PLAIN_ANSWERS, parse_value, plain_number_parser, reading_warning
+from covenant_rules.files.tabular.values import _PLAIN_ANSWERS, parse_value, plain_number_parser, reading_problem
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
 
@@ -126,7 +126,7 @@ def test_a_spreadsheets_number_that_is_read_quickly_is_read_alike_and_needs_no_w
         cell = CellNumber(shown, percent, places, unit, label)
         if (number := parse(plain_cell(cell))) is not None:
             assert number == read(cell, quantity, title=title), repr(cell)
-            assert reading_warning(cell, quantity, title) is None, repr(cell)
+            assert reading_problem(cell, quantity, title) is None, repr(cell)
 
 
 @pytest.mark.parametrize(

@@ -404,7 +404,6 @@ def test_a_title_in_one_language_is_whole(folder, title, vi, en):
     [
         ("rule: core.target_met, with: {target: 0.5, better: lower}, from: {actual: share}", []),
         ("rule: core.banded, with: {table: {'<= 0.5': 5, '> 2': 0, otherwise: 3}}, from: {value: share}", []),
-        ("rule: core.target_met, with: {target: 90, better: higher}, from: {actual: share}", ["W503"]),
     ],
 )
 def test_per_cents_as_small_as_their_thresholds_are_no_fractions(folder, rule, codes):

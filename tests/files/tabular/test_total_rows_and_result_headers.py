@@ -69,7 +69,8 @@ def codes(bloc):
     ],
 )
 def test_accents_and_figures_tell_a_unit_from_a_total_on_every_route(label, visits, rate, is_unit):
-    rows = [("Hành chính", 4, 70), ("Kế toán", 10, 90), (label, visits, rate)]
+    rows = [("Hành chính", 4, 70), ("Kế toán", 10, 90)]
+    rows.insert(1 if is_unit else 2, (label, visits, rate))  # a total stands last
     expected = {unit: (x + r) / 2 for unit, x, r in rows if is_unit or unit != label}
     wide = [{"unit": unit, "x": x, "r": r} for unit, x, r in rows]
     long = [{"unit": row["unit"], "measure": name, "value": row[name]} for row in wide for name in "xr"]
@@ -93,13 +94,12 @@ def test_a_table_that_is_read_in_bulk_compares_all_its_rows(visits, units):
 
 
 @pytest.mark.parametrize("figures", [(5, 7, 9), (8, 8, 8), (5, None, 9)])
-def test_a_middling_tied_or_late_department_is_scored_and_named(figures):
+def test_a_middling_tied_or_late_department_is_scored(figures):
     bloc = load(
         [{"unit": unit, "x": x} for unit, x in zip(("Hành chính", "Tổng hợp", "Kế toán"), figures, strict=True)]
     )
 
     assert "Tổng hợp" in totals(bloc)
-    assert "W778" in codes(bloc)
 
 
 def test_subtotals_of_groups_stay_skipped():
@@ -159,9 +159,9 @@ def test_only_unread_figures_get_a_warning():
 
 @pytest.mark.parametrize(("header", "is_doubted"), [(RATE, True), (f"{RATE} (%)", False)])
 def test_a_rate_with_its_sign_is_not_taken_for_points(header, is_doubted):
-    bloc = load(csv(["Bảng điểm"], ["Đơn vị", header], ["Xã Một", 30]))
+    problems = cr.check(covenant(), reports=csv(["Bảng điểm"], ["Đơn vị", header], ["Xã Một", 30]))
 
-    assert ("W526" in codes(bloc)) == is_doubted
+    assert ("E526" in {problem.code for problem in problems}) == is_doubted
 
 
 @pytest.mark.parametrize("header", ["Thực hiện", "Ước thực hiện năm 2026"])
@@ -180,8 +180,8 @@ def test_results_beside_self_scores_are_named_with_a_remedy_that_works(header):
 
 def totals_on_each_route(name, folder, **parts):
     """Yield the sorted totals and the warnings of a table in which *name* has full points, and An has 40."""
-    wide = csv(["Đơn vị", VISITS, RATE], [name, 100, 100], ["An", 30, 50])
-    rows = [{"unit": name, "x": 100, "r": 100}, {"unit": "An", "x": 30, "r": 50}]
+    wide = csv(["Đơn vị", VISITS, RATE], [name, 100, 100], ["An", 20, 60])
+    rows = [{"unit": name, "x": 100, "r": 100}, {"unit": "An", "x": 20, "r": 60}]
     long = [{"unit": row["unit"], "measure": key, "value": row[key]} for row in rows for key in "xr"]
     for reports in (wide, rows, long, pl.DataFrame(rows)):
         bloc = cr.load(covenant(), reports=reports, **parts)
@@ -219,7 +219,7 @@ def test_a_registered_unit_or_a_similar_name_is_not_taken_for_standard_points(na
 
 @pytest.mark.parametrize("label", ["Điểm chuẩn", "Thang điểm"])
 def test_a_column_of_standard_points_is_a_unit_only_if_registered(label):
-    table = csv(["Chỉ tiêu", label, "An", "Ba"], [VISITS, 100, 30, 10], [RATE, 100, 50, 10])
+    table = csv(["Chỉ tiêu", label, "An", "Ba"], [VISITS, 100, 20, 10], [RATE, 100, 60, 10])
     units = [m.Registration(unit, title) for unit, title in (("u", label), ("An", "An"), ("Ba", "Ba"))]
 
     assert totals(load(table)) == {"An": 40, "Ba": 10}

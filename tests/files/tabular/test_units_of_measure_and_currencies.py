@@ -53,19 +53,23 @@ def test_a_name_is_found_with_its_unit(unit):
 @pytest.mark.parametrize(
     ("own", "written", "codes"),
     [
-        ("tấn", "tạ", ["W636"]),
-        ("nghìn tấn", "tấn", ["W636"]),
-        ("‰", "%", ["W636"]),
+        ("tấn", "tạ", ["E532"]),
+        ("nghìn tấn", "tấn", ["E532"]),
+        ("‰", "%", ["E532"]),
         ("tấn", "Tấn", []),
         ("tấn", None, []),
         ("giường bệnh", "giường", []),
         ("năm trước", "tấn", []),
     ],
 )
-def test_another_unit_is_told_and_not_converted(own, written, codes):
+def test_another_unit_is_refused_and_not_converted(own, written, codes):
     title = f"Sản lượng ({own})"
     for file in (workbook(HEADER, [AN, title, written, 40]), workbook(["Đơn vị", "ĐVT", title], [AN, written, 40])):
-        assert outcome(cr.load(covenant(title), reports=file)) == ({AN: 80}, codes)
+        if codes:
+            with pytest.raises(cr.CovenantError, match=codes[0]):
+                cr.load(covenant(title), reports=file)
+        else:
+            assert outcome(cr.load(covenant(title), reports=file)) == ({AN: 80}, [])
 
 
 def test_a_short_name_in_another_unit_is_not_read():

@@ -325,7 +325,7 @@ def test_a_content_without_criteria_counts_as_the_paper_says(combine, keys, trea
     exempt = cr.Criterion("a", "A", 10, rule="core.full", not_applicable=treatment)
     scored = cr.Criterion("b", "B", 10, rule="core.percentage")
     contents = [covenant.Content("1", "One", 10, [exempt], **keys), covenant.Content("2", "Two", 10, [scored])]
-    rows = [{"unit": "u", "b": 80, "not_applicable:a": "no such task"}]
+    rows = [{"unit": "u", "b": 80, "not_applicable:a": "yes", "note": "no such task"}]
     bloc = cr.load(cr.covenant_of("C", contents, combine=combine), reports=rows)
 
     assert f"a content (1), {words}" in terms_of(bloc)

@@ -48,7 +48,7 @@ def test_the_form_asks_for_what_the_result_misses(source, figures, user, periods
 
 
 def test_nothing_is_missed_of_a_period_on_leave():
-    rows = [{"unit": "an", "rate@h1": 90, "not_applicable:@h2": "on long leave"}]
+    rows = [{"unit": "an", "rate@h1": 90, "not_applicable:@h2": "yes", "note": "on long leave"}]
     bloc = load(parts_of(SOURCES["bloc"][0], "tie-breaker", HALVES), reports=rows)
 
     assert cr.score(bloc)["an"].card.missing == ("late@h1",)

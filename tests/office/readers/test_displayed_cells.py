@@ -101,26 +101,26 @@ def test_the_displayed_figure_is_read_or_the_cell_is_named(kind, data):
         (80_000_000_000, "#,##0,,", DONG, 80_000_000_000, "W627"),
         (80_000_000_000, '0.0,,," tỷ"', DONG, 80_000_000_000, ""),
         (80, '0.0" tỷ"', DONG, 80_000_000_000, ""),
-        (80, '0.0" tỷ"', NUMBER, 80, "W169"),
+        (80, '0.0" tỷ"', NUMBER, None, "E532"),
         (1500, '0.0," nghìn"', COUNT, 1500, ""),
         (1500, '0.0,"K"', COUNT, 1500, ""),
         (1500, "#,##0 [$₫-42A]", MILLIONS, 1500, "W169"),
         (1500, "#,##0 [$₫-42A]", "title: Thu, unit: money, low: 0, high: 9999", 1500, ""),
-        (1500, '"$"#,##0.00', DONG, 1500, "W169"),
-        (1500, "[$£-809]* #,##0", MILLIONS, 1500, "W169"),
-        (1500, "[$USD] #,##0", MILLIONS, 1500, "W169"),
-        (1500, '"$"0" triệu"', MILLIONS, 1500, "W169"),
+        (1500, '"$"#,##0.00', DONG, None, "E532"),
+        (1500, "[$£-809]* #,##0", MILLIONS, None, "E532"),
+        (1500, "[$USD] #,##0", MILLIONS, None, "E532"),
+        (1500, '"$"0" triệu"', MILLIONS, None, "E532"),
         (1500, '"$"#,##0.00', DOLLARS, 1500, ""),
-        (1500, '"Triệu USD "0', DOLLARS, 1500, "W169"),
-        (1500, '"Triệu đồng "#,##0', DONG, 1500, "W169"),
-        (1500, '"Thu: tỷ đồng "0', MILLIONS, 1500, "W169"),
+        (0.05, '"Triệu USD "0.00', DOLLARS, 50_000, ""),
+        (1500, '"Triệu đồng "#,##0', DONG, 1_500_000_000, ""),
+        (1500, '"Thu: tỷ đồng "0', MILLIONS, None, "E532"),
         (1500, '"đồng "0', MILLIONS, 1500, "W169"),
         (1500, '"Triệu đồng "#,##0', MILLIONS, 1500, ""),
         (1_500_000_000, '"Triệu đồng "#,##0,,', DONG, 1_500_000_000, "W627"),
         (1500, '"Đạt "0', MILLIONS, 1500, ""),
         (1500, '"Tỷ lệ "0', NUMBER, 1500, ""),
         (12, '0" vụ"', COUNT, 12, ""),
-        (12, '0" tấn"', COUNT, 12, "W169"),
+        (12, '0" tấn"', COUNT, None, "E532"),
         (12, '0"%"', COUNT, None, "E922"),
         (0, '_(* #,##0_);_(* \\(#,##0\\);_(* "-"_);_(@_)', COUNT, 0, ""),
         (-5, "#,##0_);(#,##0)", MILLIONS, -5, ""),
@@ -152,8 +152,10 @@ def test_number_formats(write, stored, code, measure, figure, said):
 @pytest.mark.parametrize("write", [write_xlsx, write_xls])
 @pytest.mark.parametrize("unit", ["number", "count", "percent", "points", "day", "money"])
 def test_without_a_stated_scale_a_format_changes_no_figure(write, unit):
-    words = [""] if unit == "money" else ["", "nghìn", "triệu", "tỷ", "tỷ đồng"]  # đồng is a scale
-    cells = [Number(80, thousands, 1, word) for thousands in range(4) for word in words]
+    words = ["", "nghìn", "triệu", "tỷ"]  # each names the scale that its format divides by
+    cells = [Number(80, thousands, 1, "") for thousands in range(4)]
+    if unit != "money":  # đồng is a scale
+        cells += [Number(80, thousands, 1, word) for thousands, word in enumerate(words)]
 
     figures, _ = read_column(write(cells), f"title: Kết quả, unit: {unit}, low: 0, high: 100")
 

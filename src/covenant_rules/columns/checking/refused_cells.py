@@ -8,9 +8,11 @@ from covenant_rules.columns.pivoting.namesakes import unnumbered
 from covenant_rules.columns.reading.cells import BadCell
 from covenant_rules.columns.reading.names import NAME_ERRORS
 from covenant_rules.files.reports.consistency import NO_BLOC
+from covenant_rules.files.reports.likely_slips import POINTS_AS_RATES
 from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules.files.tabular.cells import UNIT, Bundle, Cell
 from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.zero_figures import UNREAD_AS_ZERO
 from covenant_rules.text.diagnostics import (
     MAX_PROBLEMS,
     Diagnostic,
@@ -20,7 +22,7 @@ from covenant_rules.text.diagnostics import (
     is_refusal,
 )
 
-BLOC_ERRORS = (CANNOT_BE_SCORED, NO_BLOC)
+BLOC_ERRORS = (CANNOT_BE_SCORED, NO_BLOC, POINTS_AS_RATES)
 
 
 def cells_at_fault(
@@ -44,6 +46,8 @@ def cells_at_fault(
         cell = by_span.get(error.span)
         if cell is None or error.code in BLOC_ERRORS:
             return True
+        if error.code == UNREAD_AS_ZERO:  # only a blank in a task is one unit's alone
+            return not cell.origin.lists_tasks
         # In a wide table, a wrong name of a measure heads a whole column. Such an error is matched with a cell only
         # because a frame's header has the same place as its first row.
         is_wide_table = not cell.origin.measure_column
@@ -74,7 +78,7 @@ def _spans_of(cell: Cell) -> list[Span]:
     if is_in_long_table:
         spans.append(cell.measure_span)  # its measure's name
     if origin.lists_tasks and isinstance(origin.grid, Grid):  # any cell in the row of a task
-        spans += [origin.grid.span(cell.row, n) for n in origin.grid.filled_columns(cell.row)]
+        spans += [origin.grid.span(cell.row, n) for n in range(1, origin.grid.width + 1)]
     return spans
 
 

@@ -16,7 +16,7 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.exact.arrays import Ints
-from covenant_rules.columns.pivoting.owners import settle_units, split_unit_warnings
+from covenant_rules.columns.pivoting.owners import moved_unit_error, moved_units, settle_units
 from covenant_rules.files.tabular.cells import BLOC, UNIT, Cell, expand_bundles
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.frozen import FrozenDict
@@ -40,7 +40,7 @@ class NumberedCells:
     cells: Sequence[Cell]
     unowned: Sequence[Cell] = ()
     claimants: Sequence[str] = ()
-    warnings: Sequence[Diagnostic] = ()
+    errors: Sequence[Diagnostic] = ()
 
 
 def number_namesakes(cells: Sequence[Cell], counting_stages: Sequence[str]) -> NumberedCells:
@@ -68,12 +68,18 @@ def number_namesakes(cells: Sequence[Cell], counting_stages: Sequence[str]) -> N
 
     is_counted = np.array([stage_key(cell.stage) in counting_stages for cell in firsts])
     claims = owners.claims.select("position", UNIT).iter_rows()
-    warnings = split_unit_warnings(owners, labels[UNIT], key_of, is_counted)
+    claimants = [name_by_unit[unit] for position, unit in claims if is_counted[position]]
+    errors = []
+    for first, position in moved_units(owners, key_of, is_counted):
+        cell = firsts[position]
+        error = moved_unit_error(cell.unit, firsts[first].bloc, cell.bloc)
+        errors.append(evolve(error, span=cell.unit_span))
+        claimants.append(renamed_rows[first][0].unit)
     return NumberedCells(
         [cell for row in renamed_rows for cell in row],
         unowned=[renamed_rows[position][0] for position in owners.unowned],
-        claimants=[name_by_unit[unit] for position, unit in claims if is_counted[position]],
-        warnings=[evolve(warning, span=firsts[at].unit_span) for at, warning in warnings],
+        claimants=claimants,
+        errors=errors,
     )
 
 

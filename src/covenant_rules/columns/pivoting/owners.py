@@ -24,11 +24,10 @@ from covenant_rules.columns.reading.spellings import (
     is_repeated_hash,
     one_spelling,
 )
+from covenant_rules.files.reports.consistency import TWO_BLOCS
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
-
-REPEATED_UNIT = "W771"
-MAX_SPLIT_NAMES = 20
+from covenant_rules.text.language import word
 
 
 @frozen(eq=False)
@@ -176,32 +175,37 @@ def _grant_claims(
     return rows.with_columns(pl.col(UNIT).fill_null(unit_apart)), unowned.to_numpy()
 
 
-def split_unit_warnings(
-    owners: Owners, names: pl.Series, key_of: Ints, is_counted: Mask
-) -> Iterator[tuple[int, Diagnostic]]:
-    """Warn of namesakes that look like one unit which has moved, each with the position of its second part.
+def moved_units(owners: Owners, key_of: Ints, is_counted: Mask) -> Iterator[tuple[int, int]]:
+    """Yield the first positions of two namesakes that may be the halves of one unit which has moved.
 
-    They share no key, yet one has a key that at least half of all units give. A list of rare violations has no such
-    key. Only the rows of the stages that count are compared.
+    They share no key, and every other unit gives all their keys. That is not so in a list of rare violations.
+    Only the rows of the stages that count are compared.
     """
     if owners.shared.is_empty():
         return
     is_compared = is_counted.copy()
     is_compared[owners.unowned] = False
-    unit_count = np.count_nonzero(np.bincount(owners.unit_of[is_compared]))
-    usual_keys = np.flatnonzero(2 * np.bincount(key_of[is_compared]) >= unit_count)
     rows = owners.shared.filter(is_compared[owners.shared["position"].to_numpy()])
-    rows = rows.with_columns(is_further=pl.col(UNIT) != pl.col(UNIT).first().over("name"))
-    rows = rows.filter(pl.col("is_further").any().over("name"))
     rows = rows.unique([UNIT, "key"], keep="first", maintain_order=True)
-    by_name = rows.group_by("name").agg(
-        pl.col("position").filter("is_further").first(),
-        share_no_key=pl.col("key").n_unique() == pl.len(),
-        has_usual_key=pl.col("key").is_in(usual_keys.tolist()).any(),
-    )
-    positions = by_name.filter("share_no_key", "has_usual_key")["position"].sort()
-    for position in positions.head(MAX_SPLIT_NAMES):
-        yield position, diagnostic(REPEATED_UNIT, unit=str(names[position]), count=len(positions))
+    has_namesakes = pl.col(UNIT).n_unique().over("name") > 1
+    halves = rows.filter(has_namesakes & pl.col("key").is_unique().all().over("name"))
+    if halves.is_empty():
+        return
+    is_other = is_compared & ~np.isin(owners.unit_of, halves[UNIT].to_numpy())
+    # The halves of each name count as one unit. One name alone has nothing to be compared with.
+    unit_count = np.count_nonzero(np.bincount(owners.unit_of[is_other])) + halves["name"].n_unique()
+    givers = np.bincount(np.append(key_of[is_other], halves["key"].to_numpy()))
+    is_given_by_all = givers >= max(int(unit_count), 2)
+    halves = halves.with_columns(is_usual=is_given_by_all[halves["key"].to_numpy()])
+    firsts = halves.filter(pl.col("is_usual").all().over("name"), pl.col(UNIT).is_first_distinct())
+    pairs = firsts.select(pl.col("position").first().over("name").alias("first"), "position")
+    yield from pairs.filter(pl.col("first") != pl.col("position")).iter_rows()
+
+
+def moved_unit_error(name: object, first_bloc: object, second_bloc: object) -> Diagnostic:
+    """Return the error for a pair of `moved_units`."""
+    advice = word("readings.if_namesakes")
+    return diagnostic(TWO_BLOCS, unit=name, first=first_bloc, second=second_bloc, own_help=advice)
 
 
 def _distinct_rows(rows: pl.DataFrame) -> tuple[pl.DataFrame, Ints]:

@@ -9,8 +9,13 @@ import polars as pl
 from attrs import frozen
 
 from covenant_rules.columns.exact.arrays import Ints, Mask
-from covenant_rules.columns.pivoting.owners import Owners, settle_units, split_unit_warnings
-from covenant_rules.columns.reading.cells import BadCell, Finding
+from covenant_rules.columns.pivoting.owners import (
+    Owners,
+    moved_unit_error,
+    moved_units,
+    settle_units,
+)
+from covenant_rules.columns.reading.cells import BadCell
 from covenant_rules.columns.reading.sources import ROW
 from covenant_rules.files.reports.consistency import TWO_BLOCS
 from covenant_rules.files.reports.drafts import BLANK_UNIT
@@ -30,7 +35,6 @@ class Units:
         has_owner: the rows whose cells are to be read.
         refusals: the refused rows, by their positions.
         claimants: the indexes of the namesakes that may own a refused row.
-        absent: the names of the units that have rows only at other stages.
         has_filled_blocs: whether some row got its bloc from another.
         has_respelt_names: whether some unit or its bloc is written in two ways.
     """
@@ -40,8 +44,6 @@ class Units:
     has_owner: Mask
     refusals: list[tuple[int, BadCell]]
     claimants: Ints
-    warnings: list[Finding]
-    absent: pl.Series
     has_filled_blocs: bool
     has_respelt_names: bool
 
@@ -68,8 +70,8 @@ def units_of(
     >>> units = units_of(rows, key_of, stage_of, 2, are_registered=False, like_folder=False)
     >>> units.table.rows()
     [(1, 'Bình', 'West'), (2, 'An', 'East')]
-    >>> units.unit_of.tolist(), units.absent.to_list()
-    ([1, 0, 1, -1], ['Cát'])
+    >>> units.unit_of.tolist()
+    [1, 0, 1, -1]
     """
     owners = settle_units(rows, key_of, stage_of, are_registered=are_registered)
     is_counted = stage_of < stage_count
@@ -82,6 +84,11 @@ def units_of(
         owner_of[nameless] = owner_of[nameless[:1]]
         blanks[UNIT] = nameless
     refusals = [*_rows_under_another_bloc(rows, owners), *_rows_with_blanks(rows, blanks)]
+    moved = list(moved_units(owners, key_of, is_counted))
+    for first, position in moved:
+        row, name, bloc = rows.select(ROW, UNIT, BLOC).row(position)
+        error = moved_unit_error(name, rows[BLOC][first], bloc)
+        refusals.append((position, BadCell(row + 1, UNIT, name, error)))
     has_owner = is_counted.copy()
     for positions in blanks.values():
         has_owner[positions] = False
@@ -90,15 +97,14 @@ def units_of(
     first_rows = _first_rows(owner_of, stage_of, stage_count)
     index_of_owner = _indexes_in_table(owner_of, first_rows)
     unit_of = index_of_owner[owner_of]
-    splits = split_unit_warnings(owners, rows[UNIT], key_of, is_counted)
     return Units(
         _named(rows, owners, first_rows),
         unit_of,
         has_owner,
         refusals=[(position, cell) for position, cell in refusals if is_counted[position]],
-        claimants=_claimants(owners, index_of_owner, is_counted),
-        warnings=[(rows[ROW][position], UNIT, warning) for position, warning in splits],
-        absent=_absent_names(rows[UNIT], owner_of, is_absent=unit_of == NOT_LISTED),
+        claimants=np.append(
+            _claimants(owners, index_of_owner, is_counted), unit_of[[first for first, _ in moved]]
+        ),
         has_filled_blocs=owners.shared[BLOC].null_count() > len(owners.unowned),
         has_respelt_names=_has_respelt_names(owners),
     )
@@ -126,13 +132,6 @@ def _claimants(owners: Owners, index_of_owner: Ints, is_counted: Mask) -> Ints:
     indexes = index_of_owner[claims[UNIT].to_numpy()]
     listed: Ints = indexes[indexes != NOT_LISTED]
     return listed
-
-
-def _absent_names(names: pl.Series, owner_of: Ints, *, is_absent: Mask) -> pl.Series:
-    """Return the name in the first row of each absent unit, unless it is blank."""
-    absent = names.filter(is_absent).cast(pl.String)
-    is_first_row = pl.Series(owner_of[is_absent]).is_first_distinct()
-    return absent.filter(is_first_row & (absent != ""))
 
 
 def _has_respelt_names(owners: Owners) -> bool:

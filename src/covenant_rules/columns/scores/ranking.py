@@ -52,6 +52,14 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
         return pl.concat(ranked, rechunk=True)
 
 
+def beside_strays(places: pl.DataFrame, count: int) -> pl.DataFrame:
+    """Return the *places* of `ranks` without ranks, if *count* refused units name no bloc and so may be in any."""
+    if not count:
+        return places
+    rank, _, worst = RANKS
+    return places.with_columns(pl.lit(None, places[rank].dtype).alias(rank), pl.col(worst) + count)
+
+
 def whole_blocs(table: pl.DataFrame) -> list[pl.DataFrame]:
     """Cut *table* between blocs, into pieces of about `PIECE` rows. It stays whole if the blocs' rows are mixed."""
     blocs = table[BLOC_NUMBER]

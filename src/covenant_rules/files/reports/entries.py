@@ -25,7 +25,7 @@ from covenant_rules.files.tabular.task_lists import SUMS, Task, total_rows
 from covenant_rules.files.tabular.values import may_be_thousands, parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unambiguous_text
-from covenant_rules.formula.typed_numbers import TWO_READINGS
+from covenant_rules.formula.typed_numbers import TWO_READINGS, has_percent_sign, with_sign_if_small
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     Findings,
@@ -73,6 +73,8 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
     >>> import covenant_rules as cr
     >>> cr.read_value("95,5%", cr.Quantity("percent", decimals=1))
     '95.5'
+    >>> cr.read_value("0,75%", cr.Quantity("percent", decimals=2))  # a bare 0.75 may mean 75 %
+    '0.75%'
     """
     text = clean_text(text)
     if quantity is None or not text:
@@ -87,7 +89,9 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
         raise NumberError(
             diagnostic(TWO_READINGS, value=text, grouped=grouped, decimal=unambiguous_text(value))
         )
-    return _spell(value, quantity)
+    spelling = _spell(value, quantity)
+    # A bare 0.75 stays bare, so that a report can still refuse it.
+    return with_sign_if_small(spelling, value, quantity) if has_percent_sign(text) else spelling
 
 
 def read_entries(

@@ -41,12 +41,20 @@ from covenant_rules.compiled.posts import may_be_claimed
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiled.titles import states_points
 from covenant_rules.compiled.unscored import is_for_information
+from covenant_rules.compiler.fraction_doubts import doubted_rates
 from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.reports.post_rows import OtherPosts, measures_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import STATED_POINTS, UNPRINTED_UNITS, Quantity, Unit
+from covenant_rules.formula.quantity import (
+    STATED_POINTS,
+    UNPRINTED_UNITS,
+    Quantity,
+    Unit,
+    unambiguous_text,
+)
+from covenant_rules.formula.typed_numbers import is_small_rate, with_sign_if_small
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import require_type
@@ -360,7 +368,8 @@ def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str
     A special row that a correction withdrew has the value `NO`, since an empty cell would inherit it again.
     """
     answers: dict[str, tuple[Fraction | str | None, str]] = {
-        key: (value, "") for key, value in report.values.items()
+        key: (_with_needed_sign(value, key, report, bloc), "")
+        for key, value in report.values.items()
     }
     for name, points in report.stated.items():
         prefix = AGREED if name in report.agreed else Kind.POINTS
@@ -387,6 +396,16 @@ def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str
     for key in _withdrawn(report, bloc):
         answers[key] = (NO, report.notes.get(key, ""))
     return answers
+
+
+def _with_needed_sign(value: Fraction, key: str, report: Report, bloc: Bloc) -> Fraction | str:
+    """Return a per cent below 1 as text such as `0.75%`, unless it is in doubt: a copy must not settle that."""
+    measure = bloc.covenant.measures.get(key.partition("@")[0])
+    if measure is None or not is_small_rate(value, measure.quantity):
+        return value
+    if (report.unit, key) in doubted_rates(bloc):
+        return value
+    return with_sign_if_small(unambiguous_text(value), value, measure.quantity)
 
 
 def _withdrawn(report: Report, bloc: Bloc) -> Iterator[str]:

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Waiver, shared_covenant
 from covenant_rules.compiled.covenant import Content, Criterion, Effect, Line
@@ -38,6 +38,7 @@ from covenant_rules.files.tabular.special_answers import (
     awaits_points,
     is_clear_answer,
     row_holds,
+    unclear_answer_error,
     withdraws_points,
 )
 from covenant_rules.files.tabular.values import parse_points
@@ -50,7 +51,6 @@ from covenant_rules.text.diagnostics import (
     did_you_mean,
     unknown_name_diagnostic,
 )
-from covenant_rules.text.language import word
 from covenant_rules.text.stages import corrected_stages
 
 REPORTED_TWICE = "E511"
@@ -65,18 +65,7 @@ REJECTION_NOT_FORESEEN = "E520"
 PERIOD_WITHOUT_DATES = "E525"
 UNKNOWN_PERIOD = "E617"
 SELF_SCORE_IS_NO_NUMBER = "W508"
-UNCLEAR_ANSWER = "W619"
 NO_IS_NOT_ZERO = "W659"
-
-
-def _holds_its_reason(prefix: str, cell: Cell) -> bool:
-    """Say whether an exemption or rejection without a note has its reason in place of its value.
-
-    That takes several words, since one unknown word may be a mistyped answer.
-    """
-    if cell.note or is_clear_answer(prefix, cell.value):
-        return False
-    return len(cell_text(cell.value).split()) > 1
 
 
 @frozen
@@ -118,24 +107,16 @@ class SpecialRowReader:
             )
 
     def _take_yes_or_no(self, cell: Cell, draft: Draft) -> None:
-        """Take a waiver, exemption or rejection if its value means yes, and warn if that value is unclear."""
+        """Take a waiver, exemption or rejection if its value means yes, and refuse an unclear value."""
         prefix, _, name = cell.measure.partition(":")
         holds = row_holds(prefix, cell.value)
-        # The reason was typed in place of the answer, so it becomes the note.
-        if _holds_its_reason(prefix, cell):
-            cell = cell._replace(note=cell_text(cell.value))
-            draft.notes[cell.measure] = cell.note
         if not is_clear_answer(prefix, cell.value):
-            answer = word("ledger.yes" if holds else "ledger.no")
-            self.problems.append(
-                diagnostic(
-                    UNCLEAR_ANSWER,
-                    cell.value_span,
-                    value=cell.value,
-                    measure=cell.measure,
-                    answer=answer,
-                )
-            )
+            error = unclear_answer_error(cell.measure, cell.value)
+            self.problems.append(evolve(error, span=cell.value_span))
+            # A record may have its reason in place of the answer.
+            if not cell.note and prefix != WAIVER:
+                cell = cell._replace(note=cell_text(cell.value))
+                draft.notes[cell.measure] = cell.note
         if not holds:
             return
         if prefix == WAIVER:

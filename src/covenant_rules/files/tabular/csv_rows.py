@@ -19,7 +19,6 @@ from covenant_rules.text.semantics import undone
 
 WRONG_ROW_LENGTH = "E504"
 SPLIT_NUMBER = "E507"
-NOTE_IS_NUMBER = "W616"
 
 
 def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[int]:
@@ -43,18 +42,18 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
             )
             continue
         # Digits in a note or stage right after a whole number may be its decimals: `95,5`.
-        is_split = False
-        for column in text_columns_after_figures:
-            if column <= length and values[column - 1] and _looks_split(table, row, column):
-                is_split = is_split or _may_be_split(table, row, vocabulary)
-                # Where no figure of the row could have decimals, the row is kept with a warning.
-                code = SPLIT_NUMBER if is_split else NOTE_IS_NUMBER
-                label = layout.header.labels[column][-1]
-                problems.append(
-                    diagnostic(code, grid.span(row, column), column=label, text=values[column - 1])
-                )
-        if not is_split:
+        with_digits = [
+            column
+            for column in text_columns_after_figures
+            if column <= length and values[column - 1] and _looks_split(table, row, column)
+        ]
+        if not with_digits or not _may_be_split(table, row, vocabulary):
             yield row
+            continue
+        for column in with_digits:
+            label = layout.header.labels[column][-1]
+            span = grid.span(row, column)
+            problems.append(diagnostic(SPLIT_NUMBER, span, column=label, text=values[column - 1]))
 
 
 def _last_required_column(table: Table, width: int) -> int:
@@ -86,7 +85,7 @@ def _looks_split(table: Table, row: int, column: int) -> bool:
 
 def _may_be_split(table: Table, row: int, vocabulary: Vocabulary) -> bool:
     """Say whether some figure of the row could go on in the next cell, as decimals or thousands."""
-    # Old records kept such a row, with only a warning.
+    # Old records kept such a row.
     if undone("comma-may-part-a-number"):
         return False
     layout = table.layout

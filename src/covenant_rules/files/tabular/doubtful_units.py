@@ -26,22 +26,55 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 
 def rows_of_units(
     grid: Grid, layout: Layout, rows: Sequence[int], skipped: Sequence[int], vocabulary: Vocabulary
-) -> set[int]:
-    """Return those of the *skipped* rows that are reports of a unit, judged against the reports in *rows*."""
+) -> tuple[set[int], list[int]]:
+    """Return those of the *skipped* rows that are reports of a unit, judged against the reports in *rows*.
+
+    The second result has the first row of each label that may be either: an unnumbered one before or after all units
+    may be a total that was added wrongly, and in a large table nothing is compared.
+    """
     rows_by_label = defaultdict(list)
     for row in skipped:
         label = grid.merged_text(row, layout.roles[UNIT])
         if label_kind(label) is Label.DOUBTFUL:
             rows_by_label[label].append(row)
     reports: set[int] = set()
+    unsettled = []
     for label, label_rows in rows_by_label.items():
         if TASK in layout.roles:
             # In a list of tasks, a row that names a real task is no total.
             tasks = {row: grid.text(row, layout.roles[TASK]) for row in label_rows}
             reports.update(row for row, task in tasks.items() if task and not is_total(task))
-        elif not _is_summary(label, label_rows, rows, grid, layout, vocabulary):
+            continue
+        is_numbered = bool(grid.text(label_rows[0], layout.roles.get(ROW_NUMBER, 0)))
+        if _is_too_large(grid):
+            is_unsettled = not _lacks_number(label_rows, rows, grid, layout)
+        elif _is_summary(label, label_rows, rows, grid, layout, vocabulary):
+            is_unsettled = False
+        else:
             reports.update(label_rows)
-    return reports
+            is_unsettled = is_outermost(label_rows, rows) and not is_numbered
+        if is_unsettled and _written_figures(grid, layout, label_rows):
+            unsettled.append(label_rows[0])
+    return reports, unsettled
+
+
+def is_outermost(places: Sequence[int], others: Sequence[int]) -> bool:
+    """Say whether one of some rows or columns stands before or after all *others*, as a summary does."""
+    return bool(others) and (places[0] < others[0] or places[-1] > others[-1])
+
+
+def _is_too_large(grid: Grid) -> bool:
+    return grid.is_excerpt or len(grid.values) > MAX_COMPARED_ROWS
+
+
+def _lacks_number(
+    label_rows: Sequence[int], unit_rows: Sequence[int], grid: Grid, layout: Layout
+) -> bool:
+    """Say whether the units are numbered, and a label's row is not."""
+    column = layout.roles.get(ROW_NUMBER)
+    if column is None or not unit_rows:
+        return False
+    return bool(grid.text(unit_rows[0], column)) and not grid.text(label_rows[0], column)
 
 
 def _is_summary(
@@ -53,17 +86,10 @@ def _is_summary(
     vocabulary: Vocabulary,
 ) -> bool:
     """Say whether the rows with a doubtful *label* sum up the *unit_rows*, and so are no unit themselves."""
-    if grid.is_excerpt or len(grid.values) > MAX_COMPARED_ROWS:
-        return True  # The table is too large to compare, so the label is taken at its word.
     if not unit_rows:
         return False  # There is nothing that it could sum up.
-    number_column = layout.roles.get(ROW_NUMBER)
-    if (
-        number_column
-        and grid.text(unit_rows[0], number_column)
-        and not grid.text(label_rows[0], number_column)
-    ):
-        return True  # The units are numbered, and this row is not.
+    if _lacks_number(label_rows, unit_rows, grid, layout):
+        return True
     label_figures = _written_figures(grid, layout, label_rows)
     if not label_figures:
         # Without figures it is a heading in an office's table, but a unit yet to report in a program's.
@@ -76,8 +102,7 @@ def _is_summary(
     for (measure, period, stage), (text,) in label_figures.items():
         others = unit_figures.get((measure, period, stage), ())
         comparisons.append(Comparison(text, others, _is_rate(measure, vocabulary)))
-    is_outermost = label_rows[0] < unit_rows[0] or label_rows[-1] > unit_rows[-1]
-    return summarises(label, comparisons, is_outermost=is_outermost)
+    return summarises(label, comparisons, is_outermost=is_outermost(label_rows, unit_rows))
 
 
 def _written_figures(

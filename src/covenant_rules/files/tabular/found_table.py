@@ -26,7 +26,8 @@ class Table:
         is_continuation: whether its header stands in an earlier grid.
         unit_above: in a continuation, the last unit of the page before.
         family_name_column: the column whose names were joined with the given names after them, if any.
-        doubtful_units: the place of each unit whose name could also label a total.
+        doubtful_units: the place of each name that may be a unit or label a total.
+        signed_under_report: the rows right under a report or the header whose names were taken for signatures.
         plainly_named: the rows of a long frame whose names are known to be no totals, signers or ditto marks.
     """
 
@@ -39,6 +40,7 @@ class Table:
     unit_above: str = ""
     family_name_column: int | None = None
     doubtful_units: dict[str, Position] = field(factory=dict, init=False)
+    signed_under_report: list[int] = field(factory=list, init=False)
     plainly_named: set[int] = field(factory=set, init=False)
 
     @property

@@ -40,7 +40,13 @@ from covenant_rules.files.tabular.csv_reader import TOO_MANY_VALUES
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Grid, cell_text
-from covenant_rules.files.tabular.labels import LIST, TASK_NUMBERS, column_role, may_be_no_unit
+from covenant_rules.files.tabular.labels import (
+    LIST,
+    TASK_NUMBERS,
+    column_role,
+    is_post,
+    may_be_no_unit,
+)
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_LINES, MAX_PLAIN_LINES
 from covenant_rules.files.tabular.row_facts import RowFacts, read_facts
@@ -226,8 +232,10 @@ class LongTable:
             return True
         self._give_up_if_header(name)
         # Only all the figures tell whether `Tổng hợp` is a summary or the department of that name.
-        # In a file that is too large to compare them, the ordinary reader takes it for a summary.
-        if label_kind(name) is Label.DOUBTFUL and len(self._file) <= MAX_COMPARED_ROWS:
+        # In a file that is too large to compare them, the ordinary reader refuses it.
+        # Likewise, only the rows around `Giám đốc` (director) tell a signature from somebody who has not reported.
+        needs_neighbours = label_kind(name) is Label.DOUBTFUL or is_post(name)
+        if needs_neighbours and len(self._file) <= MAX_COMPARED_ROWS:
             raise IrregularError
         # A program's table without registered units may name any unit, but not a total or a signer.
         takes_new_units = not self._vocabulary.unit_titles and self._table.layout.header.uses_ids

@@ -61,7 +61,7 @@ def _told_apart(
     for person in first_cells:
         by_name[vocabulary.unit(person.name) or name_key(person.name)].append(person)
 
-    new_names = {}
+    new_names: dict[_Person, str] = {}
     for of_name in by_name.values():
         if len(of_name) == 1 and not vocabulary.unit_titles:
             continue

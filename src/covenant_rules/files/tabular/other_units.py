@@ -1,4 +1,4 @@
-"""Warn where a table gives a figure in another unit of measure than its measure's title, and it is not converted.
+"""Refuse a figure that a table gives in another unit of measure than its measure's title, if it is not converted.
 
 A column `ĐVT` (unit of measure) may say `tạ` (100 kg) for the measure `Sản lượng (tấn)`, which is in tonnes.
 In this module, *unit* always means a unit of measure.
@@ -7,12 +7,14 @@ In this module, *unit* always means a unit of measure.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import cache
 
 from covenant_rules.files.tabular.cells import MEASURE
 from covenant_rules.files.tabular.figures import listed_units
 from covenant_rules.files.tabular.found_table import Table
 from covenant_rules.files.tabular.grid import Position
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE, names_other_figures
+from covenant_rules.files.tabular.values import OTHER_UNIT
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import (
@@ -22,29 +24,33 @@ from covenant_rules.formula.units_of_measure import (
     unit_affects_value,
 )
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
-
-OTHER_UNIT_THAN_TITLE = "W636"
+from covenant_rules.text.language import Text
 
 
 def check_other_units(table: Table, vocabulary: Vocabulary) -> Iterator[Diagnostic]:
-    """Yield one warning for each measure and each unit that differs from its title's, at the first such row."""
-    seen = set()
-    for name, unit, position in _stated_units(table):
-        if (name, unit) in seen:
-            continue
-        seen.add((name, unit))
+    """Yield an error for each figure whose unit differs from that in its measure's title."""
+
+    @cache
+    def contradicted_title(name: str, unit: str) -> Text | None:
         key = vocabulary.key_for(name) or ""
         measure = vocabulary.covenant.measures.get(key.partition("@")[0])
         if measure and _is_other_unit(unit, measure, vocabulary.covenant.edition):
-            span = table.grid.span(*position)
-            yield diagnostic(OTHER_UNIT_THAN_TITLE, span, unit=unit, title=measure.title)
+            return measure.title
+        return None
+
+    grid = table.grid
+    for name, unit, position in _stated_units(table):
+        if title := contradicted_title(name, unit):
+            value = grid.text(*position)
+            yield diagnostic(
+                OTHER_UNIT, grid.span(*position), value=value, written=unit, title=title
+            )
 
 
 def _stated_units(table: Table) -> Iterator[tuple[str, str, Position]]:
-    """Yield the measure's name, the unit and the unit's position, for each row that has both a unit and a figure."""
+    """Yield the measure's name, the unit and the position of each figure whose row has a unit."""
     roles = table.layout.roles
-    unit_column = roles.get(UNIT_OF_MEASURE)
-    if unit_column is None:
+    if UNIT_OF_MEASURE not in roles:
         return
     figure_columns = table.layout.figures
     measures_in_header = {figures.measure.partition("@")[0] for figures in figure_columns.values()}
@@ -54,9 +60,10 @@ def _stated_units(table: Table) -> Iterator[tuple[str, str, Position]]:
     grid = table.grid
     for row, unit in listed_units(table):
         # A dash stands for no unit.
-        if unit.strip("-–—") and any(grid.text(row, column) for column in figure_columns):
+        if unit.strip("-–—"):
             name = header_measure or grid.merged_text(row, roles.get(MEASURE, 0))
-            yield name, unit, (row, unit_column)
+            filled = (column for column in figure_columns if grid.text(row, column))
+            yield from ((name, unit, (row, column)) for column in filled)
 
 
 def _is_other_unit(unit: str, measure: Measure, edition: str) -> bool:

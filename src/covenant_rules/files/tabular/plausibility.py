@@ -29,10 +29,12 @@ def similarly_spelt_stages(stages: Sequence[str]) -> Iterator[tuple[str, str]]:
         earlier.setdefault(folded, stage)
 
 
-def likely_split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[tuple[str, str]]:
-    """Yield the pairs of units that are named alike and have *reported* no figure in common.
+def likely_split_units(
+    reported: Mapping[str, AbstractSet[object]], blocs: Mapping[str, object]
+) -> Iterator[tuple[str, str]]:
+    """Yield the pairs of units that are named alike, have *reported* no figure in common, and are not in two *blocs*.
 
-    >>> list(likely_split_units({"Tân Hòa": {"revenue"}, "UBND xã Tân Hòa": {"late"}}))
+    >>> list(likely_split_units({"Tân Hòa": {"revenue"}, "UBND xã Tân Hòa": {"late"}}, {}))
     [('UBND xã Tân Hòa', 'Tân Hòa')]
     """
     # Of each unit its full name, and then shorter ones without its district or province.
@@ -47,7 +49,8 @@ def likely_split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[
             for namesake in units_by_full_name[name][:MAX_NAMESAKES]
         )
         for namesake in namesakes:
-            if reported[unit].isdisjoint(reported[namesake]):
+            named_blocs = {blocs[each] for each in (unit, namesake) if each in blocs}
+            if len(named_blocs) <= 1 and reported[unit].isdisjoint(reported[namesake]):
                 yield unit, namesake
                 break
         full_name = names[unit][0]

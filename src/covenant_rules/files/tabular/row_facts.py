@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from math import isnan
 from typing import TYPE_CHECKING, NamedTuple
 
 from covenant_rules.files.tabular.cells import BLOC, DEFAULT_STAGE, STAGE, UNIT
@@ -78,7 +79,8 @@ def read_facts(
         if isinstance(value, BadCell):
             problems.append(value.problem(table.grid.span(row, roles[role])))
             return None
-        texts[role] = cell_text(value)
+        is_nan_for_bloc = role == BLOC and isinstance(value, float) and isnan(value)
+        texts[role] = "" if is_nan_for_bloc else cell_text(value)
 
     # The row's own period comes before the one above the table. It is None if the covenant has no such period.
     period: str | None = table.caption.period

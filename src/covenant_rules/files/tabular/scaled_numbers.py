@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.files.tabular.grid import CellNumber
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -14,6 +14,13 @@ from covenant_rules.formula.units_of_measure import (
     title_scale,
     unit_affects_value,
 )
+
+
+@frozen
+class AbbreviatedNumber(CellNumber):
+    """A stored number such as 1500000, which is *displayed* as `1.5M`."""
+
+    displayed: CellNumber = field(kw_only=True)
 
 
 @frozen
@@ -51,4 +58,5 @@ class ScaledNumber(CellNumber):
         has_known_unit = quantity.unit is Unit.MONEY or money_unit(title) or title_scale(title) > 1
         if has_known_unit and multiplier_of(self.scaled.unit) > 1:
             return self.scaled
-        return self.stored
+        # A scale before the digits belongs to the scaled ones.
+        return evolve(self.stored, label="") if multiplier_of(self.label) > 1 else self.stored

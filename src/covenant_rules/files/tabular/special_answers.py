@@ -11,11 +11,13 @@ import re
 from covenant_rules.files.tabular.cells import INVALID, NOT_APPLICABLE, WAIVER
 from covenant_rules.files.tabular.grid import BadCell, CellNumber, cell_text
 from covenant_rules.files.tabular.values import is_written_float
-from covenant_rules.formula.quantity import SWITCH
-from covenant_rules.text.diagnostics import NumberError
+from covenant_rules.formula.quantity import ANSWERS, SWITCH
+from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
+
+UNCLEAR_ANSWER = "E535"
 
 # All patterns are matched without diacritics.
 # A blank, `Không` (no), `Chưa có` (none yet).
@@ -45,11 +47,16 @@ _LACKS_SOMETHING = re.compile(
     r"((khong|chua) (phat sinh\b|(co|(duoc )?giao|ap dung|thuoc (dien|doi tuong)) \w)"
     r"|not applicable[ :,(]+\w|no \w+ \w)"
 )
+# In place of who granted a waiver: `Bị từ chối` (rejected), `Đang chờ duyệt` (pending).
+_NOT_GRANTED = re.compile(
+    r"\b(tu choi|bi bac|cho (phe |xet )?duyet|(khong|chua) (duoc )?(phe )?duyet"
+    r"|rejected|denied|pending)\b"
+)
 _NUMBER = re.compile(r"[+-]?[0-9.,]+")
 
 
 def row_holds(prefix: str, value: object) -> bool:
-    """Say whether *value* makes a special row hold. Words that are no known answer do: they say by whom or why.
+    """Say whether *value* makes a special row hold. Unknown words do, but see `is_clear_answer`.
 
     Raises:
         NumberError: it is unclear, as `2` and `Chưa rõ` (not clear yet) are.
@@ -89,10 +96,17 @@ def _is_unclear(prefix: str, words: str) -> bool:
 
 
 def is_clear_answer(prefix: str, value: object) -> bool:
-    """Say whether *value* is a known answer. For a waiver any is, since its value names the authority."""
+    """Say whether *value* is a known answer. A waiver names its authority, so any is that does not deny it."""
     answers = (_BLANK_OR_NO, _YES, _NUMBER, _HOLDS[prefix], _DOES_NOT_HOLD[prefix])
     words = _bare(value)
-    return prefix == WAIVER or any(answer.fullmatch(words) for answer in answers)
+    if any(answer.fullmatch(words) for answer in answers) or cell_text(value).casefold() in ANSWERS:
+        return True
+    return prefix == WAIVER and not _NOT_GRANTED.search(words)
+
+
+def unclear_answer_error(key: str, value: object) -> Diagnostic:
+    """Return the refusal of a special row whose *value* is no clear answer."""
+    return diagnostic(UNCLEAR_ANSWER, measure=key[:80], value=cell_text(value)[:80])
 
 
 def withdraws_points(value: object) -> bool:

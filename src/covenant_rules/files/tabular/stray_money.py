@@ -1,4 +1,4 @@
-"""Warn where a file names a unit of money in a place that was not read, while its figures state none.
+"""Refuse a file that names a unit of money in a place that was not read, while its figures state none.
 
 A footnote `Số liệu tính bằng tỷ đồng` (figures in billions) is not applied, so the figures may be a thousand times off.
 Here a *unit* is always a unit of measure.
@@ -20,7 +20,7 @@ from covenant_rules.formula.quantity import declared_title
 from covenant_rules.formula.units_of_measure import conversion_factor
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
-STRAY_MONEY_UNIT = "W625"
+STRAY_MONEY_UNIT = "E533"
 MONEY_UNIT = "(tỷ|tỉ|triệu|nghìn|ngàn) (đồng|vnd|vnđ)"
 
 _MAX_ROWS = 200  # that are searched outside the tables
@@ -31,7 +31,7 @@ _MONEY = re.compile(rf"(?<!\d )\b{MONEY_UNIT}\b", re.IGNORECASE)
 def check_stray_money(
     tables: Mapping[Grid, Sequence[Table]], vocabulary: Vocabulary
 ) -> Iterator[Diagnostic]:
-    """Yield one warning if a stray unit of money, had it been applied, would change the value of some figure."""
+    """Yield one error if a stray unit of money, had it been applied, would change the value of some figure."""
     mentions = dict(_mentions(tables))
     if not mentions:
         return

@@ -18,7 +18,7 @@ from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 
-# Larger tables are read in excerpts, which lack the figures to compare. A doubtful label is a total there.
+# Larger tables are read in excerpts, which lack the figures to compare. A doubtful label is refused there.
 MAX_COMPARED_ROWS = 100_000
 # Without diacritics. A number or a remark may follow: `Tổng hợp 2`, `Trung Bình (mới)`.
 _LIKE_A_NAME = re.compile(r"(tong hop|trung binh|binh quan|tong|cong)( \d{1,2}| ?\(\D*\))?")

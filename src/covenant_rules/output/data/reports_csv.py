@@ -11,6 +11,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.reports.form_layout import NO, YES, answers_by_key
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, UNIT, VALUE
 from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN
+from covenant_rules.files.tabular.values import may_be_thousands
 from covenant_rules.formula.quantity import (
     PLAIN_DECIMALS,
     Quantity,
@@ -18,6 +19,7 @@ from covenant_rules.formula.quantity import (
     day_text,
     unambiguous_text,
 )
+from covenant_rules.formula.typed_numbers import with_sign_if_small
 from covenant_rules.text.language import exact_text
 
 
@@ -61,6 +63,7 @@ def report_value_text(value: Fraction | str | None, quantity: Quantity | None) -
     # "2.125" could be read as thousands, and a long decimal as a float's noise. So a value is written plainly
     # only if its measure declares its decimals and it has few. Others get a safe form, such as "2.1250".
     has_many_decimals = 10**PLAIN_DECIMALS % value.denominator != 0
-    if quantity.decimals is None or has_many_decimals:
-        return unambiguous_text(value)
-    return exact_text(value)
+    text = exact_text(value)
+    if quantity.decimals is None or has_many_decimals or may_be_thousands(text):
+        text = unambiguous_text(value)
+    return with_sign_if_small(text, value, quantity)
