@@ -64,3 +64,12 @@ def test_it_installs_again_only_after_an_upgrade_or_a_move(tmp_path, capsys):
     unzipped_bundle(tmp_path, licence_name="MIT", version="2")
     assert install_and_run(bundle) == "version 2"
     assert install_and_run(bundle.rename(tmp_path / "Chỗ khác")) == "version 2"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "serves_network"),
+    [([], True), (["khoi-1"], True), (["--data", "x", "backup"], False), (["--public-url", "https://x"], False)],
+)
+def test_the_launcher_serves_the_network_of_the_office(arguments, serves_network):
+    network = ["--host", "0.0.0.0"] if serves_network else []  # noqa: S104
+    assert start.server_arguments(arguments) == [*network, *arguments]
